@@ -72,9 +72,12 @@ final class FreeSlots {
         int slotWord = slot >>> 6;
         slots[slotWord] |= 1L << slot;
         lowest = Math.min(lowest, slotWord);
-        words[slot >>> 12] |= 1L << slotWord;
-        blocks[slot >>> 18] |= 1L << (slot >>> 12);
-        summary |= 1L << (slot >>> 18);
+        long before = words[slot >>> 12];
+        words[slot >>> 12] = before | 1L << slotWord;
+        if (before == 0) {
+            blocks[slot >>> 18] |= 1L << (slot >>> 12);
+            summary |= 1L << (slot >>> 18);
+        }
     }
 
     private void clear(int slot) {

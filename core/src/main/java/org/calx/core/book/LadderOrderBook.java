@@ -20,7 +20,7 @@ public final class LadderOrderBook implements OrderBook {
         this.orders = orders;
         this.instrumentId = instrumentId;
         queues = orders.queues();
-        sides = new LadderSide[] {new LadderSide(orders, BookSide.BID), new LadderSide(orders, BookSide.ASK)};
+        sides = new LadderSide[] {new LadderSide(orders), new LadderSide(orders)};
     }
 
     @Override
@@ -30,8 +30,34 @@ public final class LadderOrderBook implements OrderBook {
 
     @Override
     public long match(int side, long limitPriceTicks, long quantityLots, int maxFills, BookListener listener) {
-        long flip = flip(BookSide.opposite(side));
-        return side(BookSide.opposite(side)).match(limitPriceTicks ^ flip, flip, quantityLots, maxFills, listener);
+        int other = BookSide.opposite(side);
+        long limitKey = limitPriceTicks ^ flip(other);
+        // Most orders meet nobody, and the loop of fills is too large to be compiled into its callers.
+        return side(other).bestKey() > limitKey ? quantityLots : fill(other, limitKey, quantityLots, maxFills, listener);
+    }
+
+    /** Fills the orders of a side from the best on, down to a key. @return lots left */
+    private long fill(int side, long limitKey, long quantityLots, int maxFills, BookListener listener) {
+        LadderSide ladder = side(side);
+        long left = quantityLots;
+        for (int fills = 0; left > 0 && fills < maxFills && ladder.reaches(limitKey); fills++) {
+            long priceTicks = ladder.bestKey() ^ flip(side);
+            int slot = queues.first(ladder.bestLevel());
+            long remaining = orders.remainingLots(slot);
+            long filled = Math.min(left, remaining);
+            if (filled == remaining) {
+                remove(slot);
+            } else {
+                queues.reduce(ladder.bestLevel(), filled);
+            }
+            orders.setRemainingLots(slot, remaining - filled);
+            left -= filled;
+            if (!listener.onFill(
+                    slot, orders.orderId(slot), orders.accountId(slot), priceTicks, filled, remaining - filled)) {
+                break;
+            }
+        }
+        return left;
     }
 
     @Override
@@ -46,14 +72,22 @@ public final class LadderOrderBook implements OrderBook {
             throw new IllegalStateException("order in slot " + slot + " already rests or has no lots remaining");
         }
         int side = orders.side(slot);
-        side(side).append(slot, orders.priceTicks(slot) ^ flip(side));
+        orders.enqueue(slot, side(side).enter(orders.priceTicks(slot) ^ flip(side)));
     }
 
     @Override
     public void cancel(int slot) {
         checkResting(slot);
+        remove(slot);
+    }
+
+    /** The queue needs nothing of the side, so the processor unlinks the order while it still fetches that. */
+    private void remove(int slot) {
         int side = orders.side(slot);
-        side(side).remove(slot, orders.priceTicks(slot) ^ flip(side));
+        int level = orders.level(slot);
+        long key = orders.priceTicks(slot) ^ flip(side);
+        long bitmap = orders.dequeue(slot);
+        side(side).leave(level, bitmap, key);
     }
 
     @Override
@@ -63,7 +97,8 @@ public final class LadderOrderBook implements OrderBook {
             throw new IllegalArgumentException("new quantity " + newRemainingLots + " is not in 1.."
                     + orders.remainingLots(slot) + " of slot " + slot);
         }
-        side(orders.side(slot)).reduce(slot, newRemainingLots);
+        queues.reduce(orders.level(slot), orders.remainingLots(slot) - newRemainingLots);
+        orders.setRemainingLots(slot, newRemainingLots);
     }
 
     private void checkResting(int slot) {

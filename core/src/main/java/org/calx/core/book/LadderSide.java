@@ -17,20 +17,27 @@ final class LadderSide {
 
     private final Orders orders;
     private final Queues queues;
-    private final int side;
     private final PageDirectory pages = new PageDirectory();
     private long bestKey = NO_KEY;
     private int bestLevel = NONE;
     private int orderCount;
 
-    LadderSide(Orders orders, int side) {
+    LadderSide(Orders orders) {
         this.orders = orders;
-        this.side = side;
         queues = orders.queues();
     }
 
     long bestKey() {
         return bestKey;
+    }
+
+    int bestLevel() {
+        return bestLevel;
+    }
+
+    /** Whether an order stands at this key or a better one. */
+    boolean reaches(long limitKey) {
+        return bestKey <= limitKey && bestLevel != NONE;
     }
 
     int levelCount() {
@@ -69,35 +76,33 @@ final class LadderSide {
         return number << 6 | Long.numberOfTrailingZeros(queues.bitmap(page));
     }
 
-    void append(int slot, long key) {
+    /** Counts an order that comes to a key. @return its level, to whose queue the caller appends it */
+    int enter(long key) {
         int page = pages.find(key >> 6);
         if (page == PageDirectory.NONE) {
             page = queues.takePage();
             pages.add(key >> 6, page);
         }
         int level = page << 6 | (int) key & 63;
-        queues.append(level, slot, orders.remainingLots(slot));
-        orders.setPlace(slot, level, side);
         orderCount++;
         if (key < bestKey) {
             bestKey = key;
             bestLevel = level;
         }
+        return level;
     }
 
-    void remove(int slot, long key) {
-        int level = orders.level(slot);
-        orders.setPlace(slot, NONE, side);
+    /** Counts an order that has left the queue of a level. @param bitmap of the level's page without it */
+    void leave(int level, long bitmap, long key) {
         orderCount--;
-        long bitmap = queues.remove(level, slot, orders.remainingLots(slot));
         // The second term is 0 when the level is the best one and empty now.
         if (bitmap == 0 || (level ^ bestLevel | bitmap >>> level & 1) == 0) {
-            leave(level, bitmap, key);
+            close(level, bitmap, key);
         }
     }
 
     /** After a level became empty that was the best, or the last of its page. */
-    private void leave(int level, long bitmap, long key) {
+    private void close(int level, long bitmap, long key) {
         if (bitmap == 0) {
             pages.remove(key >> 6);
             queues.givePage(level >> 6);
@@ -114,42 +119,7 @@ final class LadderSide {
         }
     }
 
-    void reduce(int slot, long newRemainingLots) {
-        queues.reduce(orders.level(slot), orders.remainingLots(slot) - newRemainingLots);
-        orders.setRemainingLots(slot, newRemainingLots);
-    }
-
-    /**
-     * Fills orders from the best on, down to a key.
-     *
-     * @param flip what turns a key into its price by exclusive or
-     * @return lots left
-     */
-    long match(long limitKey, long flip, long quantityLots, int maxFills, BookListener listener) {
-        long left = quantityLots;
-        int fills = 0;
-        while (left > 0 && fills < maxFills && bestKey <= limitKey && bestLevel != NONE) {
-            long key = bestKey;
-            int slot = queues.first(bestLevel);
-            long remaining = orders.remainingLots(slot);
-            long filled = Math.min(left, remaining);
-            if (filled == remaining) {
-                remove(slot, key);
-                orders.setRemainingLots(slot, 0);
-            } else {
-                reduce(slot, remaining - filled);
-            }
-            left -= filled;
-            fills++;
-            if (!listener.onFill(
-                    slot, orders.orderId(slot), orders.accountId(slot), key ^ flip, filled, remaining - filled)) {
-                break;
-            }
-        }
-        return left;
-    }
-
-    /** Lots that {@link #match} would fill. */
+    /** Lots that {@link LadderOrderBook#match} would fill. */
     long matchable(long limitKey, long quantityLots, int maxFills) {
         long left = quantityLots;
         int fillsLeft = maxFills;

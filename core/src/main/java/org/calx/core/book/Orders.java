@@ -33,13 +33,14 @@ public final class Orders {
 
     private static final long SLOT_MASK = MAX_CAPACITY - 1L;
 
+    // What a cancellation reads comes first: an array need not begin where a cache line does.
     private static final int STRIDE_BITS = 3;
     private static final int ID = 0;
     private static final int PRICE = 1;
     private static final int REMAINING = 2;
-    private static final int ORIGINAL = 3;
-    private static final int PLACE = 4;
-    private static final int OWNER = 5;
+    private static final int PLACE = 3;
+    private static final int OWNER = 4;
+    private static final int ORIGINAL = 5;
     private static final int FIRST_WORD = 6;
 
     private static final long NO_LEVEL = -1L << 1;
@@ -276,6 +277,21 @@ public final class Orders {
 
     void setPlace(int slot, int level, int side) {
         fields[(slot << STRIDE_BITS) + PLACE] = (long) level << 1 | side;
+    }
+
+    /** Appends an order that stands in no queue to that of a level. */
+    void enqueue(int slot, int level) {
+        long lots = remainingLots(slot);
+        setPlace(slot, level, side(slot));
+        queues.append(level, slot, lots);
+    }
+
+    /** Takes an order out of its queue. @return the bitmap of its level's page without it */
+    long dequeue(int slot) {
+        int level = level(slot);
+        long lots = remainingLots(slot);
+        setPlace(slot, NONE, side(slot));
+        return queues.remove(level, slot, lots);
     }
 
     Queues queues() {

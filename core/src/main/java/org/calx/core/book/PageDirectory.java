@@ -7,7 +7,8 @@ import java.util.Arrays;
  *
  * <p>An array sorted from worst to best holds the truth: the best page is its last, so that pages come and go at the
  * touch without moving anything. In front of it stands a direct-mapped cache. A page near the others is found there at
- * once; pages that collide in it cost a binary search, whoever arranged them.
+ * once; pages that collide in it cost a binary search, whoever arranged them. A page that comes or goes moves the better
+ * ones, which are few in a real book, one by one: a search and a copy would cost more to begin than that takes.
  */
 final class PageDirectory {
 
@@ -23,6 +24,9 @@ final class PageDirectory {
     private long[] sortedNumbers = new long[INITIAL_PAGES];
     private int[] sortedPages = new int[INITIAL_PAGES];
     private int size;
+
+    /** Pages in the cache. While that is all of them, a page that it lacks need not be searched for. */
+    private int cached;
 
     PageDirectory() {
         Arrays.fill(cachedNumbers, NO_NUMBER);
@@ -49,7 +53,10 @@ final class PageDirectory {
     /** The page of this number, or {@link #NONE}. */
     int find(long number) {
         int line = (int) number & CACHE_MASK;
-        return cachedNumbers[line] == number ? cachedPages[line] : search(number);
+        if (cachedNumbers[line] == number) {
+            return cachedPages[line];
+        }
+        return cached == size ? NONE : search(number);
     }
 
     private int search(long number) {
@@ -62,6 +69,7 @@ final class PageDirectory {
 
     private int cache(long number, int page) {
         int line = (int) number & CACHE_MASK;
+        cached += cachedNumbers[line] == NO_NUMBER ? 1 : 0;
         cachedNumbers[line] = number;
         cachedPages[line] = page;
         return page;
@@ -79,9 +87,11 @@ final class PageDirectory {
             sortedNumbers = Arrays.copyOf(sortedNumbers, size << 1);
             sortedPages = Arrays.copyOf(sortedPages, size << 1);
         }
-        int position = positionOf(number);
-        System.arraycopy(sortedNumbers, position, sortedNumbers, position + 1, size - position);
-        System.arraycopy(sortedPages, position, sortedPages, position + 1, size - position);
+        int position = size;
+        for (; position > 0 && sortedNumbers[position - 1] < number; position--) {
+            sortedNumbers[position] = sortedNumbers[position - 1];
+            sortedPages[position] = sortedPages[position - 1];
+        }
         sortedNumbers[position] = number;
         sortedPages[position] = page;
         size++;
@@ -90,13 +100,21 @@ final class PageDirectory {
 
     /** Takes the page of a number out. */
     void remove(long number) {
-        int position = positionOf(number);
-        size--;
-        System.arraycopy(sortedNumbers, position + 1, sortedNumbers, position, size - position);
-        System.arraycopy(sortedPages, position + 1, sortedPages, position, size - position);
+        int position = --size;
+        long movedNumber = sortedNumbers[position];
+        int movedPage = sortedPages[position];
+        while (movedNumber != number) {
+            long nextNumber = sortedNumbers[--position];
+            int nextPage = sortedPages[position];
+            sortedNumbers[position] = movedNumber;
+            sortedPages[position] = movedPage;
+            movedNumber = nextNumber;
+            movedPage = nextPage;
+        }
         int line = (int) number & CACHE_MASK;
         if (cachedNumbers[line] == number) {
             cachedNumbers[line] = NO_NUMBER;
+            cached--;
         }
     }
 

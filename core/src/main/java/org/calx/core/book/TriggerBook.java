@@ -23,20 +23,21 @@ public final class TriggerBook implements PriceQueues {
         this.orders = orders;
         queues = orders.queues();
         buysWait = buysFall ? BookSide.BID : BookSide.ASK;
-        falls = new LadderSide(orders, buysWait);
-        rises = new LadderSide(orders, BookSide.opposite(buysWait));
+        falls = new LadderSide(orders);
+        rises = new LadderSide(orders);
     }
 
     /** Lets an order wait that stands in no queue. */
     public void add(int slot, long triggerTicks) {
         int side = sideOf(slot);
-        side(side).append(slot, triggerTicks ^ flip(side));
+        orders.enqueue(slot, side(side).enter(triggerTicks ^ flip(side)));
     }
 
     /** Takes an order out; its slot stays allocated. */
     public void remove(int slot, long triggerTicks) {
         int side = sideOf(slot);
-        side(side).remove(slot, triggerTicks ^ flip(side));
+        int level = orders.level(slot);
+        side(side).leave(level, orders.dequeue(slot), triggerTicks ^ flip(side));
     }
 
     private int sideOf(int slot) {

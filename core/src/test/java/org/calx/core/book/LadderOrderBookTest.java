@@ -29,6 +29,27 @@ class LadderOrderBookTest extends OrderBookContractTest {
         assertThat(book.nextTicks(BID, distance)).isZero();
     }
 
+    /** Three pages share one line of the cache, so each that comes or is looked up drives another one out. */
+    @Test
+    void aPageThatWasDrivenOutOfTheCacheIsFoundWhileOthersComeAndGo() {
+        Orders orders = new Orders(16, 2);
+        OrderBook book = new LadderOrderBook(orders, 1);
+        long distance = 1L << 40;
+        int[] slots = new int[3];
+        for (int i = 0; i < slots.length; i++) {
+            slots[i] = orders.allocate(i + 1, 1, 1, BID, i * distance, i + 1);
+            book.rest(slots[i]);
+        }
+
+        book.cancel(slots[2]);
+        book.rest(orders.allocate(4, 1, 1, BID, 0, 10));
+        book.cancel(slots[1]);
+
+        assertThat(book.lotsAt(BID, 0)).isEqualTo(11);
+        assertThat(book.lotsAt(BID, distance)).isZero();
+        assertThat(book.levelCount(BID)).isOne();
+    }
+
     @Test
     void booksOfOnePoolDoNotMix() {
         Orders orders = new Orders(4096, 2);
