@@ -37,6 +37,12 @@ public final class InstrumentNames {
                 Locale.ROOT, "%s-%s%02d", productCode, dayAndMonth(lastTradingDay), lastTradingDay.getYear() % 100);
     }
 
+    /** What the names of options begin with that are exercised into a month: {@code H100.FEB27-29JAN27}. */
+    public static String futureOptions(String productCode, YearMonth month, LocalDate lastTradingDay) {
+        String family = String.format(Locale.ROOT, "%s%02d", MONTHS[month.getMonthValue() - 1], month.getYear() % 100);
+        return monthFuture(productCode + "." + family, lastTradingDay);
+    }
+
     /** The name of a future on the rest of a month, of the month's. @param from its first day */
     public static String restOfMonth(String month, LocalDate from) {
         int end = month.indexOf('-');

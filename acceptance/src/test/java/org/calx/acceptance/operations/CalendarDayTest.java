@@ -1,5 +1,7 @@
 package org.calx.acceptance.operations;
 
+import org.calx.operations.calendar.FutureOptions;
+import org.calx.model.ExerciseStyle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -83,6 +85,38 @@ class CalendarDayTest {
                         "2026-12-29T22:00Z expire 21",
                         "2026-12-29T22:00Z expire 17",
                         "2026-12-29T22:30Z list H100-Q1.28");
+        assertThat(venue.refused).isEmpty();
+    }
+
+    /** December is instrument 1, January 2 and February 3; the calls and puts on January are 4 and 5. */
+    @Test
+    void optionsIntoAMonthAreListedAndEndWithTheMonthBeforeIt() {
+        RunVenue venue = new RunVenue(Instant.parse("2026-12-29T12:00:00Z"), LocalDate.of(2026, 12, 30));
+        MonthsAhead months = new MonthsAhead(
+                RunVenue.COMPUTE,
+                3,
+                730,
+                2_500_000,
+                OptionStrikes.NONE,
+                SpreadMonths.NONE,
+                false,
+                StripsAhead.NONE,
+                new FutureOptions(new OptionStrikes(1, 0, 100_000), ExerciseStyle.EUROPEAN));
+        venue.startRunner(new VenueCalendar(RunVenue.CALENDAR.markets(), Map.of("H100", months)));
+        venue.runUntil("2026-12-31T12:00:00Z");
+        venue.publishFixing(LocalDate.of(2026, 12, 31));
+        venue.runUntil("2027-01-04T12:00:00Z");
+
+        assertThat(venue.steps())
+                .filteredOn(step -> step.matches(".*(-[CP]|expire [45])"))
+                .extracting(step -> step.substring(0, "2026-12-29".length()) + step.substring(step.indexOf(' ')))
+                .containsExactly(
+                        "2026-12-29 list H100.JAN27-31DEC26-2d5-C",
+                        "2026-12-29 list H100.JAN27-31DEC26-2d5-P",
+                        "2026-12-31 expire 4",
+                        "2026-12-31 expire 5",
+                        "2026-12-31 list H100.FEB27-29JAN27-2d5-C",
+                        "2026-12-31 list H100.FEB27-29JAN27-2d5-P");
         assertThat(venue.refused).isEmpty();
     }
 

@@ -1,5 +1,7 @@
 package org.calx.app.config;
 
+import org.calx.operations.calendar.FutureOptions;
+import org.calx.model.ExerciseStyle;
 import com.typesafe.config.ConfigUtil;
 import java.nio.file.Path;
 import java.time.DateTimeException;
@@ -49,9 +51,10 @@ public final class CalendarFile {
             "perpetuals");
     private static final Set<String> HOURS_KEYS = Set.of("opens", "settlement", "closes");
     private static final Set<String> PRODUCT_KEYS =
-            Set.of("count", "units", "reference-price", "options", "spreads", "rest-of-month", "quarters", "years");
+            Set.of("count", "units", "reference-price", "options", "future-options", "spreads", "rest-of-month", "quarters", "years");
     private static final Set<String> SPREAD_KEYS = Set.of("months", "against");
     private static final Set<String> OPTION_KEYS = Set.of("months", "strikes", "step");
+    private static final Set<String> FUTURE_OPTION_KEYS = Set.of("months", "strikes", "step", "style");
     private static final Set<String> PERPETUAL_KEYS = Set.of("units", "funding-limit", "reference-price");
     private static final Duration PREPARATION = Duration.ofMinutes(30);
     private static final int MOST_UNITS = 1_000_000;
@@ -190,10 +193,23 @@ public final class CalendarFile {
                 file.whole(key + ".count", 1, MonthsAhead.MOST),
                 byHours ? 0 : file.whole(key + ".units", 1, MOST_UNITS),
                 price(key + ".reference-price", price),
-                options(key + ".options"),
+                options(key + ".options", OPTION_KEYS),
                 spreads(key + ".spreads"),
                 isWeekly(key + ".rest-of-month"),
-                strips(key));
+                strips(key),
+                futureOptions(key + ".future-options"));
+    }
+
+    private FutureOptions futureOptions(String key) {
+        OptionStrikes strikes = options(key, FUTURE_OPTION_KEYS);
+        String style = file.has(key) ? file.text(key + ".style", "european") : "european";
+        return new FutureOptions(
+                strikes,
+                parse(
+                        key + ".style",
+                        style,
+                        "european or american",
+                        text -> ExerciseStyle.valueOf(text.toUpperCase(Locale.ROOT))));
     }
 
     /** No more than their parts could make up. */
@@ -238,11 +254,11 @@ public final class CalendarFile {
         return new SpreadMonths(file.whole(key + ".months", 1, MonthsAhead.MOST), against);
     }
 
-    private OptionStrikes options(String key) {
+    private OptionStrikes options(String key, Set<String> known) {
         if (!file.has(key)) {
             return OptionStrikes.NONE;
         }
-        file.refuseUnknown(key, OPTION_KEYS);
+        file.refuseUnknown(key, known);
         long stepMicros = price(key + ".step", file.text(key + ".step"));
         if (stepMicros < 1) {
             throw file.wrong(key + ".step", "must be above 0");

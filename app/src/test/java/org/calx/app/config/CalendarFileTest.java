@@ -1,7 +1,10 @@
 package org.calx.app.config;
 
+import org.calx.operations.calendar.FutureOptions;
+import org.calx.model.ExerciseStyle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -65,6 +68,21 @@ class CalendarFileTest {
                                 false))
                 .containsEntry(
                         "DEBASE", new MonthsAhead(compute, 3, 0, 0, OptionStrikes.NONE, SpreadMonths.NONE, true));
+    }
+
+    @Test
+    void readsOptionsThatAreExercisedIntoMonths() throws IOException {
+        String product = "COMPUTE {\n" + HOURS
+                + "  months.H100 { count = 4, units = 730, future-options { months = 2, strikes = 10, step = 0.05%s } }\n}\n";
+        OptionStrikes strikes = new OptionStrikes(2, 10, 50_000);
+
+        assertThat(read(product.formatted("")).products().get("H100").futureOptions())
+                .isEqualTo(new FutureOptions(strikes, ExerciseStyle.EUROPEAN));
+        assertThat(read(product.formatted(", style = american")).products().get("H100").futureOptions())
+                .isEqualTo(new FutureOptions(strikes, ExerciseStyle.AMERICAN));
+        assertThatThrownBy(() -> read(product.formatted(", style = bermudan")))
+                .hasMessageContaining("future-options.style")
+                .hasMessageContaining("european or american, not bermudan");
     }
 
     /** As a German spreadsheet saves a list of holidays. */

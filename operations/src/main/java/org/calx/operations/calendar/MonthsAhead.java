@@ -21,6 +21,7 @@ import org.calx.operations.OperatorError;
  * @param spreads between these months
  * @param restOfMonth whether there are futures on the rest of the running month
  * @param strips quarters and years of these months
+ * @param futureOptions options that are exercised into these months
  */
 public record MonthsAhead(
         MarketCalendar calendar,
@@ -30,10 +31,24 @@ public record MonthsAhead(
         OptionStrikes options,
         SpreadMonths spreads,
         boolean restOfMonth,
-        StripsAhead strips)
+        StripsAhead strips,
+        FutureOptions futureOptions)
         implements ProductMonths {
     /** Most months listed at a time: ten years. */
     public static final int MOST = 120;
+
+    /** Months without options that are exercised into them. */
+    public MonthsAhead(
+            MarketCalendar calendar,
+            int count,
+            int unitsPerLot,
+            long referenceMicros,
+            OptionStrikes options,
+            SpreadMonths spreads,
+            boolean restOfMonth,
+            StripsAhead strips) {
+        this(calendar, count, unitsPerLot, referenceMicros, options, spreads, restOfMonth, strips, FutureOptions.NONE);
+    }
 
     /** Months without quarters. */
     public MonthsAhead(

@@ -26,6 +26,11 @@ public interface ProductMonths {
         return OptionStrikes.NONE;
     }
 
+    /** The options that are exercised into them. */
+    default FutureOptions futureOptions() {
+        return FutureOptions.NONE;
+    }
+
     /** The quarters and years that they make up. */
     default StripsAhead strips() {
         return StripsAhead.NONE;

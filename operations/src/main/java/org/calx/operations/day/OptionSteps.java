@@ -1,5 +1,10 @@
 package org.calx.operations.day;
 
+import org.calx.operations.calendar.FutureOptions;
+import org.calx.model.ProtocolVersion;
+import org.calx.model.ExerciseStyle;
+import java.time.YearMonth;
+import java.time.LocalDate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,32 +41,56 @@ final class OptionSteps {
         for (ProductView product : venue.listings().products()) {
             ProductMonths months = products.get(product.spec.code());
             if (product.market == market && months != null) {
-                for (InstrumentView month : withOptions(product, months.options())) {
-                    append(steps, month, months.options(), firstId, due);
-                }
+                series(product, months).forEach(series -> append(steps, series, firstId, due));
             }
         }
         return steps;
     }
 
-    private List<InstrumentView> withOptions(ProductView product, OptionStrikes options) {
-        return options.months() == 0
-                ? List.of()
-                : venue.listings().live().stream()
-                        .filter(instrument -> instrument.product == product
-                                && instrument.isWholeMonth()
-                                && instrument.spec.lastTradingDay() >= product.market.businessDay())
-                        .sorted(Comparator.comparing(instrument -> instrument.spec.firstFixingDay()))
-                        .limit(options.months())
-                        .toList();
+    /** The options on a month that end on one day. @param style null for those that pay the month's average in cash */
+    private record Series(InstrumentView month, OptionStrikes strikes, ExerciseStyle style, int lastTradingDay) {
+        boolean has(InstrumentView option) {
+            return option.spec.lastTradingDay() == lastTradingDay && (option.exerciseStyle() == null) == (style == null);
+        }
     }
 
-    private void append(List<DayStep> steps, InstrumentView month, OptionStrikes options, int firstId, Instant due) {
-        Collection<InstrumentView> listed = venue.listings().optionsOn(month.spec.instrumentId()).stream()
-                .filter(option -> option.exerciseStyle() == null)
+    private List<Series> series(ProductView product, ProductMonths wanted) {
+        OptionStrikes averages = wanted.options();
+        FutureOptions early = wanted.futureOptions();
+        int earlyMonths = venue.venue().protocolVersion() < ProtocolVersion.MEMBERS_AND_DELIVERY.number()
+                ? 0
+                : early.strikes().months();
+        List<InstrumentView> months = averages.months() + earlyMonths == 0 ? List.of() : months(product);
+        List<Series> series = new ArrayList<>();
+        for (int i = 0; i < months.size(); i++) {
+            InstrumentView month = months.get(i);
+            if (i < averages.months()) {
+                series.add(new Series(month, averages, null, month.spec.lastTradingDay()));
+            }
+            if (i > 0 && i <= earlyMonths) {
+                series.add(new Series(
+                        month, early.strikes(), early.style(), months.get(i - 1).spec.lastTradingDay()));
+            }
+        }
+        return series;
+    }
+
+    private List<InstrumentView> months(ProductView product) {
+        return venue.listings().live().stream()
+                .filter(instrument -> instrument.product == product
+                        && instrument.isWholeMonth()
+                        && instrument.spec.lastTradingDay() >= product.market.businessDay())
+                .sorted(Comparator.comparing(instrument -> instrument.spec.firstFixingDay()))
                 .toList();
-        int room = options.mostOptions() - listed.size();
-        for (long strikeMicros : options.around(month.markMicros())) {
+    }
+
+    private void append(List<DayStep> steps, Series series, int firstId, Instant due) {
+        InstrumentView month = series.month();
+        Collection<InstrumentView> listed = venue.listings().optionsOn(month.spec.instrumentId()).stream()
+                .filter(series::has)
+                .toList();
+        int room = series.strikes().mostOptions() - listed.size();
+        for (long strikeMicros : series.strikes().around(month.markMicros())) {
             for (OptionType type : OptionType.values()) {
                 OptionTerms terms = new OptionTerms(month.spec.instrumentId(), type, strikeMicros);
                 boolean isListed =
@@ -70,11 +99,37 @@ final class OptionSteps {
                 if (!isListed
                         && room > 0
                         && instrumentId <= venue.venue().limits().maxInstruments() / 2) {
-                    steps.add(step(month, option(instrumentId, month, terms), due));
+                    steps.add(
+                            series.style() == null
+                                    ? step(month, option(instrumentId, month, terms), due)
+                                    : exercised(series, instrumentId, terms, due));
                     room--;
                 }
             }
         }
+    }
+
+    private static DayStep exercised(Series series, int instrumentId, OptionTerms terms, Instant due) {
+        InstrumentView month = series.month();
+        String family = InstrumentNames.futureOptions(
+                month.product.spec.code(),
+                YearMonth.from(LocalDate.ofEpochDay(month.spec.firstFixingDay())),
+                LocalDate.ofEpochDay(series.lastTradingDay()));
+        String symbol = InstrumentNames.option(family, terms.strikeMicros(), terms.type());
+        long priceMicros = terms.type().intrinsic(month.markMicros(), terms.strikeMicros());
+        return step(
+                month,
+                symbol,
+                due,
+                client -> client.listFutureOption(
+                        instrumentId,
+                        month.spec.instrumentId(),
+                        terms.type(),
+                        terms.strikeMicros(),
+                        series.style(),
+                        series.lastTradingDay(),
+                        priceMicros,
+                        symbol));
     }
 
     private static InstrumentSpec option(int instrumentId, InstrumentView month, OptionTerms terms) {
@@ -92,13 +147,11 @@ final class OptionSteps {
     }
 
     private static DayStep step(InstrumentView month, InstrumentSpec option, Instant due) {
+        return step(month, option.symbol(), due, client -> client.listInstrument(option));
+    }
+
+    private static DayStep step(InstrumentView month, String symbol, Instant due, DayStep.Command command) {
         MarketView market = month.product.market;
-        return new DayStep(
-                DayStep.Kind.LIST,
-                market.spec,
-                market.businessDay(),
-                option.symbol(),
-                due,
-                client -> client.listInstrument(option));
+        return new DayStep(DayStep.Kind.LIST, market.spec, market.businessDay(), symbol, due, command);
     }
 }

@@ -1,10 +1,9 @@
 package org.calx.operations.manual;
 
 import java.time.LocalDate;
-import java.time.format.DateTimeFormatter;
+import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.calx.model.ExerciseStyle;
 import org.calx.model.InstrumentNames;
 import org.calx.model.InstrumentSpec;
@@ -17,7 +16,7 @@ import org.calx.view.InstrumentView;
 /** Lists contracts that end before the month of a future: forwards that are delivered in it, and options that are exercised into it. */
 public final class EarlyContracts {
     private static final int HOURS_A_DAY = 24;
-    private static final DateTimeFormatter MONTH = DateTimeFormatter.ofPattern("MMMyy", Locale.ENGLISH);
+
 
     private final OperatorClient operator;
     private final InstrumentView month;
@@ -47,7 +46,7 @@ public final class EarlyContracts {
             throw wrong(of.symbol() + " is no computing: that alone is delivered");
         }
         int units = gpusPerLot * HOURS_A_DAY * (of.lastFixingDay() - of.firstFixingDay() + 1);
-        String symbol = name("DLV");
+        String symbol = InstrumentNames.monthFuture(month.product.spec.code() + ".DLV", lastTrading);
         operator.send(
                 symbol,
                 operator.client()
@@ -69,8 +68,10 @@ public final class EarlyContracts {
 
     /** Sends those of the call and the put at each strike. @return their names, such as {@code H100.FEB27-29JAN27-2d50-C} */
     public List<String> options(List<Long> strikesMicros, ExerciseStyle style) {
-        String series = name(
-                MONTH.format(LocalDate.ofEpochDay(month.spec.firstFixingDay())).toUpperCase(Locale.ROOT));
+        String series = InstrumentNames.futureOptions(
+                month.product.spec.code(),
+                YearMonth.from(LocalDate.ofEpochDay(month.spec.firstFixingDay())),
+                lastTrading);
         List<String> symbols = new ArrayList<>();
         for (long strikeMicros : strikesMicros) {
             for (OptionType type : OptionType.values()) {
@@ -91,10 +92,6 @@ public final class EarlyContracts {
             }
         }
         return symbols;
-    }
-
-    private String name(String family) {
-        return InstrumentNames.monthFuture(month.product.spec.code() + "." + family, lastTrading);
     }
 
     private static OperatorError wrong(String message) {
