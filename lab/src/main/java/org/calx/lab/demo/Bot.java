@@ -5,7 +5,4 @@ interface Bot {
 
     /** Takes a turn: at most a few commands, sent through its desk. */
     void act();
-
-    /** Its account as it sees it. */
-    BotAccount account();
 }

@@ -37,6 +37,11 @@ final class BotAccount {
         return Optional.empty();
     }
 
+    /** How many orders work. */
+    int orders() {
+        return view().openOrders().size();
+    }
+
     /** Signed position. */
     long positionLots(InstrumentView instrument) {
         return view().position(instrument).lots();

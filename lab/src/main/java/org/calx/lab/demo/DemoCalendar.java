@@ -16,7 +16,7 @@ import org.calx.view.MarketView;
 /**
  * The demo's calendar, in venue time: both markets trade Monday to Friday. From midnight on they collect orders for the opening auction,
  * and open at {@value #OPEN_PERCENT} % of the day. The settlement window begins at
- * {@value #SETTLEMENT_PERCENT} % of the day and they close at {@value #CLOSED_PERCENT} %.
+ * {@value #SETTLEMENT_PERCENT} % of the day, for power with an auction, and they close at {@value #CLOSED_PERCENT} %.
  */
 public final class DemoCalendar {
     static final int OPEN_PERCENT = 6;
@@ -29,16 +29,17 @@ public final class DemoCalendar {
     /** A longer day opens at midnight without an auction: nobody waits minutes for the first trade. */
     private static final Duration LONGEST_WITH_AUCTION = Duration.ofMinutes(5);
 
-    private static final int CALL_PERCENT = 5;
+    private static final Duration CALL = Duration.ofDays(1).dividedBy(20);
     private static final Duration LONGEST_CALL = Duration.ofMinutes(5);
 
-    static final MarketCalendar MARKET = market(LocalTime.MIDNIGHT);
-    private static final MarketCalendar WITH_AUCTION = market(percent(OPEN_PERCENT));
+    static final MarketCalendar MARKET = market(LocalTime.MIDNIGHT, Duration.ZERO);
+    private static final MarketCalendar WITH_AUCTION = market(percent(OPEN_PERCENT), Duration.ZERO);
+    private static final MarketCalendar WITH_TWO_AUCTIONS = market(percent(OPEN_PERCENT), CALL);
 
     private DemoCalendar() {}
 
     /** From midnight to the opening orders are collected for an auction. */
-    private static MarketCalendar market(LocalTime opens) {
+    private static MarketCalendar market(LocalTime opens, Duration closingCall) {
         return new MarketCalendar(
                 ZoneOffset.UTC,
                 new TradingHours(opens, percent(SETTLEMENT_PERCENT), percent(CLOSED_PERCENT)),
@@ -46,7 +47,7 @@ public final class DemoCalendar {
                 Set.of(),
                 Map.of(),
                 Duration.ZERO,
-                Duration.between(LocalTime.MIDNIGHT, opens));
+                Duration.between(LocalTime.MIDNIGHT, opens), closingCall);
     }
 
     /** The hours of the markets, without what they list. */
@@ -56,17 +57,15 @@ public final class DemoCalendar {
 
     /** @param dayNs real length of a day */
     static VenueCalendar withProducts(Map<String, ProductMonths> products, long dayNs) {
-        MarketCalendar market = dayNs > LONGEST_WITH_AUCTION.toNanos() ? MARKET : WITH_AUCTION;
-        return new VenueCalendar(Map.of(COMPUTE, market, POWER, market), products);
+        boolean isLong = dayNs > LONGEST_WITH_AUCTION.toNanos();
+        return new VenueCalendar(
+                Map.of(COMPUTE, isLong ? MARKET : WITH_AUCTION, POWER, isLong ? MARKET : WITH_TWO_AUCTIONS), products);
     }
 
     /** How long a month whose price runs collects orders by itself, in venue time: as long as others can see it, and minutes in a long day. */
     static long volatilityCallNs(long dayNs) {
         boolean isLong = dayNs > LONGEST_WITH_AUCTION.toNanos();
-        return (isLong
-                        ? LONGEST_CALL
-                        : Duration.ofDays(1).multipliedBy(CALL_PERCENT).dividedBy(100))
-                .toNanos();
+        return (isLong ? LONGEST_CALL : CALL).toNanos();
     }
 
     /** Whether it is one of the demo's markets. */

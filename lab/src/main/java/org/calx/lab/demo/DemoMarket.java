@@ -1,5 +1,7 @@
 package org.calx.lab.demo;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +18,6 @@ import org.calx.maker.Maker;
 import org.calx.maker.MakerSettings;
 import org.calx.maker.Pace;
 import org.calx.maker.QuoteProtection;
-import org.calx.model.Side;
 import org.calx.view.Detail;
 import org.calx.view.VenueMirror;
 import org.calx.view.duty.DutyDay;
@@ -148,41 +149,20 @@ public final class DemoMarket implements AutoCloseable {
                 .forEach(index -> {
                     products.add(DemoProduct.perpetual(products.size() + 1, index));
                     products.add(DemoProduct.inRenminbi(products.size() + 1, index));
+                    products.add(DemoProduct.quanto(products.size() + 1, prices.power()));
                 });
         return products;
     }
 
     private void addBots(Connector connector, SplittableRandom random) {
-        Sentiment sentiment = new Sentiment(random.split());
+        Map<DemoParticipant, OrderDesk> desks = new HashMap<>();
         for (DemoParticipant participant : DemoRoster.BOTS) {
             ExchangeClient client = connector.connect(participant.senderId(), null);
             clients.add(client);
-            OrderDesk desk = new OrderDesk(client, new BotAccount(participant.accountId(), venue), statistics);
-            bots.add(bot(participant, desk, sentiment, random.split()));
+            desks.put(participant, new OrderDesk(client, participant.accountId(), venue, statistics));
         }
-    }
-
-    private Bot bot(DemoParticipant participant, OrderDesk desk, Sentiment sentiment, SplittableRandom random) {
-        if (participant == DemoRoster.CLOUD) {
-            return new HedgingBot(desk, venue, sentiment, Side.SELL, random);
-        }
-        if (participant == DemoRoster.LAB) {
-            return new HedgingBot(desk, venue, sentiment, Side.BUY, random);
-        }
-        if (participant == DemoRoster.FUND || participant == DemoRoster.DESK) {
-            return new TakingBot(desk, venue, random);
-        }
-        return new QuotingBot(desk, venue, sentiment, random, distanceTicks(participant));
-    }
-
-    private static long distanceTicks(DemoParticipant maker) {
-        if (maker == DemoRoster.EAST) {
-            return 1;
-        }
-        if (maker == DemoRoster.WEST) {
-            return 3;
-        }
-        return maker == DemoRoster.FAR ? 6 : 0;
+        DemoBots programs = new DemoBots(desks, venue, new Sentiment(random.split()));
+        DemoRoster.BOTS.forEach(participant -> bots.add(programs.of(participant, random.split())));
     }
 
     /** Works until {@link #stop}. @param nanoClock a clock that never goes back, such as {@code System::nanoTime} */

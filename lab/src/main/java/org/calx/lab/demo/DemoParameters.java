@@ -1,5 +1,9 @@
 package org.calx.lab.demo;
 
+import org.calx.model.MatchingAlgorithm;
+import org.calx.model.MatchingRules;
+import org.calx.model.BlockRules;
+import java.util.Optional;
 import java.time.YearMonth;
 import java.util.List;
 import org.calx.model.Currency;
@@ -24,6 +28,14 @@ final class DemoParameters {
     private static final int MARK_STALE_DAYS = 3;
     private static final int STATIC_RANGE_BPS = 500;
     private static final int DYNAMIC_RANGE_BPS = 300;
+    private static final int DAILY_LIMIT_BPS = 1_500;
+    private static final int WIDENED_LIMIT_BPS = 2_500;
+    private static final int VOLATILE_LIMIT_BPS = 1_000;
+    private static final String PRO_RATA_PRODUCT = "H200";
+    private static final long LEAST_SHARE_LOTS = 2;
+    private static final long TOP_ORDER_LOTS = 10;
+    private static final long BLOCK_LOTS = 20;
+    private static final long CONFIRM_NS = 300_000_000_000L;
     private static final long COMPUTE_VALUE_MICROS = 3_000_000_000_000L;
     private static final long POWER_VALUE_MICROS = 50_000_000_000_000L;
 
@@ -96,13 +108,30 @@ final class DemoParameters {
     }
 
     /**
-     * What protects a product's market: an order's value, and auctions of single months where prices run. No daily limits, since who tries the
-     * market rests orders far from it.
+     * What protects a product's market: an order's value, and auctions of single months where prices run. Daily limits are for the months in
+     * renminbi alone, since who tries the market rests orders far from it.
      */
     static MarketGuards guards(DemoProduct product, long dayNs) {
-        return MarketGuards.none(product.spec().productId())
+        long callNs = DemoCalendar.volatilityCallNs(dayNs);
+        MarketGuards guards = MarketGuards.none(product.spec().productId())
                 .withMaxOrderValue(product.isCompute() ? money(product) * COMPUTE_VALUE_MICROS : POWER_VALUE_MICROS)
-                .withVolatilityCalls(STATIC_RANGE_BPS, DYNAMIC_RANGE_BPS, DemoCalendar.volatilityCallNs(dayNs));
+                .withVolatilityCalls(STATIC_RANGE_BPS, DYNAMIC_RANGE_BPS, callNs);
+        return product.isByPercentage()
+                ? guards.withDailyLimits(DAILY_LIMIT_BPS, WIDENED_LIMIT_BPS, callNs).withVolatileLimit(VOLATILE_LIMIT_BPS)
+                : guards;
+    }
+
+    /** One product is matched pro rata, with a top order. */
+    static Optional<MatchingRules> matching(DemoProduct product) {
+        return Optional.of(new MatchingRules(
+                        product.spec().productId(), MatchingAlgorithm.PRO_RATA, LEAST_SHARE_LOTS, TOP_ORDER_LOTS))
+                .filter(_ -> product.spec().code().equals(PRO_RATA_PRODUCT));
+    }
+
+    /** Months of computing in dollars may be traded beside the book, as far from the mark as orders may be. */
+    static Optional<BlockRules> blocks(DemoProduct product, ProductParameters parameters) {
+        return Optional.of(new BlockRules(product.spec().productId(), BLOCK_LOTS, parameters.bandTicks(), CONFIRM_NS))
+                .filter(_ -> product.isCompute() && !product.isDerived());
     }
 
     /**

@@ -1,5 +1,6 @@
 package org.calx.lab.demo;
 
+import java.time.temporal.ChronoUnit;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -96,11 +97,9 @@ final class DemoPrices implements DayWork {
                     : !date.equals(markedWithoutArray.get(spec.instrumentId()));
             if (isOld || !isFresh(instrument)) {
                 LocalDate first = LocalDate.ofEpochDay(spec.firstFixingDay());
-                long monthMicros = meanMicros(
-                        product,
-                        first,
-                        spec.quarter() == null ? 1 : spec.quarter().monthIds().length,
-                        date);
+                int months = (int) YearMonth.from(first)
+                        .until(YearMonth.from(LocalDate.ofEpochDay(spec.lastFixingDay())), ChronoUnit.MONTHS);
+                long monthMicros = meanMicros(product, first, 1 + months, date);
                 long markMicros = spec.isOption() ? options.markMicros(instrument, monthMicros) : monthMicros;
                 due.add(step(view.market, "mark of " + spec.symbol(), client -> {
                     markedWithoutArray.put(spec.instrumentId(), date);

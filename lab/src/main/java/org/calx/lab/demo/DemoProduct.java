@@ -1,12 +1,16 @@
 package org.calx.lab.demo;
 
+import org.calx.operations.calendar.FutureOptions;
+import org.calx.model.ExerciseStyle;
+import java.time.temporal.ChronoUnit;
+import java.time.Month;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.calx.index.BusinessCalendar;
 import org.calx.index.IndexReplay;
 import org.calx.index.PowerIndex;
@@ -29,7 +33,7 @@ import org.calx.operations.calendar.StripsAhead;
  * @param spec the product
  * @param index the benchmark behind it
  * @param curve where its marks come from
- * @param monthsListed contract months listed at any time, the front month included; 0 for a perpetual
+ * @param monthsListed contract months listed at any time, the front month included; 0 for a perpetual; a product with a year has all up to that year's end
  */
 record DemoProduct(ProductSpec spec, IndexReplay index, ForwardCurve curve, int monthsListed) implements ProductMonths {
 
@@ -45,15 +49,22 @@ record DemoProduct(ProductSpec spec, IndexReplay index, ForwardCurve curve, int 
     static final Map<String, OptionStrikes> OPTIONS =
             Map.of("B200", new OptionStrikes(2, 1, 500_000), "H100", new OptionStrikes(2, 1, 250_000));
 
-    /** The three nearest months of one product each trade against the next, and one product against another. */
+    /** The month after the front one has European options that are exercised into it. */
+    static final Map<String, FutureOptions> FUTURE_OPTIONS =
+            Map.of("H100", new FutureOptions(new OptionStrikes(1, 1, 250_000), ExerciseStyle.EUROPEAN));
+
+    /** Base power that pays dollars for what its index says in euros, so that it can trade against computing. */
+    static final String QUANTO_POWER = PowerIndex.BASE + ".USD";
+
+    /** The three nearest months of one product each trade against the next and against power, and one product against another. */
     static final Map<String, SpreadMonths> SPREADS =
-            Map.of("H100", new SpreadMonths(3, List.of()), "B200", new SpreadMonths(1, List.of("H100")));
+            Map.of("H100", new SpreadMonths(3, List.of(QUANTO_POWER)), "B200", new SpreadMonths(1, List.of("H100")));
 
     /** Products with futures on the rest of the month. */
     static final Set<String> RESTS_OF_MONTH = Set.of("H100");
 
-    /** Products whose next quarter is listed. */
-    static final Map<String, StripsAhead> STRIPS = Map.of("H200", new StripsAhead(1, 0));
+    /** One product has the next quarter, another the next year with all quarters up to its end. */
+    static final Map<String, StripsAhead> STRIPS = Map.of("H200", new StripsAhead(1, 0), "A100", new StripsAhead(8, 1));
 
     /** What the one perpetual is on, and the months in renminbi. */
     static final String MAIN_MODEL = "H100";
@@ -66,6 +77,7 @@ record DemoProduct(ProductSpec spec, IndexReplay index, ForwardCurve curve, int 
     private static final long CENT_MICROS = 10_000;
     private static final long PERPETUAL_TICK_MICROS = 1_000;
     private static final int RENMINBI_MONTHS = 2;
+    private static final int QUANTO_MONTHS = 2;
     private static final long RENMINBI_TICK_MICROS = 50_000;
     private static final PerpetualListing PERPETUAL = new PerpetualListing(1, new PerpetualTerms(50), 0);
 
@@ -108,6 +120,14 @@ record DemoProduct(ProductSpec spec, IndexReplay index, ForwardCurve curve, int 
         return new DemoProduct(spec, index, new PerpetualCurve(new ComputeCurve(index, CALENDAR)), 0);
     }
 
+    /** The nearest months of base power as a quanto: a dollar for each euro of the index, in the market of computing. */
+    static DemoProduct quanto(int productId, IndexReplay base) {
+        IndexReplay own = base.times(1, QUANTO_POWER);
+        ProductSpec spec = new ProductSpec(
+                productId, QUANTO_POWER, ProductClass.POWER, COMPUTE_MARKET, Currency.USD, CENT_MICROS, "MWh");
+        return new DemoProduct(spec, own, new PowerCurve(own), QUANTO_MONTHS);
+    }
+
     static DemoProduct power(int productId, IndexReplay index) {
         ProductSpec spec = new ProductSpec(
                 productId, index.indexName(), ProductClass.POWER, POWER_MARKET, Currency.EUR, CENT_MICROS, "MWh");
@@ -116,9 +136,13 @@ record DemoProduct(ProductSpec spec, IndexReplay index, ForwardCurve curve, int 
         return new DemoProduct(spec, index, curve, POWER_MONTHS);
     }
 
+    static boolean hasYears(String code) {
+        return STRIPS.getOrDefault(code, StripsAhead.NONE).years() > 0;
+    }
+
     /** Whether its figures are those of another product. */
     boolean isDerived() {
-        return spec.isPerpetual() || isByPercentage();
+        return spec.isPerpetual() || isByPercentage() || spec.code().equals(QUANTO_POWER);
     }
 
     /** Whether its margin is a percentage of its value, instead of the worst of scenarios. */
@@ -133,7 +157,8 @@ record DemoProduct(ProductSpec spec, IndexReplay index, ForwardCurve curve, int 
     @Override
     public List<YearMonth> on(LocalDate businessDate) {
         YearMonth front = YearMonth.from(businessDate);
-        return IntStream.range(0, monthsListed).mapToObj(front::plusMonths).toList();
+        long toEndOfNextYear = front.until(YearMonth.of(front.getYear() + 2, Month.JANUARY), ChronoUnit.MONTHS);
+        return LongStream.range(0, hasYears(spec.code()) ? toEndOfNextYear : monthsListed).mapToObj(front::plusMonths).toList();
     }
 
     @Override
@@ -144,6 +169,11 @@ record DemoProduct(ProductSpec spec, IndexReplay index, ForwardCurve curve, int 
     @Override
     public OptionStrikes options() {
         return OPTIONS.getOrDefault(spec.code(), OptionStrikes.NONE);
+    }
+
+    @Override
+    public FutureOptions futureOptions() {
+        return FUTURE_OPTIONS.getOrDefault(spec.code(), FutureOptions.NONE);
     }
 
     @Override
@@ -173,7 +203,11 @@ record DemoProduct(ProductSpec spec, IndexReplay index, ForwardCurve curve, int 
 
     /** Whether a day has a fixing: every day of base power, else those from Monday to Friday. */
     boolean isFixedOn(LocalDate day) {
-        return spec.code().equals(PowerIndex.BASE) || CALENDAR.isBusinessDay(day);
+        return isBase() || CALENDAR.isBusinessDay(day);
+    }
+
+    private boolean isBase() {
+        return spec.code().equals(PowerIndex.BASE) || spec.code().equals(QUANTO_POWER);
     }
 
     @Override
@@ -208,7 +242,7 @@ record DemoProduct(ProductSpec spec, IndexReplay index, ForwardCurve curve, int 
         return month.atDay(1)
                 .datesUntil(month.plusMonths(1).atDay(1))
                 .filter(this::isFixedOn)
-                .mapToInt(day -> spec.code().equals(PowerIndex.BASE) ? PowerIndex.hoursIn(day) : PEAK_HOURS)
+                .mapToInt(day -> isBase() ? PowerIndex.hoursIn(day) : PEAK_HOURS)
                 .sum();
     }
 }

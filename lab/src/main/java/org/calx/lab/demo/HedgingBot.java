@@ -14,7 +14,7 @@ import org.calx.view.VenueMirror;
 final class HedgingBot implements Bot {
 
     private static final int FRONT_PERCENT = 20;
-    private static final long COMPUTE_LOTS = 300;
+    static final long COMPUTE_LOTS = 300;
     private static final long POWER_LOTS = 40;
     private static final long MOST_LOTS = 5;
     private static final long CROSSING_TICKS = 8;
@@ -34,8 +34,7 @@ final class HedgingBot implements Bot {
         picker = new MonthPicker(venue, random, FRONT_PERCENT);
     }
 
-    @Override
-    public BotAccount account() {
+    private BotAccount account() {
         return desk.account();
     }
 

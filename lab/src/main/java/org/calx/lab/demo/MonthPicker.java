@@ -18,15 +18,22 @@ import org.calx.view.VenueMirror;
 final class MonthPicker {
 
     private static final Set<InstrumentKind> QUOTED =
-            EnumSet.of(InstrumentKind.MONTH_FUTURE, InstrumentKind.QUARTER_FUTURE, InstrumentKind.PERPETUAL);
+            EnumSet.of(InstrumentKind.MONTH_FUTURE, InstrumentKind.QUARTER_FUTURE, InstrumentKind.YEAR_FUTURE, InstrumentKind.PERPETUAL);
 
     private final VenueMirror venue;
     private final SplittableRandom random;
     private final int frontPercent;
+    private final boolean looksFar;
     private int next;
 
     /** @param frontPercent how often a front month is chosen, 0 to 100 */
     MonthPicker(VenueMirror venue, SplittableRandom random, int frontPercent) {
+        this(venue, random, frontPercent, false);
+    }
+
+    /** @param looksFar whether it also chooses the far months and quarters that are there for a year to turn into */
+    MonthPicker(VenueMirror venue, SplittableRandom random, int frontPercent, boolean looksFar) {
+        this.looksFar = looksFar;
         this.venue = venue;
         this.random = random;
         this.frontPercent = frontPercent;
@@ -85,8 +92,16 @@ final class MonthPicker {
         return venue.listings().live().stream()
                 .filter(instrument -> (instrument.isOpen() || instrument.isCall())
                         && instrument.hasMark()
-                        && QUOTED.contains(instrument.spec.kind()))
+                        && QUOTED.contains(instrument.spec.kind())
+                        && (looksFar || isNear(instrument)))
                 .toList();
+    }
+
+    /** What an operator has listed beyond the usual months is near too. */
+    private boolean isNear(InstrumentView instrument) {
+        return instrument.spec.kind() == InstrumentKind.YEAR_FUTURE
+                || !DemoProduct.hasYears(instrument.product.spec.code())
+                || monthsAhead(instrument) < DemoProduct.COMPUTE_MONTHS;
     }
 
     /** Months between the market's business date and the contract month; 0 for the front month. */

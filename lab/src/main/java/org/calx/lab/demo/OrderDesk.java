@@ -1,5 +1,10 @@
 package org.calx.lab.demo;
 
+import org.calx.view.VenueMirror;
+import org.calx.model.SelfMatch;
+import org.calx.model.ProtocolVersion;
+import org.calx.model.BlockTerms;
+import org.calx.api.client.OrderTerms;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.calx.api.client.CommandOutcome;
@@ -20,18 +25,23 @@ import org.calx.view.OrderView;
 final class OrderDesk {
 
     private static final int MAX_WAITING = 64;
+    /** How long a request for quotes stands, in log time. */
+    static final long REQUEST_NS = 10_000_000_000L;
+
     /** Turns for which an account counts as short of margin after a refusal for it. */
     private static final int SHORT_TURNS = 200;
 
     private final ExchangeClient client;
+    private final VenueMirror venue;
     private final BotAccount account;
     private final DemoStatistics statistics;
     private final TreeSet<Integer> waiting = new TreeSet<>();
     private final int[] shortTurns = new int[Currency.count()];
 
-    OrderDesk(ExchangeClient client, BotAccount account, DemoStatistics statistics) {
+    OrderDesk(ExchangeClient client, int accountId, VenueMirror venue, DemoStatistics statistics) {
         this.client = client;
-        this.account = account;
+        this.venue = venue;
+        account = new BotAccount(accountId, venue);
         this.statistics = statistics;
     }
 
@@ -52,20 +62,66 @@ final class OrderDesk {
         return account.isTight(currency);
     }
 
+    /** Whether the venue's protocol version has all kinds of orders, and trades beside the book. */
+    boolean hasAllOrders() {
+        return venue.venue().protocolVersion() >= ProtocolVersion.SPREADS_AND_PROTECTIONS.number();
+    }
+
+    /** The terms of an order that may take: it never trades with one of its own account. */
+    OrderTerms terms() {
+        return hasAllOrders() ? OrderTerms.NONE.withSelfMatch(SelfMatch.CANCEL_RESTING) : OrderTerms.NONE;
+    }
+
     /** An order that rests and never takes. */
     void quote(InstrumentView instrument, Side side, long priceTicks, long lots) {
-        send(instrument, side, OrderType.LIMIT, TimeInForce.DAY, true, priceTicks, lots);
+        quote(instrument, side, priceTicks, lots, OrderTerms.NONE);
+    }
+
+    void quote(InstrumentView instrument, Side side, long priceTicks, long lots, OrderTerms terms) {
+        send(instrument, side, OrderType.LIMIT, TimeInForce.DAY, true, priceTicks, lots, terms);
     }
 
     /** An order that takes up to its limit and never rests but in a call, where it waits for the auction. */
     void take(InstrumentView instrument, Side side, long priceTicks, long lots) {
         TimeInForce timeInForce = instrument.isCall() ? TimeInForce.DAY : TimeInForce.IMMEDIATE_OR_CANCEL;
-        send(instrument, side, OrderType.LIMIT, timeInForce, false, priceTicks, lots);
+        limit(instrument, side, timeInForce, priceTicks, lots, OrderTerms.NONE);
+    }
+
+    /** An order that takes up to its limit and then rests for the day. */
+    void rest(InstrumentView instrument, Side side, long priceTicks, long lots, OrderTerms terms) {
+        limit(instrument, side, TimeInForce.DAY, priceTicks, lots, terms);
+    }
+
+    void limit(InstrumentView instrument, Side side, TimeInForce timeInForce, long priceTicks, long lots, OrderTerms terms) {
+        send(instrument, side, OrderType.LIMIT, timeInForce, false, priceTicks, lots, terms);
     }
 
     /** An order that takes at the market, within the exchange's protection. */
-    void takeAtMarket(InstrumentView instrument, Side side, long lots) {
-        send(instrument, side, OrderType.MARKET, TimeInForce.IMMEDIATE_OR_CANCEL, false, 0, lots);
+    void takeAtMarket(InstrumentView instrument, Side side, long lots, OrderTerms terms) {
+        send(instrument, side, OrderType.MARKET, TimeInForce.IMMEDIATE_OR_CANCEL, false, 0, lots, terms);
+    }
+
+    /** Asks everybody for prices, without saying who asks or for which side. */
+    void ask(InstrumentView instrument, long lots) {
+        await(
+                instrument,
+                Side.BUY,
+                client.requestQuote(account.accountId(), instrument.spec.instrumentId(), 0, lots, REQUEST_NS, true));
+    }
+
+    /** Enters this side of a trade that was agreed outside the book; the other desk confirms it as soon as it is in. */
+    void agree(InstrumentView instrument, BlockTerms terms, long nonce, OrderDesk other) {
+        CompletableFuture<CommandOutcome> proposed = client.proposeBlock(account.accountId(), terms, 0, nonce);
+        await(instrument, terms.side(), proposed);
+        proposed.thenAccept(answer -> {
+            if (answer.reason() == RejectReason.NONE) {
+                other.confirm(instrument, answer.reference(), terms.opposite(), nonce);
+            }
+        });
+    }
+
+    private void confirm(InstrumentView instrument, long blockId, BlockTerms terms, long nonce) {
+        await(instrument, terms.side(), client.confirmBlock(account.accountId(), blockId, terms, 0, nonce));
     }
 
     /** New price and new remaining lots for a working order. */
@@ -87,7 +143,8 @@ final class OrderDesk {
             TimeInForce timeInForce,
             boolean postOnly,
             long priceTicks,
-            long lots) {
+            long lots,
+            OrderTerms terms) {
         OrderRequest order = new OrderRequest(
                 account.accountId(),
                 instrument.spec.instrumentId(),
@@ -99,7 +156,7 @@ final class OrderDesk {
                 lots,
                 "",
                 "");
-        await(instrument, side, client.submitOrder(order));
+        await(instrument, side, client.submitOrder(order.with(terms)));
     }
 
     private void await(InstrumentView instrument, Side side, CompletableFuture<CommandOutcome> outcome) {

@@ -33,17 +33,19 @@ final class QuotingBot implements Bot {
     private final SplittableRandom random;
     private final long distanceTicks;
 
-    /** @param distanceTicks how much further from the middle than the narrowest quotes */
-    QuotingBot(OrderDesk desk, VenueMirror venue, Sentiment sentiment, SplittableRandom random, long distanceTicks) {
+    /**
+     * @param distanceTicks how much further from the middle than the narrowest quotes
+     * @param looksFar whether it quotes the far months too, which nobody else does
+     */
+    QuotingBot(OrderDesk desk, VenueMirror venue, Sentiment sentiment, SplittableRandom random, long distanceTicks, boolean looksFar) {
         this.desk = desk;
         this.sentiment = sentiment;
         this.random = random;
         this.distanceTicks = distanceTicks;
-        picker = new MonthPicker(venue, random, FRONT_PERCENT);
+        picker = new MonthPicker(venue, random, FRONT_PERCENT, looksFar);
     }
 
-    @Override
-    public BotAccount account() {
+    private BotAccount account() {
         return desk.account();
     }
 

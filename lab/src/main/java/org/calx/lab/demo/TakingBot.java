@@ -7,28 +7,35 @@ import org.calx.model.Side;
 import org.calx.view.InstrumentView;
 import org.calx.view.VenueMirror;
 
-/** Trades at the market, now this way and now that, sometimes in spreads; beyond its largest position, or short of margin, only towards zero. */
+/** Trades at the market, now this way and now that, sometimes in spreads, and asks for quotes; beyond its largest position, or short of margin, only towards zero. */
 final class TakingBot implements Bot {
 
     private static final int FRONT_PERCENT = 70;
     private static final int OPTION_PERCENT = 15;
     private static final int SPREAD_PERCENT = 10;
+
+    /** How often it goes on where it has chosen computing against power, of which a lot is worth millions. */
+    private static final int POWER_SPREAD_PERCENT = 20;
+
+    private static final int ASKING_PERCENT = 3;
     private static final long COMPUTE_LOTS = 6;
     private static final long POWER_LOTS = 2;
     private static final long LARGEST_IN_ORDERS = 10;
 
     private final OrderDesk desk;
+    private final VenueMirror venue;
     private final MonthPicker picker;
     private final SplittableRandom random;
+    private long asksNextNs;
 
     TakingBot(OrderDesk desk, VenueMirror venue, SplittableRandom random) {
         this.desk = desk;
+        this.venue = venue;
         this.random = random;
         picker = new MonthPicker(venue, random, FRONT_PERCENT);
     }
 
-    @Override
-    public BotAccount account() {
+    private BotAccount account() {
         return desk.account();
     }
 
@@ -39,6 +46,10 @@ final class TakingBot implements Bot {
             picker.pickSpread().ifPresent(this::tradeSpread);
             return;
         }
+        if (chance >= 100 - ASKING_PERCENT && desk.hasAllOrders() && venue.logNowNs() >= asksNextNs) {
+            picker.pickOption().ifPresent(this::ask);
+            return;
+        }
         boolean isOption = chance < SPREAD_PERCENT + OPTION_PERCENT;
         (isOption ? picker.pickOption() : picker.pick())
                 .filter(InstrumentView::isOpen)
@@ -47,11 +58,21 @@ final class TakingBot implements Bot {
 
     /** Out of the leg in which it has more, into the other. */
     private void tradeSpread(InstrumentView spread) {
-        long more = account().positionLots(spread.legs().getFirst())
-                - account().positionLots(spread.legs().getLast());
+        boolean isLotForLot = spread.spec.spread().isLotForLot();
+        long more = isLotForLot
+                ? account().positionLots(spread.legs().getFirst()) - account().positionLots(spread.legs().getLast())
+                : PowerSpreadBot.heldLots(account(), spread);
         Side side = more > 0 || more == 0 && random.nextBoolean() ? Side.SELL : Side.BUY;
-        if (!desk.isBusy(spread, side) && !desk.isShortOfMargin(spread.product.spec.currency())) {
-            desk.takeAtMarket(spread, side, random.nextLong(1, COMPUTE_LOTS + 1));
+        boolean isWanted = isLotForLot || spread.book.best(side.opposite()) != null && random.nextInt(100) < POWER_SPREAD_PERCENT;
+        if (isWanted && !desk.isBusy(spread, side) && !desk.isShortOfMargin(spread.product.spec.currency())) {
+            desk.takeAtMarket(spread, side, isLotForLot ? random.nextLong(1, COMPUTE_LOTS + 1) : 1, desk.terms());
+        }
+    }
+
+    private void ask(InstrumentView option) {
+        if (!desk.isBusy(option, Side.BUY)) {
+            asksNextNs = venue.logNowNs() + OrderDesk.REQUEST_NS;
+            desk.ask(option, COMPUTE_LOTS);
         }
     }
 
@@ -72,7 +93,7 @@ final class TakingBot implements Bot {
         }
         if (!desk.isBusy(instrument, side)) {
             long lots = random.nextLong(1, mostLots + 1);
-            desk.takeAtMarket(instrument, side, reduce ? Math.min(lots, Math.abs(positionLots)) : lots);
+            desk.takeAtMarket(instrument, side, reduce ? Math.min(lots, Math.abs(positionLots)) : lots, desk.terms());
         }
     }
 }

@@ -1,5 +1,6 @@
 package org.calx.lab.demo;
 
+import org.calx.view.ProductView;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.ArrayList;
@@ -56,7 +57,7 @@ final class VenueSetup {
         steps.then("define markets", this::defineMarkets, RejectReason.ALREADY_DEFINED);
         steps.then("define products", this::defineProducts, RejectReason.ALREADY_DEFINED);
         steps.then("set parameters", batch -> setParameters(batch, dayNs));
-        steps.then("set guards", batch -> setGuards(batch, dayNs));
+        steps.then("set guards, matching and blocks", batch -> setGuards(batch, dayNs));
         steps.then("open accounts", this::openAccounts, RejectReason.ALREADY_DEFINED);
         steps.then("set duties", this::setDuties);
         steps.then("deposit", this::deposit);
@@ -157,6 +158,13 @@ final class VenueSetup {
             batch.add(
                     "guards of " + product.spec().code(),
                     operator.setMarketGuards(DemoParameters.guards(product, dayNs)));
+            ProductView view = venue.listings().product(product.spec().productId());
+            DemoParameters.matching(product)
+                    .filter(rules -> !rules.equals(view.matchingRules()))
+                    .ifPresent(rules -> batch.add("matching of " + view.spec.code(), operator.setMatchingRules(rules)));
+            DemoParameters.blocks(product, view.parameters())
+                    .filter(rules -> !rules.equals(view.blockRules()))
+                    .ifPresent(rules -> batch.add("blocks in " + view.spec.code(), operator.setBlockRules(rules)));
         }
     }
 

@@ -85,13 +85,13 @@ class DemoMarketTest {
         // hundredth of a tick.
         DemoReport report = fortnight().fourth();
         assertThat(report.daysClosed()).isEqualTo(4);
-        assertThat(months(report)).hasSize(7).contains(new DemoReport.ExpiryRow("H100-31JUL26", 3_354_500, 20));
+        assertThat(months(report)).hasSize(8).contains(new DemoReport.ExpiryRow("H100-31JUL26", 3_354_500, 20));
         assertThat(report.expiries()).anyMatch(row -> row.symbol().equals("DEBASE-31JUL26") && row.fixings() == 31);
         assertThat(report.instruments().stream()
                         .filter(row -> !row.expired() && !isOption(row) && !isSpread(row))
                         .map(DemoReport.InstrumentRow::symbol))
-                .hasSize(34)
-                .contains("H100-PERPETUAL", "H100.CNY-31AUG26", "H200-Q4.26")
+                .hasSize(53)
+                .contains("H100-PERPETUAL", "H100.CNY-31AUG26", "H200-Q4.26", "A100-Y27", "A100-31DEC27")
                 .contains("H100-31AUG26", "H100-29JAN27", "DEBASE-30OCT26", "DEPEAK-31AUG26");
     }
 
@@ -102,7 +102,7 @@ class DemoMarketTest {
                 .filter(row -> !row.expired() && !isOption(row) && !isSpread(row))
                 .toList();
         assertThat(report.instruments()).anyMatch(row -> isSpread(row) && row.trades() > 0);
-        assertThat(live).allMatch(row -> row.trades() > 0);
+        assertThat(live).allMatch(row -> row.trades() > 0 || row.symbol().matches("A100-.*[^Y]27"));
         assertThat(live).anyMatch(row -> row.symbol().equals("H100.10AUG-31AUG26"));
         for (String product : List.of("A100", "B200", "H100", "H200", "DEBASE", "DEPEAK")) {
             List<DemoReport.InstrumentRow> months = live.stream()
@@ -143,7 +143,7 @@ class DemoMarketTest {
         runFor(market, DAY_NS / 20);
         operator.close();
 
-        assertThat(months(market.report())).hasSize(7);
+        assertThat(months(market.report())).hasSize(8);
     }
 
     @Test

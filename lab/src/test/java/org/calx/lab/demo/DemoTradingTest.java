@@ -1,0 +1,115 @@
+package org.calx.lab.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.calx.api.client.ExchangeClient;
+import org.calx.api.client.SequencedClient;
+import org.calx.api.event.ExchangeEvent;
+import org.calx.cluster.InProcessExchange;
+import org.calx.index.ReferencePrices;
+import org.calx.model.BlockKind;
+import org.calx.model.CancelReason;
+import org.calx.model.MarketPhase;
+import org.calx.model.MatchingAlgorithm;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** What a visitor finds in two days of the demo: each kind of contract trades, and each way to trade is used. */
+class DemoTradingTest {
+    private static final long DAY_NS = 40_000_000_000L;
+    private static final long STEP_NS = 20_000_000;
+    private static final List<ExchangeEvent> EVENTS = new ArrayList<>();
+    private static DemoReport report;
+
+    @BeforeAll
+    static void runTwoDays() {
+        AtomicLong nowNs = new AtomicLong();
+        InProcessExchange exchange = new InProcessExchange(() -> 1_785_000_000_000_000_000L + nowNs.get());
+        Connector connector = (senderId, key) -> {
+            ExchangeClient client = new SequencedClient(senderId, 1, key, exchange, exchange.feed(0));
+            if (senderId == DemoRoster.OPERATOR_SENDER) {
+                client.addReader((sequence, timestampNs, last, event) -> EVENTS.add(event));
+            }
+            return client;
+        };
+        DemoRoster roster = new DemoRoster(List.of(), List.of(), DemoKeys.generate());
+        try (DemoMarket market =
+                new DemoMarket(connector, ReferencePrices.builtIn(), roster, new DemoConfig(DAY_NS, 7, 180), _ -> {})) {
+            while (nowNs.get() < 2 * DAY_NS) {
+                market.doWork(nowNs.addAndGet(STEP_NS));
+            }
+            report = market.report();
+        }
+    }
+
+    private static <E extends ExchangeEvent> Stream<E> told(Class<E> kind) {
+        return EVENTS.stream().filter(kind::isInstance).map(kind::cast);
+    }
+
+    @Test
+    void everyKindOfContractTrades() {
+        assertThat(report.instruments())
+                .filteredOn(row -> row.trades() > 0)
+                .extracting(DemoReport.InstrumentRow::symbol)
+                .contains("H100-31AUG26", "H200-Q4.26", "A100-Y27", "H100-PERPETUAL", "H100.CNY-31AUG26")
+                .contains("DEBASE-31AUG26", "DEPEAK-31AUG26", "H100-31AUG26_30SEP26", "B200_H100-31JUL26")
+                .anyMatch(symbol -> symbol.startsWith("H100_DEBASE.USD-"))
+                .anyMatch(symbol -> symbol.matches("H100-31AUG26-.*-C"));
+    }
+
+    @Test
+    void europeanOptionsOnAugustEndWithJuly() {
+        assertThat(report.instruments())
+                .filteredOn(row -> row.symbol().equals("H100.AUG26-31JUL26-3d25-C"))
+                .singleElement()
+                .matches(row -> row.markMicros() > 0);
+    }
+
+    @Test
+    void ordersWaitHideAndBringTheirExits() {
+        assertThat(told(ExchangeEvent.OrderTriggered.class)).isNotEmpty();
+        assertThat(told(ExchangeEvent.OrderShown.class)).isNotEmpty();
+        assertThat(told(ExchangeEvent.ExitEntered.class)).isNotEmpty();
+        assertThat(told(ExchangeEvent.AuctionChosen.class)).isNotEmpty();
+        assertThat(told(ExchangeEvent.OrderCancelled.class).map(ExchangeEvent.OrderCancelled::reason))
+                .contains(CancelReason.GOOD_TIL_DATE, CancelReason.SELF_MATCH, CancelReason.END_OF_DAY);
+    }
+
+    @Test
+    void hedgersTradeBesideTheBookAndTakersAskForQuotes() {
+        assertThat(told(ExchangeEvent.BlockTraded.class).map(ExchangeEvent.BlockTraded::kind))
+                .contains(BlockKind.values());
+        assertThat(told(ExchangeEvent.QuoteRequested.class)).isNotEmpty().allMatch(request -> request.anonymous());
+    }
+
+    @Test
+    void marketsHaveRulesOfTheirOwn() {
+        assertThat(told(ExchangeEvent.MatchingRulesSet.class).map(set -> set.rules().algorithm()))
+                .containsExactly(MatchingAlgorithm.PRO_RATA);
+        assertThat(told(ExchangeEvent.DailyLimitsSet.class)).anyMatch(limits -> limits.highestTicks() > 0);
+        assertThat(told(ExchangeEvent.MarketPhaseChanged.class)
+                        .filter(changed -> changed.marketId() == DemoProduct.POWER_MARKET)
+                        .map(ExchangeEvent.MarketPhaseChanged::phase))
+                .containsSequence(MarketPhase.AUCTION, MarketPhase.OPEN, MarketPhase.AUCTION, MarketPhase.CLOSING);
+    }
+
+    /** A program may be too late for a price or a phase, but none sends what the exchange never takes. */
+    @Test
+    void nothingIsRefusedForItsTerms() {
+        assertThat(report.operatorOutcomes()).containsOnlyKeys("NONE");
+        assertThat(report.botOutcomes().keySet())
+                .isSubsetOf(
+                        "NONE",
+                        "POST_ONLY_WOULD_TRADE",
+                        "NO_OPPOSITE_ORDERS",
+                        "MARKET_CLOSED",
+                        "UNKNOWN_ORDER",
+                        "INSTRUMENT_HALTED",
+                        "NOTHING_TO_REDUCE",
+                        "TIME_IN_FORCE_NOT_ALLOWED");
+    }
+}
