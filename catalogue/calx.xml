@@ -302,6 +302,10 @@
             <validValue name="CLOSE_OUT" description="Ends positions or deliveries without their holders.">54</validValue>
             <validValue name="CERTIFY_CAPACITY" description="Lets GPUs stand for deliveries.">55</validValue>
             <validValue name="METER_DELIVERY" description="Says what was delivered in an hour.">56</validValue>
+            <validValue name="FINISH_DAY_STEP" description="Says that a step of a day's end is done.">57</validValue>
+            <validValue name="WAIVE_DAY_STEP" description="Lets a day's end go on without a step.">58</validValue>
+            <validValue name="SET_PAYMENT_TERM" description="Sets after how many days a product's settlements can be paid out.">59</validValue>
+            <validValue name="SET_HEDGER" description="Recognises an account as a hedger in a product.">60</validValue>
         </enum>
         <enum name="ParameterStatus" encodingType="uint8" description="What became of a staged set of margin parameters.">
             <validValue name="APPROVED" description="Two operators have ordered it: it waits for its date.">0</validValue>
@@ -380,6 +384,13 @@
             <validValue name="BACKSTOP" description="A backstop participant has taken it from an account without margin.">3</validValue>
             <validValue name="TEAR_UP" description="It was ended with a defaulter's.">4</validValue>
             <validValue name="FORCED_REDUCTION" description="It was reduced after a close at a daily limit.">5</validValue>
+        </enum>
+        <enum name="DayEndStep" encodingType="uint8" description="What follows a market's variation, in this order.">
+            <validValue name="CALLS" description="Accounts that lack margin after variation are called.">0</validValue>
+            <validValue name="COLLATERAL" description="Collateral has the date's prices, and who lacks margin at them is called.">1</validValue>
+            <validValue name="FUND" description="The default fund is sized, and members have paid their parts.">2</validValue>
+            <validValue name="STATEMENTS" description="Every account's statement is written.">3</validValue>
+            <validValue name="RECONCILIATION" description="The books agree with themselves and with the bank. The last step.">4</validValue>
         </enum>
         <enum name="DeliveryStatus" encodingType="uint8" description="How far a delivery is.">
             <validValue name="RUNNING" description="Hours are still to be metered.">0</validValue>
@@ -2252,5 +2263,53 @@
         <field name="failedGpuHours" id="11" type="int64" description="That were settled in cash."/>
         <field name="escrowMicros" id="12" type="int64" description="Bonds, prepayment, and what waits to be paid to the seller."/>
         <field name="status" id="13" type="DeliveryStatus"/>
+    </sbe:message>
+    <sbe:message name="FinishDayStep" id="297" sinceVersion="11" description="Says that a step of a settled market's end of day is done." calx:operator="true" calx:home="ClearingOrder" calx:protocol="MEMBERS_AND_DELIVERY">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="marketId" id="2" type="int32"/>
+        <field name="businessDay" id="3" type="int32" description="Days since 1970-01-01."/>
+        <field name="step" id="4" type="DayEndStep"/>
+    </sbe:message>
+    <sbe:message name="WaiveDayStep" id="298" sinceVersion="11" description="Lets a settled market's end of day go on after a step that is not done." calx:operator="true" calx:home="ClearingOrder" calx:protocol="MEMBERS_AND_DELIVERY">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="marketId" id="2" type="int32"/>
+        <field name="businessDay" id="3" type="int32" description="Days since 1970-01-01."/>
+        <field name="step" id="4" type="DayEndStep"/>
+    </sbe:message>
+    <sbe:message name="SetPaymentTerm" id="299" sinceVersion="11" description="Says after how many days what a product's settlements bring can be paid out." calx:operator="true" calx:home="ClearingOrder" calx:protocol="MEMBERS_AND_DELIVERY">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="productId" id="2" type="int32"/>
+        <field name="paymentDays" id="3" type="int32" description="Calendar days after the business date, 0 to 30."/>
+    </sbe:message>
+    <sbe:message name="SetHedger" id="300" sinceVersion="11" description="Recognises an account as a hedger in a product, or no longer." calx:operator="true" calx:home="ClearingOrder" calx:protocol="MEMBERS_AND_DELIVERY">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="accountId" id="2" type="int32"/>
+        <field name="productId" id="3" type="int32"/>
+        <field name="hedger" id="4" type="BooleanType"/>
+    </sbe:message>
+    <sbe:message name="DayStepFinished" id="301" sinceVersion="11" description="A market's end of day is past a step. State images tell the last one again.">
+        <field name="envelope" id="1" type="eventEnvelope"/>
+        <field name="marketId" id="2" type="int32"/>
+        <field name="businessDay" id="3" type="int32" description="Days since 1970-01-01."/>
+        <field name="step" id="4" type="DayEndStep"/>
+        <field name="waived" id="5" type="BooleanType" description="Whether two operators have ordered it in place of the step."/>
+    </sbe:message>
+    <sbe:message name="PaymentTermSet" id="302" sinceVersion="11" description="After how many days what a product's settlements bring can be paid out.">
+        <field name="envelope" id="1" type="eventEnvelope"/>
+        <field name="productId" id="2" type="int32"/>
+        <field name="paymentDays" id="3" type="int32" description="Calendar days after the business date."/>
+    </sbe:message>
+    <sbe:message name="PaymentDeferred" id="303" sinceVersion="11" description="What settlements have booked to an account's cash for a later day of payment.">
+        <field name="envelope" id="1" type="eventEnvelope"/>
+        <field name="accountId" id="2" type="int32"/>
+        <field name="currency" id="3" type="Currency"/>
+        <field name="dueDay" id="4" type="int32" description="Days since 1970-01-01."/>
+        <field name="amountMicros" id="5" type="int64" description="In all for that day, below zero for losses; 0 once the day has come."/>
+    </sbe:message>
+    <sbe:message name="HedgerSet" id="304" sinceVersion="11" description="Whether an account is a hedger in a product.">
+        <field name="envelope" id="1" type="eventEnvelope"/>
+        <field name="accountId" id="2" type="int32"/>
+        <field name="productId" id="3" type="int32"/>
+        <field name="hedger" id="4" type="BooleanType"/>
     </sbe:message>
 </sbe:messageSchema>

@@ -9,6 +9,7 @@ import org.calx.model.BlockKind;
 import org.calx.model.BlockRules;
 import org.calx.model.BlockTerms;
 import org.calx.model.Currency;
+import org.calx.model.DayEndStep;
 import org.calx.model.ErrorTrade;
 import org.calx.model.FeeTier;
 import org.calx.model.HaltSubject;
@@ -71,6 +72,9 @@ final class DayBesideTheBook {
         done(day.gateway, c -> c.transferCash(1, 1, 2, 3_000_000, Currency.USD, TransferPurpose.MARGIN));
         done(day.gateway, c -> c.setBackstop(1, 1, 10, 200));
         day.both(c -> c.certifyCapacity(1, 1, 8));
+        day.both(c -> c.setHedger(1, 1, true));
+        day.both(c -> c.setPaymentTerm(1, 2));
+        done(day.first, c -> c.waiveDayStep(1, DAY, DayEndStep.FUND));
         done(day.first, c -> c.setSettlementPrice(1, DAY, 2_500_000));
         done(day.first, c -> c.callBackstops(2, 1, 300));
         done(day.first, c -> c.tearUp(2, 1));

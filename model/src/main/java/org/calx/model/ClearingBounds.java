@@ -34,7 +34,7 @@ public final class ClearingBounds {
     /** Most hours within which a shortfall of a delivery may be made up. */
     public static final int MAX_CURE_HOURS = 72;
 
-    /** Most days after which delivered hours are paid. */
+    /** Most days after which delivered hours, or a product's settlements, are paid. */
     public static final int MAX_PAYMENT_DAYS = 30;
 
     private ClearingBounds() {}

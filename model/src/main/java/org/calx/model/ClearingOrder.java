@@ -1,6 +1,6 @@
 package org.calx.model;
 
-/** What operators order about members, exercise, close-outs and delivery. */
+/** What operators order about members, exercise, close-outs, delivery and the end of a day. */
 public sealed interface ClearingOrder extends OperatorCommand.OfClearing {
 
     /**
@@ -139,6 +139,42 @@ public sealed interface ClearingOrder extends OperatorCommand.OfClearing {
         @Override
         public Privilege privilege() {
             return Privilege.CLOSE_OUT;
+        }
+    }
+
+    /** Says that a step of a settled market's end of day is done. From the first on, the market keeps its date until the last. */
+    record FinishDayStep(int marketId, int businessDay, DayEndStep step) implements ClearingOrder {
+        @Override
+        public Privilege privilege() {
+            return Privilege.FINISH_DAY_STEP;
+        }
+    }
+
+    /** Lets a settled market's end of day go on after a step that is not done. */
+    record WaiveDayStep(int marketId, int businessDay, DayEndStep step) implements ClearingOrder {
+        @Override
+        public Privilege privilege() {
+            return Privilege.WAIVE_DAY_STEP;
+        }
+    }
+
+    /**
+     * Says when what a product's settlements bring from now on can be paid out.
+     *
+     * @param paymentDays calendar days after the business date, 0 to 30
+     */
+    record SetPaymentTerm(int productId, int paymentDays) implements ClearingOrder {
+        @Override
+        public Privilege privilege() {
+            return Privilege.SET_PAYMENT_TERM;
+        }
+    }
+
+    /** Recognises an account as a hedger in a product, whom a forced reduction reaches last; or no longer. */
+    record SetHedger(int accountId, int productId, boolean hedger) implements ClearingOrder {
+        @Override
+        public Privilege privilege() {
+            return Privilege.SET_HEDGER;
         }
     }
 }

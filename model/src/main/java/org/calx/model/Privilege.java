@@ -120,7 +120,15 @@ public enum Privilege {
     /** Lets GPUs stand for deliveries. */
     CERTIFY_CAPACITY(2, SenderRole.OPERATOR),
     /** Says what was delivered in an hour. */
-    METER_DELIVERY(1, SenderRole.OPERATOR, SenderRole.SERVICE);
+    METER_DELIVERY(1, SenderRole.OPERATOR, SenderRole.SERVICE),
+    /** Says that a step of a day's end is done. */
+    FINISH_DAY_STEP(1, SenderRole.OPERATOR, SenderRole.SERVICE),
+    /** Lets a day's end go on without a step. */
+    WAIVE_DAY_STEP(2, SenderRole.OPERATOR),
+    /** Sets after how many days a product's settlements can be paid out. */
+    SET_PAYMENT_TERM(2, SenderRole.OPERATOR),
+    /** Recognises an account as a hedger in a product. */
+    SET_HEDGER(2, SenderRole.OPERATOR);
 
     private static final Privilege[] VALUES = values();
 

@@ -53,6 +53,7 @@ public final class AccountView {
     private final TreeMap<Long, List<ExchangeEvent.QuoteAnswered>> massQuotes = new TreeMap<>();
     private final OrderTraffic traffic = new OrderTraffic();
     private final CollateralView collateral = new CollateralView();
+    private final DeferredCash deferred = new DeferredCash();
     private final Map<Integer, QuoteGroupView> quoteGroups = new TreeMap<>();
     private long forgottenSequence;
     private final int closedKept;
@@ -296,6 +297,11 @@ public final class AccountView {
     /** What it has deposited as collateral. */
     public CollateralView collateral() {
         return collateral;
+    }
+
+    /** What of its cash is not due yet under a product's term of payment. */
+    public DeferredCash deferred() {
+        return deferred;
     }
 
     /** What covers margin: equity, and what the collateral counts for. */

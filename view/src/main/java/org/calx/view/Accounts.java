@@ -45,6 +45,7 @@ public final class Accounts {
             case ExchangeEvent.Posted e -> posted(e);
             case ExchangeEvent.RequirementChanged e -> requirementChanged(e);
             case ExchangeEvent.MarginCallChanged e -> called(e);
+            case ExchangeEvent.PaymentDeferred e -> defer(e);
             case ExchangeEvent.AccountOpened e ->
                 byId.computeIfAbsent(e.accountId(), id -> new AccountView(id, e.name(), detail));
             case ExchangeEvent.CancelOnDisconnectSet e -> {
@@ -78,6 +79,12 @@ public final class Accounts {
             }
         }
         return true;
+    }
+
+    private void defer(ExchangeEvent.PaymentDeferred event) {
+        AccountView account = get(event.accountId());
+        account.deferred().set(event);
+        changes.accounts.add(account);
     }
 
     private void quoteGroupSet(ExchangeEvent.QuoteGroupSet event) {

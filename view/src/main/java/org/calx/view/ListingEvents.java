@@ -48,6 +48,7 @@ final class ListingEvents {
                 changes.venue = true;
             }
             case ExchangeEvent.MarketPhaseChanged e -> changePhase(e, timestampNs);
+            case ExchangeEvent.DayStepFinished e -> listings.market(e.marketId()).setDayEnd(e);
             case ExchangeEvent.HaltSet e -> halt(e);
             case ExchangeEvent.ExerciseStyleSet e -> touch(e.instrumentId()).exerciseStyle = e.style();
             case ExchangeEvent.DeliveryTermsSet e -> touch(e.instrumentId()).deliveryTerms = e;
@@ -69,6 +70,7 @@ final class ListingEvents {
                 change(e.guards().productId()).setGuards(e.guards());
                 touchAll(e.guards().productId());
             }
+            case ExchangeEvent.PaymentTermSet e -> change(e.productId()).setPaymentDays(e.paymentDays());
             case ExchangeEvent.FeeTierSet e -> change(e.fees().productId()).setFeeTier(e.fees());
             case ExchangeEvent.BlockRulesSet e -> change(e.rules().productId()).setBlockRules(e.rules());
             case ExchangeEvent.MatchingRulesSet e ->

@@ -1,6 +1,9 @@
 package org.calx.view;
 
+import java.util.Optional;
+import org.calx.api.event.ExchangeEvent.DayStepFinished;
 import org.calx.api.event.ExchangeEvent.HaltSet;
+import org.calx.model.DayEndStep;
 import org.calx.model.MarketPhase;
 import org.calx.model.MarketSpec;
 
@@ -13,6 +16,7 @@ public final class MarketView {
     private int businessDay;
     private long haltedSinceNs;
     private String haltReason = "";
+    private DayStepFinished dayEnd;
 
     MarketView(MarketSpec spec) {
         this.spec = spec;
@@ -40,6 +44,20 @@ public final class MarketView {
     /** What the operator who has halted it wants everybody to read; empty for nothing. */
     public String haltReason() {
         return haltReason;
+    }
+
+    void setDayEnd(DayStepFinished finished) {
+        dayEnd = finished;
+    }
+
+    /** The last step of an end of day that it is past, of this date or an earlier one. */
+    public Optional<DayStepFinished> dayEnd() {
+        return Optional.ofNullable(dayEnd);
+    }
+
+    /** Whether the end of its present date is past this step. */
+    public boolean isPast(DayEndStep step) {
+        return dayEnd != null && dayEnd.businessDay() == businessDay && dayEnd.step().compareTo(step) >= 0;
     }
 
     /** What the market does at present. */

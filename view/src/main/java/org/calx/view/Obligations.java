@@ -14,6 +14,7 @@ import org.calx.api.event.ExchangeEvent.CapacityCertified;
 import org.calx.api.event.ExchangeEvent.DeliveryChanged;
 import org.calx.api.event.ExchangeEvent.ExerciseInstructed;
 import org.calx.api.event.ExchangeEvent.GiveUpChanged;
+import org.calx.api.event.ExchangeEvent.HedgerSet;
 import org.calx.model.DeliveryStatus;
 
 /** What binds accounts to each other beside their positions, each as the event that told it last. */
@@ -29,6 +30,7 @@ public final class Obligations {
     private final NavigableMap<Long, ExerciseInstructed> instructions = new TreeMap<>();
     private final NavigableMap<Long, BackstopSet> backstops = new TreeMap<>();
     private final NavigableMap<Long, CapacityCertified> capacities = new TreeMap<>();
+    private final NavigableMap<Long, HedgerSet> hedgers = new TreeMap<>();
 
     Obligations(Listings listings) {
         this.listings = listings;
@@ -42,6 +44,7 @@ public final class Obligations {
                 set(instructions, key(e.accountId(), e.instrumentId()), e, e.quantityLots() >= 0);
             case BackstopSet e -> set(backstops, key(e.accountId(), e.productId()), e, e.quantityLots() > 0);
             case CapacityCertified e -> set(capacities, key(e.accountId(), e.productId()), e, e.gpus() > 0);
+            case HedgerSet e -> set(hedgers, key(e.accountId(), e.productId()), e, e.hedger());
             case DeliveryChanged e -> change(e);
             case ExchangeEvent.InstrumentExpired e -> {
                 instructions.values().removeIf(given -> given.instrumentId() == e.instrumentId());
@@ -103,6 +106,11 @@ public final class Obligations {
     /** What it offers to take of those who cannot cover their margin. */
     public List<BackstopSet> backstops(int accountId) {
         return of(backstops, accountId);
+    }
+
+    /** All who are recognised as hedgers, by account and product. */
+    public Collection<HedgerSet> hedgers() {
+        return Collections.unmodifiableCollection(hedgers.values());
     }
 
     /** All certified GPUs, by account and product. */

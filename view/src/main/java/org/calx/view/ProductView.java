@@ -35,6 +35,7 @@ public final class ProductView {
     private volatile MatchingRules matchingRules;
     private volatile SpreadCharges spreads = SpreadCharges.NONE;
     private volatile HaltSet halt;
+    private volatile int paymentDays;
 
     ProductView(ProductSpec spec, MarketView market) {
         this.spec = spec;
@@ -142,5 +143,14 @@ public final class ProductView {
     /** What it charges beyond scanning risk; its parameters must have been set. */
     public ProductCharges charges() {
         return ProductCharges.of(parameters.calendarChargeMicros(), riskRules, spreads, policy);
+    }
+
+    void setPaymentDays(int days) {
+        paymentDays = days;
+    }
+
+    /** Calendar days after a business date from which what its settlement has brought can be paid out; 0 for at once. */
+    public int paymentDays() {
+        return paymentDays;
     }
 }

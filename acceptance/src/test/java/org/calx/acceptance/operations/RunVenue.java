@@ -14,12 +14,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.agrona.DirectBuffer;
 import org.calx.api.client.CommandLog;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.SequencedClient;
 import org.calx.api.event.ExchangeEvent;
+import org.calx.app.config.DayEndFile;
+import org.calx.app.operate.DayEndGates;
 import org.calx.cluster.InProcessExchange;
 import org.calx.model.Currency;
 import org.calx.model.Fixing;
@@ -40,6 +43,7 @@ import org.calx.operations.calendar.PerpetualListing;
 import org.calx.operations.calendar.SpreadMonths;
 import org.calx.operations.calendar.TradingHours;
 import org.calx.operations.calendar.VenueCalendar;
+import org.calx.operations.day.DayEnd;
 import org.calx.operations.day.DayListener;
 import org.calx.operations.day.DayPlan;
 import org.calx.operations.day.DayRunner;
@@ -61,6 +65,7 @@ final class RunVenue {
     private static final int POWER_PRODUCT = 3;
     private static final int OPERATOR = 1;
     private static final int SERVICE = 2;
+    private static final int SECOND_OPERATOR = 3;
     private static final long STEP_NS = 300_000_000_000L;
 
     private static final TradingHours HOURS = hours("17:00", "15:45", "16:00");
@@ -127,6 +132,7 @@ final class RunVenue {
     private int epoch;
     private ExchangeClient client;
     private DayRunner runner;
+    private DayEndFile dayEnd;
     private boolean imageRuns;
 
     /** A founded venue; nobody runs it yet. */
@@ -169,6 +175,7 @@ final class RunVenue {
             case ExchangeEvent.InstrumentListed(var instrument) -> note(at, "list " + instrument.symbol());
             case ExchangeEvent.SettlementPriceSet e -> note(at, "settle " + e.instrumentId());
             case ExchangeEvent.MarginCallChanged e -> note(at, "call " + e.accountId());
+            case ExchangeEvent.DayStepFinished e -> note(at, e.step() + (e.waived() ? " waived" : " done"));
             case ExchangeEvent.FundingPaid e -> note(at, "fund " + e.instrumentId());
             case ExchangeEvent.InstrumentExpired e -> note(at, "expire " + e.instrumentId());
             default -> {}
@@ -216,12 +223,27 @@ final class RunVenue {
                 CALENDAR);
     }
 
+    /** Runners that are started from now on end each day so, as an operator who may book the bank's entries. */
+    void endDaysBy(DayEndFile file) {
+        done(operator.registerSender(SECOND_OPERATOR, SenderRole.OPERATOR, 0));
+        dayEnd = file;
+    }
+
+    /** What the first operator has proposed, ordered by the one who runs the days. */
+    void second(Function<ExchangeClient, CompletableFuture<CommandOutcome>> command) {
+        CompletableFuture<CommandOutcome> sent = command.apply(client);
+        work();
+        client.poll();
+        done(sent);
+    }
+
     private void startRunner(CommandLog log, VenueCalendar calendar) {
         runner = null;
-        client = new SequencedClient(SERVICE, ++epoch, log, exchange.feed(exchange.lastEventSequence()));
+        client = new SequencedClient(dayEnd == null ? SERVICE : SECOND_OPERATOR, ++epoch, log, exchange.feed(exchange.lastEventSequence()));
         VenueMirror venue = new VenueMirror(Detail.ORDERS);
         OperatorClient.open(client, venue);
-        DayPlan plan = new DayPlan(venue, calendar, new DutyTiers(venue, exchange::feed));
+        DayEnd end = dayEnd == null ? DayEnd.NONE : DayEndGates.of(dayEnd, venue, exchange::feed, Runnable::run);
+        DayPlan plan = new DayPlan(venue, calendar, new DutyTiers(venue, exchange::feed), end);
         runner = new DayRunner(client, venue, plan, new VenueTime(venue)::now, new DayListener() {
             @Override
             public void onDone(DayStep step, Instant now) {
@@ -231,6 +253,11 @@ final class RunVenue {
             @Override
             public void onRefused(DayStep step, RejectReason reason) {
                 refused.add(step.name() + ": " + reason);
+            }
+
+            @Override
+            public void onHeld(DayStep step, String why) {
+                refused.add(step.name() + ": " + why);
             }
         });
     }

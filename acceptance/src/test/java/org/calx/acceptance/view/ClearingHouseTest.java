@@ -87,7 +87,9 @@ class ClearingHouseTest {
                 .forEach(rows::add);
         for (int id = 1; id <= RandomClearingHouse.ACCOUNTS; id++) {
             rows.add(List.of(known.giveUps(id), known.instructions(id), known.backstops(id)));
+            rows.add(mirror.accounts().get(id).deferred().byDay(Currency.USD));
         }
+        rows.add(mirror.listings().product(1).paymentDays());
         mirror.listings().instruments().forEach(each -> rows.add(each.exerciseStyle() + " " + each.deliveryTerms()));
         return rows;
     }

@@ -181,6 +181,7 @@ final class RandomClearingHouse {
             case 14 -> operator.certifyCapacity(account, 1, lots - 1);
             case 15 -> operator.endDelivery(random.nextInt(40), account);
             case 16 -> operator.setMark(FUTURE, random.nextLong(2_100_000, 2_900_000));
+            case 19 -> operator.setPaymentTerm(1, random.nextInt(3));
             case 17, 18 -> gateway.massCancel(account, 0);
             default ->
                 gateway.submitOrder(OrderRequest.limit(account, id, Side.of(random.nextInt(2)), ticks(id), lots)

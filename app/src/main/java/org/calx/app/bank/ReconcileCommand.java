@@ -93,7 +93,7 @@ public final class ReconcileCommand implements Callable<Integer> {
     }
 
     /** Whether the file's first character that shows is that of a tag. */
-    private static boolean isXml(Path file) {
+    static boolean isXml(Path file) {
         if (!Files.isRegularFile(file)) {
             throw new UserError(ExitCode.NOT_FOUND, "there is no file " + file);
         }
@@ -110,28 +110,10 @@ public final class ReconcileCommand implements Callable<Integer> {
 
     private static int book(BankStatement statement, List<Match> matches, OperatorClient operator) {
         for (Match match : matches) {
-            BankEntry entry = match.entry();
-            String what = statement.name() + ", " + entry.place();
-            if (match.kind() == Kind.DEPOSIT) {
+            if (match.isToBook()) {
                 operator.send(
-                        what,
-                        operator.client()
-                                .bookDeposit(
-                                        match.accountId(),
-                                        statement.currency(),
-                                        entry.amountMicros(),
-                                        entry.bookingDay(),
-                                        entry.reference()));
-            } else if (match.kind() == Kind.WITHDRAWAL) {
-                operator.send(
-                        what,
-                        operator.client()
-                                .settleWithdrawal(
-                                        match.accountId(),
-                                        match.withdrawalId(),
-                                        true,
-                                        entry.bookingDay(),
-                                        entry.reference()));
+                        statement.name() + ", " + match.entry().place(),
+                        match.book(statement.currency(), operator.client()));
             }
         }
         return operator.finish().done();

@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import org.calx.api.client.CommandOutcome;
+import org.calx.api.client.ExchangeClient;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.model.Currency;
 import org.calx.model.PaymentReference;
@@ -43,7 +46,18 @@ final class Reconciliation {
      * @param withdrawalId the withdrawal that it has paid, 0 for none
      * @param reason why it matches nothing, else empty
      */
-    record Match(BankEntry entry, Kind kind, int accountId, long withdrawalId, String reason) {}
+    record Match(BankEntry entry, Kind kind, int accountId, long withdrawalId, String reason) {
+        boolean isToBook() {
+            return kind == Kind.DEPOSIT || kind == Kind.WITHDRAWAL;
+        }
+
+        /** Sends what books a deposit or a withdrawal. */
+        CompletableFuture<CommandOutcome> book(Currency currency, ExchangeClient client) {
+            return kind == Kind.DEPOSIT
+                    ? client.bookDeposit(accountId, currency, entry.amountMicros(), entry.bookingDay(), entry.reference())
+                    : client.settleWithdrawal(accountId, withdrawalId, true, entry.bookingDay(), entry.reference());
+        }
+    }
 
     private Reconciliation(BankStatement statement, VenueMirror venue, boolean alsoAlike) {
         this.venue = venue;
@@ -75,7 +89,7 @@ final class Reconciliation {
     private Match unlessAlike(Match match) {
         BankEntry entry = match.entry();
         Optional<ExchangeEvent.BankEntryBooked> alike = fromOtherFiles.stream()
-                .filter(booked -> match.kind() == Kind.DEPOSIT || match.kind() == Kind.WITHDRAWAL)
+                .filter(booked -> match.isToBook())
                 .filter(booked -> booked.accountId() == match.accountId()
                         && booked.currency() == currency
                         && booked.amountMicros() == entry.amountMicros()

@@ -49,7 +49,7 @@ final class ClearingOptions {
     }
 
     /** An earlier venue might not even answer. */
-    private static OperatorClient checked(OperatorClient operator) {
+    static OperatorClient checked(OperatorClient operator) {
         int version = operator.venue().venue().protocolVersion();
         int needed = ProtocolVersion.MEMBERS_AND_DELIVERY.number();
         if (version < needed) {

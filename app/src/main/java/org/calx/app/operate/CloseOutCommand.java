@@ -1,6 +1,8 @@
 package org.calx.app.operate;
 
 import java.math.BigDecimal;
+import java.util.List;
+import org.calx.operations.manual.ManualDay;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -50,5 +52,21 @@ final class CloseOutCommand {
         int bps = OptionNumbers.bps("--loss", loss, 0);
         return venue.send(instrument, "instruments reduced", operator -> operator.client()
                 .forceReduction(ClearingOptions.instrumentId(operator, instrument), bps));
+    }
+
+    @Command(name = "hedger", description = "Recognise an account as a hedger, whom a forced reduction reaches last.")
+    int hedger(
+            @Mixin ClearingOptions venue,
+            @Option(names = "--account", required = true, paramLabel = "N", description = "Which.") int account,
+            @Option(names = "--product", required = true, paramLabel = "CODE", description = "In which.")
+                    String product,
+            @Option(names = "--lift", description = "No longer.") boolean lift) {
+        return venue.send("account " + account, "hedgers set", operator -> operator.client()
+                .setHedger(account, new ManualDay(operator).product(product).spec.productId(), !lift));
+    }
+
+    @Command(name = "hedgers", description = "List who is recognised as a hedger.")
+    int hedgers(@Mixin ClearingOptions venue) {
+        return venue.print(operator -> List.copyOf(operator.venue().obligations().hedgers()));
     }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import org.calx.model.ClearingBounds;
 import org.calx.operations.manual.EarlyContracts;
 import org.calx.operations.manual.ManualDay;
+import org.calx.view.InstrumentView;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -46,16 +47,20 @@ final class DeliveryCommand {
                             paramLabel = "N",
                             description = "To make up (default: 4).")
                     int cureHours,
-            @Option(names = "--payment-days", defaultValue = "0", paramLabel = "N", description = "T+N (default: 0).")
-                    int paymentDays) {
+            @Option(names = "--payment-days", paramLabel = "N", description = "T+N (default: the product's term).")
+                    Integer paymentDays) {
         int bondBps = OptionNumbers.bps("--bond", bond, 0);
         int penaltyBps = OptionNumbers.bps("--penalty", penalty, 0);
         OptionNumbers.within("--gpus", gpus, 1, MAX_GPUS_PER_LOT);
         OptionNumbers.within("--cure-hours", cureHours, 0, ClearingBounds.MAX_CURE_HOURS);
-        OptionNumbers.within("--payment-days", paymentDays, 0, ClearingBounds.MAX_PAYMENT_DAYS);
-        return venue.print(operator ->
-                List.of(new EarlyContracts(operator, ClearingOptions.instrument(operator, future), lastTrading)
-                        .forward(gpus, bondBps, penaltyBps, cureHours, paymentDays)));
+        if (paymentDays != null) {
+            OptionNumbers.within("--payment-days", paymentDays, 0, ClearingBounds.MAX_PAYMENT_DAYS);
+        }
+        return venue.print(operator -> {
+            InstrumentView month = ClearingOptions.instrument(operator, future);
+            int days = paymentDays == null ? month.product.paymentDays() : paymentDays;
+            return List.of(new EarlyContracts(operator, month, lastTrading).forward(gpus, bondBps, penaltyBps, cureHours, days));
+        });
     }
 
     @Command(name = "certify", description = "Let GPUs of a seller stand in place of its bond.")

@@ -40,6 +40,8 @@ import picocli.CommandLine.Spec;
             DeliveryCommand.class,
             ListOptionsCommand.class,
             SettlementPriceCommand.class,
+            DayEndCommand.class,
+            PaymentTermCommand.class,
             InterestCommand.class,
             WithdrawalsCommand.class,
             ReconcileCommand.class
@@ -54,7 +56,7 @@ public final class OperateCommand implements Runnable {
                 spec.commandLine(),
                 "status, halt, resume, approve, withdraw, kill-switch, liquidate, list, phase, settle, fund, expire,"
                         + " correct, matching, withdrawals, reconcile, calls, collateral, member, close-out, delivery,"
-                        + " list-options, settlement-price, interest, default or run is missing");
+                        + " list-options, settlement-price, day-end, payment-term, interest, default or run is missing");
     }
 
     @Command(

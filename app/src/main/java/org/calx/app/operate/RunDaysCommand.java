@@ -9,14 +9,17 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.calx.app.Ending;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.config.CalendarFile;
+import org.calx.app.config.DayEndFile;
 import org.calx.model.RejectReason;
 import org.calx.operations.calendar.VenueCalendar;
+import org.calx.operations.day.DayEnd;
 import org.calx.operations.day.DayListener;
 import org.calx.operations.day.DayPlan;
 import org.calx.operations.day.DayRunner;
@@ -36,12 +39,19 @@ import picocli.CommandLine.Option;
 @Command(name = "run", description = "Run a venue's days by its calendar, until it is told to end.")
 final class RunDaysCommand implements Callable<Integer> {
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final Executor BESIDE = work -> Thread.ofPlatform().daemon().start(work);
 
     @ArgGroup(exclusive = true)
     private VenueOptions given;
 
     @Option(names = "--calendar", required = true, paramLabel = "FILE", description = "The venue's calendar.")
     private Path file;
+
+    @Option(
+            names = "--day-end",
+            paramLabel = "FILE",
+            description = "What follows variation: calls, collateral, default fund, statements, reconciliation.")
+    private Path dayEndFile;
 
     @Option(
             names = "--liquidate-after",
@@ -54,6 +64,7 @@ final class RunDaysCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         VenueCalendar calendar = CalendarFile.read(file);
+        DayEndFile dayEnd = dayEndFile == null ? null : dayEnd(calendar);
         CountDownLatch stop = new CountDownLatch(1);
         Ending ending = Ending.on(stop::countDown);
         try (VenueConnection connection =
@@ -61,7 +72,10 @@ final class RunDaysCommand implements Callable<Integer> {
             OperatorClient operator = connection.operator();
             VenueMirror venue = operator.venue();
             check(calendar, venue.listings());
-            DayPlan plan = new DayPlan(venue, calendar, new DutyTiers(venue, connection::recording));
+            DayEnd end = dayEnd == null
+                    ? DayEnd.NONE
+                    : DayEndGates.of(dayEnd, ClearingOptions.checked(operator).venue(), connection::recording, BESIDE);
+            DayPlan plan = new DayPlan(venue, calendar, new DutyTiers(venue, connection::recording), end);
             DayRunner runner = new DayRunner(operator.client(), venue, plan, new VenueTime(venue)::now, new Printer());
             Liquidator liquidator = liquidateAfterMinutes == null
                     ? null
@@ -83,6 +97,14 @@ final class RunDaysCommand implements Callable<Integer> {
         } finally {
             ending.close();
         }
+    }
+
+    private DayEndFile dayEnd(VenueCalendar calendar) {
+        DayEndFile dayEnd = DayEndFile.read(dayEndFile);
+        if (!calendar.markets().containsKey(dayEnd.market())) {
+            throw new UserError(ExitCode.NOT_FOUND, dayEndFile + ": " + file + " has no market " + dayEnd.market());
+        }
+        return dayEnd;
     }
 
     private void check(VenueCalendar calendar, Listings listings) {
@@ -117,6 +139,11 @@ final class RunDaysCommand implements Callable<Integer> {
         @Override
         public void onRefused(DayStep step, RejectReason reason) {
             System.err.println("calx: " + step.name() + " is refused and will be tried again: " + reason.text());
+        }
+
+        @Override
+        public void onHeld(DayStep step, String why) {
+            System.err.println("calx: " + step.name() + " is held and will be tried again: " + why);
         }
     }
 }

@@ -9,6 +9,7 @@ import org.calx.app.UserError;
 import org.calx.risk.stress.GroupBook;
 import org.calx.risk.stress.StressScenario;
 import org.calx.risk.stress.StressTest;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -19,6 +20,9 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(name = "stress", description = "What groups lose beyond margin in scenarios, and what would break the fund.")
 public final class StressCommand implements Callable<Integer> {
     private static final int MAX_TOP = 100_000;
+
+    @ArgGroup(exclusive = true, multiplicity = "1")
+    private PositionSource source;
 
     @Mixin
     private StressInputs inputs = new StressInputs();
@@ -43,7 +47,7 @@ public final class StressCommand implements Callable<Integer> {
         if (!(largestMultiple > 0 && largestMultiple <= 1_000)) {
             throw new UserError(ExitCode.USAGE, "--largest-multiple is above 0 and at most 1000");
         }
-        StressTest test = inputs.read();
+        StressTest test = inputs.read(source);
         List<StressScenario> scenarios = inputs.scenarios();
         List<StressTest.Result> results = test.run(scenarios);
         ObjectNode root = JsonOutput.object();

@@ -9,12 +9,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import org.calx.app.CsvTable;
 import org.calx.app.ExitCode;
-import org.calx.app.StoppedNodes;
 import org.calx.app.UserError;
-import org.calx.app.operate.VenueAccess;
-import org.calx.app.operate.VenueConnection;
-import org.calx.cluster.DamagedFileException;
-import org.calx.cluster.StoppedNode;
 import org.calx.model.Currency;
 import org.calx.risk.addon.CloseOutCharge;
 import org.calx.risk.stress.FactorShift;
@@ -26,9 +21,6 @@ import org.calx.risk.stress.StressTest;
 import org.calx.risk.tail.Exposure;
 import org.calx.risk.tail.FactorHistory;
 import org.calx.risk.tail.ShiftKind;
-import org.calx.view.Detail;
-import org.calx.view.VenueMirror;
-import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ArrayNode;
@@ -39,24 +31,6 @@ final class StressInputs {
     private static final int MAX_COVER = 1_000;
     private static final List<String> SCENARIO_COLUMNS = List.of("scenario", "factor", "shift");
     private static final List<String> MARGIN_COLUMNS = List.of("group", "margin");
-
-    /** Whose positions: those of a file, or of an exchange. */
-    private static final class Source {
-        @Option(names = "--positions", paramLabel = "FILE", description = "CSV: positions with groups.")
-        private Path positions;
-
-        @Option(names = "--dir", paramLabel = "FOLDER", description = "Instead: data folder of a stopped exchange.")
-        private Path folder;
-
-        @Option(
-                names = "--config",
-                paramLabel = "FILE",
-                description = "Instead: a running exchange, as for operate: members, host, sender, key.")
-        private Path config;
-    }
-
-    @ArgGroup(exclusive = true, multiplicity = "1")
-    private Source source;
 
     @Option(names = "--currency", defaultValue = "USD", description = "Of an exchange's accounts (default: USD).")
     private Currency currency;
@@ -91,7 +65,7 @@ final class StressInputs {
     private Map<String, VenueBooks> ofVenue = Map.of();
 
     /** Reads and checks everything. */
-    StressTest read() {
+    StressTest read(PositionSource source) {
         if (cover < 1 || cover > MAX_COVER) {
             throw new UserError(ExitCode.USAGE, "--cover is from 1 to " + MAX_COVER);
         }
@@ -102,7 +76,7 @@ final class StressInputs {
         if (horizon < 1 || horizon > past.size()) {
             throw new UserError(ExitCode.USAGE, "--horizon is from 1 to the history's " + past.size() + " shifts");
         }
-        books = source.positions == null ? booksOfVenue(levels) : booksOfFile(levels);
+        books = source.file() == null ? booksOfVenue(source, levels) : booksOfFile(source.file(), levels);
         return new StressTest(past.factors(), levels.last(), books, cover);
     }
 
@@ -110,31 +84,37 @@ final class StressInputs {
         return books;
     }
 
-    private List<GroupBook> booksOfVenue(PastLevels levels) {
+    private List<GroupBook> booksOfVenue(PositionSource source, PastLevels levels) {
         if (margins != null) {
             throw new UserError(ExitCode.USAGE, "--margins is for positions of a file: an exchange knows its own");
         }
-        VenueMirror venue = new VenueMirror(Detail.ACCOUNTS);
-        if (source.folder != null) {
-            try (StoppedNode node = StoppedNodes.open(source.folder)) {
-                node.tellState(venue);
-            } catch (DamagedFileException e) {
-                throw new UserError(ExitCode.FAILED, "--dir: " + e.getMessage(), e);
-            }
-        } else {
-            try (VenueConnection connection =
-                    VenueConnection.open(VenueAccess.ofFile(source.config), Detail.ACCOUNTS)) {
-                venue = connection.operator().venue();
-            }
-        }
-        ofVenue = VenueBooks.of(venue, currency, levels);
-        Map<String, List<Exposure>> byGroup = new LinkedHashMap<>();
-        Map<String, Double> paid = new LinkedHashMap<>();
-        ofVenue.forEach((group, book) -> {
-            byGroup.put(group, book.exposures());
-            paid.put(group, book.margin());
-        });
-        return books(byGroup, paid, levels.last());
+        ofVenue = VenueBooks.of(source.venue(), currency, levels);
+        DepthFile depths = depths();
+        return ofVenue.entrySet().stream()
+                .map(entry -> book(entry.getKey(), entry.getValue(), depths, levels.last()))
+                .toList();
+    }
+
+    private GroupBook book(String group, VenueBooks book, DepthFile depths, double[] levels) {
+        return new GroupBook(
+                group,
+                book.exposures(),
+                book.margin(),
+                charge(book.exposures(), depths, levels),
+                book.clients().stream().map(client -> book(client.name(), client, depths, levels)).toList());
+    }
+
+    private DepthFile depths() {
+        return chargesCloseOut() ? DepthFile.read(closeOut.depth(), past) : null;
+    }
+
+    private CloseOutCharge charge(List<Exposure> exposures, DepthFile depths, double[] levels) {
+        return depths == null ? CloseOutCharge.NONE : depths.charge(exposures, levels, closeOut);
+    }
+
+    /** In which an exchange's accounts are looked at. */
+    Currency currency() {
+        return currency;
     }
 
     /** The number of the account that a group is, if it is one of an exchange. */
@@ -142,9 +122,9 @@ final class StressInputs {
         return ofVenue.containsKey(group) ? OptionalInt.of(ofVenue.get(group).accountId()) : OptionalInt.empty();
     }
 
-    private List<GroupBook> booksOfFile(PastLevels levels) {
-        List<Exposure> exposures = PositionFiles.exposures(source.positions, levels);
-        List<String> groups = PositionFiles.groups(source.positions);
+    private List<GroupBook> booksOfFile(Path positions, PastLevels levels) {
+        List<Exposure> exposures = PositionFiles.exposures(positions, levels);
+        List<String> groups = PositionFiles.groups(positions);
         Map<String, List<Exposure>> byGroup = new LinkedHashMap<>();
         for (int row = 0; row < groups.size(); row++) {
             byGroup.computeIfAbsent(groups.get(row), unused -> new ArrayList<>())
@@ -154,13 +134,13 @@ final class StressInputs {
     }
 
     private List<GroupBook> books(Map<String, List<Exposure>> byGroup, Map<String, Double> paid, double[] levels) {
-        DepthFile depths = chargesCloseOut() ? DepthFile.read(closeOut.depth(), past) : null;
+        DepthFile depths = depths();
         return byGroup.entrySet().stream()
                 .map(entry -> new GroupBook(
                         entry.getKey(),
                         entry.getValue(),
                         paid.getOrDefault(entry.getKey(), 0.0),
-                        depths == null ? CloseOutCharge.NONE : depths.charge(entry.getValue(), levels, closeOut)))
+                        charge(entry.getValue(), depths, levels)))
                 .toList();
     }
 

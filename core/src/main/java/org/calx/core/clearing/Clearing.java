@@ -79,7 +79,7 @@ public final class Clearing {
         holdings = margins.holdings();
         rates = margins.rates();
         CollateralRegister register = new CollateralRegister(limits.maxAccounts(), ledger, margins, events);
-        funds = new Funds(ledger, margins, register);
+        funds = new Funds(ledger, margins, register, new PaymentTerms(events));
         collateral = new Collateral(products, accounts, register, ledger, funds, margins, events);
         defaultFund = new DefaultFund(ledger, funds);
         payments = new Payments(accounts, ledger, funds, events);

@@ -9,11 +9,13 @@ final class Funds {
     private final Ledger ledger;
     private final Margins margins;
     private final CollateralRegister collateral;
+    final PaymentTerms terms;
 
-    Funds(Ledger ledger, Margins margins, CollateralRegister collateral) {
+    Funds(Ledger ledger, Margins margins, CollateralRegister collateral, PaymentTerms terms) {
         this.ledger = ledger;
         this.margins = margins;
         this.collateral = collateral;
+        this.terms = terms;
     }
 
     /** Cash plus the value of all positions at their valuation prices since the last settlement. */
@@ -56,9 +58,9 @@ final class Funds {
         return equity >= 0 && equity + counted >= margins.requirementMicros(accountId, currency);
     }
 
-    /** What an account can pay without lacking anything of what it must hold; unrealised gains are not paid out. */
+    /** What an account can pay without lacking anything of what it must hold; gains are not paid out before they are settled and due. */
     long freeMicros(int accountId, Currency currency) {
-        long cash = ledger.balanceMicros(accountId, currency);
+        long cash = ledger.balanceMicros(accountId, currency) - terms.heldMicros(accountId, currency);
         long equity = equityMicros(accountId, currency);
         if (collateral.countedMicros(accountId, currency) == 0) {
             return Math.min(equity - margins.requirementMicros(accountId, currency), cash);

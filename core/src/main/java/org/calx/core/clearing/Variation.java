@@ -116,6 +116,7 @@ public final class Variation {
             long owed = rates.valueMicros(instrumentId, positions.lots(row), fundingMicros);
             ledger.postSigned(JournalKind.FUNDING, HouseAccount.CLEARING, positions.accountId(row), currency, -owed);
             margins.noteCash(positions.accountId(row), currency);
+            defer(row, -owed);
         }
         checkBalanced(instrumentId, before);
     }
@@ -141,7 +142,19 @@ public final class Variation {
                 : kind.variationMicros(worth, openValue);
         ledger.postSigned(journal, HouseAccount.CLEARING, positions.accountId(row), rates.currency(instrumentId), paid);
         positions.addPaid(row, paid);
+        defer(row, paid);
         margins.holdings().settle(row, worth, paid);
+    }
+
+    private void defer(int row, long paidMicros) {
+        int id = positions.instrumentId(row);
+        int businessDay = instruments.prices().settledDay(id);
+        funds.terms.note(positions.accountId(row), instruments.productId(id), rates.currency(id), businessDay, paidMicros);
+    }
+
+    /** When what is paid here can leave an account. */
+    public PaymentTerms terms() {
+        return funds.terms;
     }
 
     private void tell(int row) {

@@ -3,6 +3,7 @@ package org.calx.core.defaults;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.calx.core.clearing.Transfers.Holder;
 import org.calx.margin.WideMath;
@@ -10,8 +11,11 @@ import org.calx.model.RiskRules;
 
 /** Whose lots are closed against their will. */
 public final class LotShares {
-    /** Least gain of each tier of a forced reduction, ten-thousandths of the price; the last tier is any gain. */
-    private static final int[] TIER_BPS = {600, 300, 0};
+    private static final List<Tier> TIERS =
+            List.of(new Tier(false, 600), new Tier(false, 300), new Tier(false, 0), new Tier(true, 600));
+
+    /** Who gives lots in a forced reduction. @param gainBps the least gain, ten-thousandths of the price; 0 for any */
+    private record Tier(boolean ofHedgers, int gainBps) {}
 
     private LotShares() {}
 
@@ -30,18 +34,21 @@ public final class LotShares {
     }
 
     /**
-     * Up to so many lots of those who have gained: all of a tier before any of the next, pro rata inside it.
+     * Up to so many lots of those who have gained: all of a tier before any of the next, pro rata inside it. Hedgers come after all others, and
+     * only with a large gain.
      *
      * @param lotMicros what a lot is worth at the price of the reduction
+     * @param isHedger by account
      */
-    public static long[] ofWinners(long lots, List<Holder> holders, long lotMicros) {
+    public static long[] ofWinners(long lots, List<Holder> holders, long lotMicros, IntPredicate isHedger) {
         long[] taken = new long[holders.size()];
         long left = lots;
-        for (int bps : TIER_BPS) {
+        for (Tier tier : TIERS) {
             long[] inTier = new long[taken.length];
             Arrays.setAll(
                     inTier,
-                    i -> hasMoved(holders.get(i), lotMicros, 1, bps)
+                    i -> isHedger.test(holders.get(i).accountId()) == tier.ofHedgers
+ && hasMoved(holders.get(i), lotMicros, 1, tier.gainBps)
                             ? Math.abs(holders.get(i).lots()) - taken[i]
                             : 0);
             long fromTier = Math.min(left, Arrays.stream(inTier).sum());

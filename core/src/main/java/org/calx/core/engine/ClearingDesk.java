@@ -3,12 +3,16 @@ package org.calx.core.engine;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import org.calx.core.clearing.ClearingTables;
+import org.calx.core.clearing.PaymentTerms;
 import org.calx.core.defaults.Backstops;
+import org.calx.core.defaults.Hedgers;
 import org.calx.core.delivery.Deliveries;
 import org.calx.core.member.GiveUps;
 import org.calx.core.member.Members;
+import org.calx.core.reference.Products;
 import org.calx.core.risk.PreTradeRisk;
 import org.calx.core.settlement.DailySettlement;
+import org.calx.core.settlement.DayEnds;
 import org.calx.core.settlement.Exercises;
 import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
@@ -17,21 +21,29 @@ import org.calx.model.ClearingOrder.AssignAccount;
 import org.calx.model.ClearingOrder.CallBackstops;
 import org.calx.model.ClearingOrder.CertifyCapacity;
 import org.calx.model.ClearingOrder.EndDelivery;
+import org.calx.model.ClearingOrder.FinishDayStep;
 import org.calx.model.ClearingOrder.ForceReduction;
 import org.calx.model.ClearingOrder.ListForward;
 import org.calx.model.ClearingOrder.ListFutureOption;
 import org.calx.model.ClearingOrder.MeterDelivery;
+import org.calx.model.ClearingOrder.SetHedger;
+import org.calx.model.ClearingOrder.SetPaymentTerm;
 import org.calx.model.ClearingOrder.SetSettlementPrice;
 import org.calx.model.ClearingOrder.TearUp;
+import org.calx.model.ClearingOrder.WaiveDayStep;
 import org.calx.model.RejectReason;
 
-/** Puts together what the clearing house does beside margin and variation: members, exercise, close-outs and delivery. */
+/** Puts together what the clearing house does beside margin and variation: members, exercise, close-outs, delivery, a day's end. */
 final class ClearingDesk {
     final Members members;
     final GiveUps giveUps;
     final Exercises exercises;
     final Backstops backstops;
     final Deliveries deliveries;
+    final DayEnds dayEnds;
+    final PaymentTerms paymentTerms;
+    private final Products products;
+    private final Hedgers hedgers;
     private final DailySettlement settlement;
     private final CloseOuts closeOuts;
 
@@ -55,7 +67,11 @@ final class ClearingDesk {
         backstops = new Backstops(tables, risk, isStopped);
         deliveries = new Deliveries(tables);
         settlement = venue.dailySettlement;
-        closeOuts = new CloseOuts(venue, tables, backstops);
+        hedgers = new Hedgers(tables);
+        closeOuts = new CloseOuts(venue, tables, backstops, hedgers);
+        dayEnds = new DayEnds(venue.markets, settlement, venue.events);
+        paymentTerms = venue.clearing.variation().terms();
+        products = venue.products;
     }
 
     /** Does it, or says why not and changes nothing. */
@@ -71,6 +87,13 @@ final class ClearingDesk {
             case CertifyCapacity c -> deliveries.certify(c);
             case MeterDelivery c -> deliveries.meter(c);
             case EndDelivery c -> deliveries.end(c);
+            case FinishDayStep c -> dayEnds.finish(c.marketId(), c.businessDay(), c.step(), false);
+            case WaiveDayStep c -> dayEnds.finish(c.marketId(), c.businessDay(), c.step(), true);
+            case SetPaymentTerm c ->
+                products.exists(c.productId())
+                        ? paymentTerms.set(c.productId(), c.paymentDays())
+                        : RejectReason.UNKNOWN_PRODUCT;
+            case SetHedger c -> hedgers.set(c);
         };
     }
 
@@ -80,7 +103,9 @@ final class ClearingDesk {
                 + giveUps.tellOf(accountId)
                 + exercises.tellOf(accountId)
                 + backstops.tellOf(accountId)
-                + deliveries.tellOf(accountId);
+                + deliveries.tellOf(accountId)
+                + paymentTerms.tellOf(accountId)
+                + hedgers.tellOf(accountId);
     }
 
     /** The same of an instrument. */
@@ -95,6 +120,9 @@ final class ClearingDesk {
         backstops.writeTo(writer);
         deliveries.writeTo(writer);
         settlement.writeTo(writer);
+        dayEnds.writeTo(writer);
+        paymentTerms.writeTo(writer);
+        hedgers.writeTo(writer);
     }
 
     void readFrom(SnapshotReader reader) {
@@ -104,5 +132,8 @@ final class ClearingDesk {
         backstops.readFrom(reader);
         deliveries.readFrom(reader);
         settlement.readFrom(reader);
+        dayEnds.readFrom(reader);
+        paymentTerms.readFrom(reader);
+        hedgers.readFrom(reader);
     }
 }

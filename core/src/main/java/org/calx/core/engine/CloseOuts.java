@@ -8,6 +8,7 @@ import org.calx.core.clearing.Transfers.Holder;
 import org.calx.core.clearing.Transfers.Leg;
 import org.calx.core.contract.NumericBounds;
 import org.calx.core.defaults.Backstops;
+import org.calx.core.defaults.Hedgers;
 import org.calx.core.defaults.LotShares;
 import org.calx.model.ClearingOrder.CallBackstops;
 import org.calx.model.ClearingOrder.ForceReduction;
@@ -22,11 +23,13 @@ final class CloseOuts {
     private final Venue venue;
     private final ClearingTables tables;
     private final Backstops backstops;
+    private final Hedgers hedgers;
 
-    CloseOuts(Venue venue, ClearingTables tables, Backstops backstops) {
+    CloseOuts(Venue venue, ClearingTables tables, Backstops backstops, Hedgers hedgers) {
         this.venue = venue;
         this.tables = tables;
         this.backstops = backstops;
+        this.hedgers = hedgers;
     }
 
     RejectReason callBackstops(CallBackstops order) {
@@ -96,7 +99,9 @@ final class CloseOuts {
                 .mapToLong(loser -> Math.min(Math.abs(loser.lots()), ordered[loser.accountId()]))
                 .toArray();
         List<Holder> winners = tables.transfers().holders(id, direction);
-        long[] taken = LotShares.ofWinners(Arrays.stream(wanted).sum(), winners, lotMicros);
+        int productId = venue.instruments.productId(id);
+        long[] taken = LotShares.ofWinners(
+                Arrays.stream(wanted).sum(), winners, lotMicros, accountId -> hedgers.includes(accountId, productId));
         long lots = Arrays.stream(taken).sum();
         if (lots == 0) {
             return RejectReason.NOTHING_TO_REDUCE;

@@ -115,7 +115,7 @@ final class ImageRows {
         }
         events.marketDefined(venue.markets.spec(marketId));
         events.marketPhaseChanged(marketId, venue.markets.businessDay(marketId), venue.markets.phase(marketId));
-        return 2 + venue.trading.halts().tellOf(HaltSubject.MARKET, marketId);
+        return 2 + venue.trading.halts().tellOf(HaltSubject.MARKET, marketId) + venue.house.dayEnds.tellOf(marketId);
     }
 
     private int product(int productId) {
@@ -154,7 +154,8 @@ final class ImageRows {
         }
         return rows
                 + venue.trading.halts().tellOf(HaltSubject.PRODUCT, productId)
-                + venue.clearing.fees().tellOfProduct(productId);
+                + venue.clearing.fees().tellOfProduct(productId)
+                + venue.house.paymentTerms.tellOfProduct(productId);
     }
 
     private int spreads() {

@@ -8,7 +8,7 @@ import org.calx.model.RejectReason;
 /**
  * The steps of a market's day. Within a business date: closed, open, settlement window, closed, with halts between, and auctions before
  * each phase of trading; once an instrument has been settled for the date the market stays closed. A later date begins from closed, when
- * everything that trades has been settled.
+ * everything that trades has been settled and an end of day that has begun is through.
  *
  * <p>A halt lasts: whatever the schedule orders next is refused, however often, because the only way on is back to the
  * interrupted phase, which the schedule has behind it. So that a halt never comes too early, a closed market can be halted too.
@@ -49,6 +49,7 @@ final class MarketSchedule {
                 parameters.beginDay(marketId, businessDay);
                 venue.trading.dailyLimits().beginDay(marketId);
                 venue.trading.volatilityCalls().beginDay(marketId);
+                venue.house.paymentTerms.beginDay(businessDay);
             }
         }
         return reason;
@@ -96,7 +97,7 @@ final class MarketSchedule {
             return RejectReason.WRONG_PHASE;
         }
         boolean settled = venue.dailySettlement.isMarketSettled(marketId, venue.markets.businessDay(marketId));
-        return settled ? RejectReason.NONE : RejectReason.NOT_SETTLED;
+        return settled && !venue.house.dayEnds.holdsDate(marketId) ? RejectReason.NONE : RejectReason.NOT_SETTLED;
     }
 
     private boolean isAnySettled(int marketId) {

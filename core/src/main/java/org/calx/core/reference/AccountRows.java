@@ -1,6 +1,7 @@
 package org.calx.core.reference;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -28,13 +29,19 @@ public final class AccountRows<R> {
         return rows.values();
     }
 
+    /** An account's rows. */
+    public Collection<R> of(int accountId) {
+        return rows.isEmpty()
+                ? List.of()
+                : rows.subMap(key(accountId, 0), key(accountId + 1, 0)).values();
+    }
+
     /** Shows an account's rows, for a state image. @return how many */
     public int tell(int accountId, Consumer<R> teller) {
         if (rows.isEmpty()) {
             return 0;
         }
-        Collection<R> own =
-                rows.subMap(key(accountId, 0), key(accountId + 1, 0)).values();
+        Collection<R> own = of(accountId);
         own.forEach(teller);
         return own.size();
     }

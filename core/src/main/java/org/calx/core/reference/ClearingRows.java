@@ -9,12 +9,17 @@ import org.calx.model.ClearingOrder.AssignAccount;
 import org.calx.model.ClearingOrder.CallBackstops;
 import org.calx.model.ClearingOrder.CertifyCapacity;
 import org.calx.model.ClearingOrder.EndDelivery;
+import org.calx.model.ClearingOrder.FinishDayStep;
 import org.calx.model.ClearingOrder.ForceReduction;
 import org.calx.model.ClearingOrder.ListForward;
 import org.calx.model.ClearingOrder.ListFutureOption;
 import org.calx.model.ClearingOrder.MeterDelivery;
+import org.calx.model.ClearingOrder.SetHedger;
+import org.calx.model.ClearingOrder.SetPaymentTerm;
 import org.calx.model.ClearingOrder.SetSettlementPrice;
 import org.calx.model.ClearingOrder.TearUp;
+import org.calx.model.ClearingOrder.WaiveDayStep;
+import org.calx.model.DayEndStep;
 import org.calx.model.ExerciseStyle;
 import org.calx.model.OptionType;
 import org.calx.model.Segregation;
@@ -31,6 +36,10 @@ public final class ClearingRows {
     private static final int CERTIFY_CAPACITY = 8;
     private static final int METER_DELIVERY = 9;
     private static final int END_DELIVERY = 10;
+    private static final int FINISH_DAY_STEP = 11;
+    private static final int WAIVE_DAY_STEP = 12;
+    private static final int SET_PAYMENT_TERM = 13;
+    private static final int SET_HEDGER = 14;
 
     private ClearingRows() {}
 
@@ -83,7 +92,15 @@ public final class ClearingRows {
             case CertifyCapacity c -> write(writer, CERTIFY_CAPACITY, c.accountId(), c.productId(), c.gpus());
             case MeterDelivery c -> write(writer, METER_DELIVERY, c.deliveryId(), c.hour(), c.gpuHours());
             case EndDelivery c -> write(writer, END_DELIVERY, c.deliveryId(), c.accountId());
+            case FinishDayStep c -> write(writer, FINISH_DAY_STEP, c.marketId(), c.businessDay(), c.step());
+            case WaiveDayStep c -> write(writer, WAIVE_DAY_STEP, c.marketId(), c.businessDay(), c.step());
+            case SetPaymentTerm c -> write(writer, SET_PAYMENT_TERM, c.productId(), c.paymentDays());
+            case SetHedger c -> write(writer, SET_HEDGER, c.accountId(), c.productId(), c.hedger() ? 1 : 0);
         }
+    }
+
+    private static void write(SnapshotWriter writer, int kind, int marketId, int businessDay, DayEndStep step) {
+        write(writer, kind, marketId, businessDay, step.ordinal());
     }
 
     private static void write(SnapshotWriter writer, int kind, long... fields) {
@@ -130,6 +147,10 @@ public final class ClearingRows {
             case CERTIFY_CAPACITY -> new CertifyCapacity(small(reader), small(reader), reader.readLong());
             case METER_DELIVERY -> new MeterDelivery(reader.readLong(), small(reader), reader.readLong());
             case END_DELIVERY -> new EndDelivery(reader.readLong(), small(reader));
+            case FINISH_DAY_STEP -> new FinishDayStep(small(reader), small(reader), DayEndStep.of(small(reader)));
+            case WAIVE_DAY_STEP -> new WaiveDayStep(small(reader), small(reader), DayEndStep.of(small(reader)));
+            case SET_PAYMENT_TERM -> new SetPaymentTerm(small(reader), small(reader));
+            case SET_HEDGER -> new SetHedger(small(reader), small(reader), small(reader) != 0);
             default -> throw new IllegalStateException("snapshot: an order about clearing of unknown kind " + kind);
         };
     }

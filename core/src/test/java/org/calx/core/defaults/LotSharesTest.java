@@ -29,7 +29,17 @@ class LotSharesTest {
         "70, 10 20 10 10 10 0"
     })
     void aTierIsUsedUpBeforeTheNextAndNobodyWithoutAGainIsReduced(long lots, String taken) {
-        assertThat(LotShares.ofWinners(lots, HOLDERS, 100))
+        assertThat(LotShares.ofWinners(lots, HOLDERS, 100, _ -> false))
+                .containsExactly(Arrays.stream(taken.split(" "))
+                        .mapToLong(Long::parseLong)
+                        .toArray());
+    }
+
+    /** Accounts 1 and 3 hedge: the first has gained 6 %, the other too little to be reached at all. */
+    @ParameterizedTest
+    @CsvSource({"20, 0 20 0 0 0 0", "40, 0 20 0 10 10 0", "44, 4 20 0 10 10 0", "70, 10 20 0 10 10 0"})
+    void hedgersComeAfterAllOthersAndOnlyWithALargeGain(long lots, String taken) {
+        assertThat(LotShares.ofWinners(lots, HOLDERS, 100, account -> account == 1 || account == 3))
                 .containsExactly(Arrays.stream(taken.split(" "))
                         .mapToLong(Long::parseLong)
                         .toArray());

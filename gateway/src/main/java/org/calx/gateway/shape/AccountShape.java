@@ -102,6 +102,7 @@ public final class AccountShape {
         return summary(
                 currency.name(),
                 account.balanceMicros(currency),
+                account.deferred().heldMicros(currency),
                 account.floatingMicros(currency),
                 account.collateral().countedMicros(currency),
                 requirement,
@@ -110,15 +111,15 @@ public final class AccountShape {
 
     /** The summary in something that nothing settles in, such as a product's code: there is no money in it. */
     public static ObjectNode emptySummary(String currency) {
-        return summary(currency, 0, 0, 0, 0, 0);
+        return summary(currency, 0, 0, 0, 0, 0, 0);
     }
 
     private static ObjectNode summary(
-            String currency, long balance, long floating, long collateral, long requirement, long optionsValue) {
+            String currency, long balance, long notDue, long floating, long collateral, long requirement, long optionsValue) {
         long equity = Math.addExact(balance, floating);
         long cover = Math.addExact(equity, collateral);
         long available = Math.subtractExact(cover, requirement);
-        long payable = Math.min(Math.min(balance, equity), available);
+        long payable = Math.min(Math.min(balance - notDue, equity), available);
         return Json.object()
                 .put("currency", currency)
                 .put("balance", Json.micros(balance))

@@ -52,6 +52,9 @@ public final class InstrumentShape {
             json.put("future_type", "linear");
         }
         ObligationShape.addTerms(json, instrument);
+        if (product.paymentDays() != 0) {
+            json.put("payment_days", product.paymentDays());
+        }
         json.putArray("tick_size_steps");
         if (product.blockRules().areOffered()) {
             json.put("block_trade_min_trade_amount", product.blockRules().minimumLots());

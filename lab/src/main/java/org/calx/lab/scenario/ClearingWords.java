@@ -10,12 +10,17 @@ import org.calx.model.ClearingOrder.AssignAccount;
 import org.calx.model.ClearingOrder.CallBackstops;
 import org.calx.model.ClearingOrder.CertifyCapacity;
 import org.calx.model.ClearingOrder.EndDelivery;
+import org.calx.model.ClearingOrder.FinishDayStep;
 import org.calx.model.ClearingOrder.ForceReduction;
 import org.calx.model.ClearingOrder.ListForward;
 import org.calx.model.ClearingOrder.ListFutureOption;
 import org.calx.model.ClearingOrder.MeterDelivery;
+import org.calx.model.ClearingOrder.SetHedger;
+import org.calx.model.ClearingOrder.SetPaymentTerm;
 import org.calx.model.ClearingOrder.SetSettlementPrice;
 import org.calx.model.ClearingOrder.TearUp;
+import org.calx.model.ClearingOrder.WaiveDayStep;
+import org.calx.model.DayEndStep;
 import org.calx.model.ExerciseStyle;
 import org.calx.model.InstrumentSpec;
 import org.calx.model.OptionTerms;
@@ -47,7 +52,7 @@ final class ClearingWords {
                     case "option-into-future" -> option(words);
                     case "settlement-price" ->
                         new SetSettlementPrice(
-                                instrument(words), words.nextDay("a business date"), words.nextMicros("a price"));
+                                instrument(words), day(words), words.nextMicros("a price"));
                     case "call-backstops" ->
                         new CallBackstops(account(words), instrument(words), named(words, "discount"));
                     case "tear-up" -> new TearUp(account(words), instrument(words));
@@ -60,6 +65,10 @@ final class ClearingWords {
                                 words.nextInt("an hour"),
                                 words.nextLong("GPU-hours"));
                     case "end-delivery" -> new EndDelivery(words.nextLong("the number of a delivery"), account(words));
+                    case "finish-step" -> new FinishDayStep(market(words), day(words), step(words));
+                    case "waive-step" -> new WaiveDayStep(market(words), day(words), step(words));
+                    case "payment-term" -> new SetPaymentTerm(product(words), words.nextInt("days"));
+                    case "hedger" -> new SetHedger(account(words), product(words), !words.take("off"));
                     default -> null;
                 };
         if (order != null && !isRefusedAsLater(exchange, header)) {
@@ -168,6 +177,18 @@ final class ClearingWords {
     private static int named(Words words, String name) {
         words.expect(name);
         return words.nextInt("a whole number");
+    }
+
+    private static int day(Words words) {
+        return words.nextDay("a business date");
+    }
+
+    private static DayEndStep step(Words words) {
+        return words.nextConstant(DayEndStep.class, "a step of the day's end");
+    }
+
+    private int market(Words words) {
+        return names.markets.id(words.next("a market"));
     }
 
     private int account(Words words) {

@@ -11,4 +11,7 @@ public interface DayListener {
 
     /** A step was refused, or waits for a second operator. It is sent again from time to time; the same is told once. */
     void onRefused(DayStep step, RejectReason reason);
+
+    /** A step is held at its gate. It is tried again from time to time; the same is told once. */
+    default void onHeld(DayStep step, String why) {}
 }

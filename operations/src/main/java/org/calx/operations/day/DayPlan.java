@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.calx.model.MarketPhase;
 import org.calx.model.ProtocolVersion;
 import org.calx.operations.calendar.MarketCalendar;
@@ -29,9 +30,16 @@ public final class DayPlan {
     private final InterestSteps interest;
     private final StripSteps strips;
     private final CallSteps calls;
+    private final DayEnd end;
 
     /** @param work what is done besides the calendar's steps */
     public DayPlan(VenueMirror venue, VenueCalendar calendar, DayWork work) {
+        this(venue, calendar, work, DayEnd.NONE);
+    }
+
+    /** @param end what follows a market's variation, before its next date */
+    public DayPlan(VenueMirror venue, VenueCalendar calendar, DayWork work, DayEnd end) {
+        this.end = end;
         this.venue = venue;
         this.calendar = calendar;
         this.work = work;
@@ -71,12 +79,16 @@ public final class DayPlan {
             next.add(trading(market, days, session, now));
         } else if (isOver || steps.isSettling(market)) {
             next.addAll(work.due(market, true));
-            next.addAll(steps.settle(market, session.closes()));
+            List<DayStep> unsettled = steps.settle(market, session.closes());
+            next.addAll(unsettled);
             next.addAll(perpetuals.fund(market, session.closes()));
             next.addAll(steps.expire(market, session.closes()));
             LocalDate tomorrow = days.next(date);
             next.addAll(interest.pay(market, tomorrow, session.closes()));
-            next.add(steps.date(market, tomorrow, days.begins(tomorrow)));
+            Optional<DayStep> ending = end.next(market, session.closes());
+            if (ending.isEmpty() || unsettled.isEmpty()) {
+                next.add(ending.orElseGet(() -> steps.date(market, tomorrow, days.begins(tomorrow))));
+            }
         } else {
             next.addAll(listings(market, days, days.begins(date)));
             next.addAll(work.due(market, false));

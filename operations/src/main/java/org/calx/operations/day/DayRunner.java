@@ -40,12 +40,16 @@ public final class DayRunner {
     private record Sent(DayStep step, CompletableFuture<CommandOutcome> outcome) {}
 
     /**
-     * A step that was refused.
+     * A step that was refused or held.
      *
+     * @param reason the venue's, or its gate's words
      * @param times how often in a row for this reason
      * @param again when it is sent again, by the clock that never goes back
      */
-    private record Refused(RejectReason reason, int times, long again) {}
+    private record Refused(Object reason, int times, long again) {}
+
+    /** A step whose gate is being tried; its market takes no other meanwhile. */
+    private record AtGate(DayStep step, CompletableFuture<?> passed) {}
 
     private final ExchangeClient client;
     private final VenueMirror venue;
@@ -54,6 +58,7 @@ public final class DayRunner {
     private final DayListener listener;
     private final List<Sent> sent = new ArrayList<>();
     private final Map<String, Refused> refused = new HashMap<>();
+    private final Map<MarketView, AtGate> atGates = new HashMap<>();
     private long lookedNs = Long.MIN_VALUE;
 
     /**
@@ -86,13 +91,40 @@ public final class DayRunner {
         lookedNs = nanoTime;
         Instant now = clock.apply(nanoTime);
         for (MarketView market : venue.listings().markets()) {
-            List<DayStep> due = due(plan.next(market, now), now, nanoTime);
+            List<DayStep> due = atGates.containsKey(market) ? List.of() : due(plan.next(market, now), now, nanoTime);
+            if (!due.isEmpty() && due.getFirst().command() instanceof DayStep.Gated(var gate, _)) {
+                atGates.put(market, new AtGate(due.getFirst(), tried(gate, market)));
+            }
+            if (atGates.containsKey(market)) {
+                due = passed(market, nanoTime);
+            }
             // New instruments are numbered after those that the venue tells, so one market lists at a time.
             if (!isListing(due) || sent.stream().noneMatch(each -> isListing(List.of(each.step())))) {
                 due.forEach(step -> sent.add(new Sent(step, step.command().send(client))));
             }
         }
         return sent.size();
+    }
+
+    private CompletableFuture<?> tried(DayStep.Gate gate, MarketView market) {
+        return CompletableFuture.completedFuture(client).thenCompose(sender -> gate.pass(market, sender));
+    }
+
+    /** The step at the market's gate, once it has passed. */
+    private List<DayStep> passed(MarketView market, long nanoTime) {
+        if (!atGates.get(market).passed().isDone()) {
+            return List.of();
+        }
+        AtGate tried = atGates.remove(market);
+        if (!tried.passed().isCompletedExceptionally()) {
+            return List.of(tried.step());
+        }
+        Throwable fault = tried.passed().exceptionNow();
+        String why = fault.getMessage() == null ? fault.toString() : fault.getMessage();
+        if (putOff(tried.step(), why, 0, nanoTime)) {
+            listener.onHeld(tried.step(), why);
+        }
+        return List.of();
     }
 
     private static boolean isListing(List<DayStep> steps) {
@@ -126,15 +158,19 @@ public final class DayRunner {
             return;
         }
         RejectReason reason = isProposal ? RejectReason.SECOND_OPERATOR_NEEDED : outcome.reason();
-        Refused before = refused.get(step.name());
-        int times = before == null || before.reason() != reason ? 1 : before.times() + 1;
         // What somebody else has done is not in the next plan; if it is there all the same, it was refused for good
         // reason.
-        int overtaken = OVERTAKEN.contains(reason) ? 1 : 0;
-        long pauseNs = times == overtaken ? 0 : Math.min(FIRST_PAUSE_NS << Math.min(times, 10), LONGEST_PAUSE_NS);
-        refused.put(step.name(), new Refused(reason, times, nanoTime + pauseNs));
-        if (times == 1 + overtaken) {
+        if (putOff(step, reason, OVERTAKEN.contains(reason) ? 1 : 0, nanoTime)) {
             listener.onRefused(step, reason);
         }
+    }
+
+    /** Says when a step is tried again. @param overtaken how many tries are neither told nor waited for @return whether to tell it now */
+    private boolean putOff(DayStep step, Object reason, int overtaken, long nanoTime) {
+        Refused before = refused.get(step.name());
+        int times = before == null || !before.reason().equals(reason) ? 1 : before.times() + 1;
+        long pauseNs = times == overtaken ? 0 : Math.min(FIRST_PAUSE_NS << Math.min(times, 10), LONGEST_PAUSE_NS);
+        refused.put(step.name(), new Refused(reason, times, nanoTime + pauseNs));
+        return times == 1 + overtaken;
     }
 }

@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
 import org.calx.model.MarketSpec;
+import org.calx.view.MarketView;
 
 /**
  * One step of a market's day. Market, date, kind and subject name it: the venue takes it once, however often it is sent.
@@ -44,7 +45,9 @@ public record DayStep(Kind kind, MarketSpec market, int businessDay, String subj
         /** An instrument is settled finally. */
         EXPIRE("expire"),
         /** Interest on cash is booked. */
-        INTEREST("pay interest in");
+        INTEREST("pay interest in"),
+        /** A step of the {@link DayEnd} is through. */
+        DAY_END("day's end:");
 
         private final String words;
 
@@ -62,6 +65,25 @@ public record DayStep(Kind kind, MarketSpec market, int businessDay, String subj
     @FunctionalInterface
     public interface Command {
         CompletableFuture<CommandOutcome> send(ExchangeClient client);
+    }
+
+    /** A command that is sent only once its gate is passed. */
+    public record Gated(Gate gate, Command command) implements Command {
+        @Override
+        public CompletableFuture<CommandOutcome> send(ExchangeClient client) {
+            return command.send(client);
+        }
+    }
+
+    /** What must be done and be right before a step is through. It may be tried any number of times, and does nothing twice. */
+    @FunctionalInterface
+    public interface Gate {
+        /**
+         * Begins a try, on the thread that polls the client.
+         *
+         * @return completes, on any thread, when the gate is passed; it or this call fails with a message for operators if it is not
+         */
+        CompletableFuture<?> pass(MarketView market, ExchangeClient client);
     }
 
     /** Such as {@code COMPUTE 2026-12-31 expire H100-31DEC26}. */

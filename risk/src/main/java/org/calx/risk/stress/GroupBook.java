@@ -11,10 +11,21 @@ import org.calx.risk.tail.Exposure;
  * @param exposures positions
  * @param margin what it has paid as margin, in money
  * @param closeOut what closing its positions out costs in any scenario
+ * @param clients books that it stands for but whose money is not its own: it bears their shortfalls, and has nothing of their gains or margin
  */
-public record GroupBook(String group, List<Exposure> exposures, double margin, CloseOutCharge closeOut) {
+public record GroupBook(String group, List<Exposure> exposures, double margin, CloseOutCharge closeOut, List<GroupBook> clients) {
+    /** One without clients. */
+    public GroupBook(String group, List<Exposure> exposures, double margin, CloseOutCharge closeOut) {
+        this(group, exposures, margin, closeOut, List.of());
+    }
 
-    /** Loss in a scenario's moves, in money; below 0 for a gain. */
+    /** Its margin and that of its clients, in money. */
+    public double marginWithClients() {
+        return margin + clients.stream().mapToDouble(GroupBook::margin).sum();
+    }
+
+
+    /** Loss of its own positions in a scenario's moves, in money; below 0 for a gain. */
     public double loss(double[] moves) {
         double loss = 0;
         for (Exposure exposure : exposures) {
@@ -23,8 +34,12 @@ public record GroupBook(String group, List<Exposure> exposures, double margin, C
         return loss;
     }
 
-    /** The part of the loss and of what closing out costs that its margin does not cover; 0 if it covers both. */
+    /** The part of the loss and of what closing out costs that its margin does not cover, with its clients' shortfalls; 0 if it covers all. */
     public double shortfall(double[] moves) {
-        return Math.max(0, loss(moves) + closeOut.total() - margin);
+        double ofClients = 0;
+        for (GroupBook client : clients) {
+            ofClients += client.shortfall(moves);
+        }
+        return Math.max(0, loss(moves) + closeOut.total() + ofClients - margin);
     }
 }

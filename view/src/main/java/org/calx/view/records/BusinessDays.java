@@ -3,6 +3,7 @@ package org.calx.view.records;
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.calx.view.MarketView;
@@ -42,6 +43,16 @@ final class BusinessDays {
     /** Whether this date's transactions are all known. */
     boolean isWhole(int day) {
         return day > lastBroken;
+    }
+
+    /** Whether a date up to the wanted one is part of its month's results. */
+    boolean countsForMonth(int day) {
+        return day >= firstOfMonth && isWhole(day);
+    }
+
+    /** The date before the wanted one, if there is any. */
+    Optional<Integer> before() {
+        return Optional.ofNullable(days.lower(wanted));
     }
 
     /** The first date of the wanted one's month that is known whole. */

@@ -1,28 +1,23 @@
 package org.calx.view.records;
 
 import java.time.LocalDate;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.calx.api.event.EventReader;
 import org.calx.api.event.ExchangeEvent;
-import org.calx.model.Currency;
 import org.calx.view.AccountView;
 import org.calx.view.Changes;
 import org.calx.view.Detail;
 import org.calx.view.MarketView;
-import org.calx.view.PositionView;
 import org.calx.view.ProductView;
 import org.calx.view.Transaction;
 import org.calx.view.VenueMirror;
 
 /**
- * Makes an account's statement of a business date out of a venue's events: from its opening, or from a state image on.
+ * Makes an account's statement of a business date, or those of all, out of a venue's events: from its opening, or from a state image on.
  *
  * <p>A transaction belongs to the business date that it counts for, so a market that closes later than others puts nothing into
  * their next day. The balance before the date is the last one less all that came from the date on.
@@ -39,23 +34,19 @@ public final class StatementReader implements EventReader {
     private final int day;
     private final int firstOfMonth;
     private final BusinessDays days;
-    private final List<Transaction> ofDay = new ArrayList<>();
-    private final Map<Currency, Long> laterMicros = new EnumMap<>(Currency.class);
-    private final Map<Currency, Long> laterFundMicros = new EnumMap<>(Currency.class);
-    private final Map<ProductView, Result> dayResults = new HashMap<>();
-    private final Map<ProductView, Result> monthResults = new HashMap<>();
     private final Map<ProductView, Long> indexMicros = new HashMap<>();
-    private final Map<Integer, HeldPosition> positions = new TreeMap<>();
+    private final Map<Integer, AccountDay> accounts = new HashMap<>();
+    private long lastSequence;
 
     /**
      * Begins.
      *
-     * @param account its number or its name
+     * @param account its number or its name; null for all accounts
      * @param day the date, days since 1970-01-01
      */
     public StatementReader(String account, int day) {
         wanted = account;
-        wantedId = account.matches("[0-9]{1,9}") ? Integer.parseInt(account) : 0;
+        wantedId = account != null && account.matches("[0-9]{1,9}") ? Integer.parseInt(account) : 0;
         this.day = day;
         firstOfMonth = (int) LocalDate.ofEpochDay(day).withDayOfMonth(1).toEpochDay();
         days = new BusinessDays(day, firstOfMonth);
@@ -70,12 +61,13 @@ public final class StatementReader implements EventReader {
     @Override
     public void onEvent(long sequence, long timestampNs, boolean lastOfCommand, ExchangeEvent event) {
         venue.onEvent(sequence, timestampNs, lastOfCommand, event);
+        lastSequence = sequence;
     }
 
     private void onChanges(Changes changes) {
         for (Transaction transaction : changes.transactions()) {
             if (isWanted(transaction.account)) {
-                add(transaction);
+                of(transaction.account).add(transaction);
             }
         }
         if (changes.venue()) {
@@ -84,33 +76,7 @@ public final class StatementReader implements EventReader {
     }
 
     private boolean isWanted(AccountView account) {
-        return account.accountId == wantedId || account.name.equals(wanted);
-    }
-
-    private void add(Transaction transaction) {
-        if (transaction.businessDay > day) {
-            laterMicros.merge(transaction.currency, transaction.changeMicros(), Math::addExact);
-            laterFundMicros.merge(transaction.currency, transaction.fundMicros(), Math::addExact);
-            return;
-        }
-        if (transaction.businessDay == day) {
-            if (ofDay.size() == MAX_TRANSACTIONS) {
-                throw new StatementException(
-                        "the account has more than " + MAX_TRANSACTIONS + " transactions that day");
-            }
-            ofDay.add(transaction);
-            addTo(dayResults, transaction);
-        }
-        if (transaction.businessDay >= firstOfMonth && days.isWhole(transaction.businessDay)) {
-            addTo(monthResults, transaction);
-        }
-    }
-
-    private static void addTo(Map<ProductView, Result> results, Transaction transaction) {
-        if (transaction.instrument != null) {
-            results.computeIfAbsent(transaction.instrument.product, unused -> new Result())
-                    .add(transaction);
-        }
+        return wanted == null || account.accountId == wantedId || account.name.equals(wanted);
     }
 
     /** Notes positions and indices as they are while the market leaves the date. */
@@ -125,11 +91,7 @@ public final class StatementReader implements EventReader {
         }
         for (AccountView account : venue.accounts().all()) {
             if (isWanted(account)) {
-                for (PositionView position : account.positions()) {
-                    if (position.lots() != 0 && position.instrument().product.market == market) {
-                        positions.put(position.instrument().spec.instrumentId(), HeldPosition.of(position, day));
-                    }
-                }
+                of(account).hold(market);
             }
         }
     }
@@ -142,22 +104,50 @@ public final class StatementReader implements EventReader {
     public Statement finish() {
         days.check();
         AccountView account = account();
-        boolean hasEnded = true;
-        for (MarketView market : venue.listings().markets()) {
-            if (market.businessDay() <= day) {
-                hasEnded = false;
-                endDay(market);
-            }
-        }
-        return new Statement(
-                account,
-                day,
-                days.monthFrom(),
-                hasEnded,
-                cash(account),
-                defaultFund(account),
-                List.copyOf(positions.values()),
-                results());
+        boolean hasEnded = endOpenDays();
+        return of(account).statement(hasEnded, indexMicros);
+    }
+
+    /**
+     * The statements of all wanted accounts by their numbers, after the last event.
+     *
+     * @throws StatementException if the date was no business date or is not whole
+     */
+    public List<Statement> finishAll() {
+        days.check();
+        boolean hasEnded = endOpenDays();
+        return venue.accounts().all().stream()
+                .filter(this::isWanted)
+                .map(account -> of(account).statement(hasEnded, indexMicros))
+                .toList();
+    }
+
+    /** Whether the events have begun before the date's month, so that earlier ones would change nothing. */
+    public boolean knowsMonth() {
+        return venue.isReady() && days.isWhole(firstOfMonth);
+    }
+
+    /** The business date before the wanted one, days since 1970-01-01; empty if the events have told none. */
+    public Optional<Integer> dayBefore() {
+        return days.before();
+    }
+
+    /** Number of the last event that it has read. */
+    public long lastSequence() {
+        return lastSequence;
+    }
+
+    /** Ends the date as it stands in markets that are still at it. @return whether there was none */
+    private boolean endOpenDays() {
+        List<MarketView> open = venue.listings().markets().stream()
+                .filter(market -> market.businessDay() <= day)
+                .toList();
+        open.forEach(this::endDay);
+        return open.isEmpty();
+    }
+
+    private AccountDay of(AccountView account) {
+        return accounts.computeIfAbsent(account.accountId, _ -> new AccountDay(account, day, days));
     }
 
     private AccountView account() {
@@ -175,53 +165,5 @@ public final class StatementReader implements EventReader {
         String rest = others.size() > MOST_NAMED ? " and " + (others.size() - MOST_NAMED) + " more" : "";
         throw new StatementException((found.isEmpty() ? "there is no account " : "there are several accounts ") + wanted
                 + "; " + (others.isEmpty() ? "there is none at all" : "there are " + names + rest));
-    }
-
-    private List<CashStatement> cash(AccountView account) {
-        List<CashStatement> cash = new ArrayList<>();
-        for (Currency currency : Currency.values()) {
-            List<Transaction> lines = ofDay.stream()
-                    .filter(transaction -> transaction.currency == currency)
-                    .toList();
-            long closing = Math.subtractExact(account.balanceMicros(currency), laterMicros.getOrDefault(currency, 0L));
-            if (closing != 0 || !lines.isEmpty()) {
-                cash.add(CashStatement.of(currency, closing, lines));
-            }
-        }
-        return cash;
-    }
-
-    private List<CashStatement> defaultFund(AccountView account) {
-        List<CashStatement> parts = new ArrayList<>();
-        for (Currency currency : Currency.values()) {
-            List<Transaction> lines = ofDay.stream()
-                    .filter(transaction -> transaction.currency == currency && transaction.fundJournalId() != 0)
-                    .toList();
-            long later = laterFundMicros.getOrDefault(currency, 0L);
-            long closing = Math.subtractExact(account.fundPartMicros(currency), later);
-            if (closing != 0 || !lines.isEmpty()) {
-                parts.add(CashStatement.ofFund(currency, closing, lines));
-            }
-        }
-        return parts;
-    }
-
-    private List<ProductResult> results() {
-        Map<ProductView, Long> held = new HashMap<>();
-        for (HeldPosition position : positions.values()) {
-            if (!position.instrument().spec.kind().isPremiumStyle()) {
-                held.merge(position.instrument().product, position.units(), Math::addExact);
-            }
-        }
-        return venue.listings().products().stream()
-                .filter(product -> held.containsKey(product) || monthResults.containsKey(product))
-                .sorted(Comparator.comparing(product -> product.spec.code()))
-                .map(product -> new ProductResult(
-                        product,
-                        held.getOrDefault(product, 0L),
-                        indexMicros.getOrDefault(product, 0L),
-                        dayResults.getOrDefault(product, new Result()),
-                        monthResults.getOrDefault(product, new Result())))
-                .toList();
     }
 }

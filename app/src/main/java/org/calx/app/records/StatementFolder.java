@@ -1,0 +1,46 @@
+package org.calx.app.records;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.view.records.Statement;
+
+/** Keeps statements as {@code DATE/ACCOUNT.txt} and {@code .csv}. A reader finds a file whole, as it was or as it is. */
+public final class StatementFolder implements Consumer<Statement> {
+    private final Path folder;
+
+    /** @param folder is made if it is not there */
+    public StatementFolder(Path folder) {
+        this.folder = folder;
+    }
+
+    /** @throws UserError if a file cannot be written */
+    @Override
+    public void accept(Statement statement) {
+        write(statement, ".txt", StatementText::lines);
+        write(statement, ".csv", StatementCsv::lines);
+    }
+
+    private void write(Statement statement, String ending, BiConsumer<Statement, Consumer<String>> form) {
+        List<String> lines = new ArrayList<>();
+        form.accept(statement, lines::add);
+        Path file = folder.resolve(LocalDate.ofEpochDay(statement.day()).toString())
+                .resolve(statement.account().accountId + ending);
+        Path begun = file.resolveSibling("." + file.getFileName() + "." + ProcessHandle.current().pid());
+        try {
+            Files.createDirectories(file.getParent());
+            Files.write(begun, lines);
+            Files.move(begun, file, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw new UserError(ExitCode.FAILED, file + " cannot be written: " + e.getMessage(), e);
+        }
+    }
+}

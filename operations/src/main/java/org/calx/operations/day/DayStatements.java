@@ -1,0 +1,107 @@
+package org.calx.operations.day;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import org.calx.api.client.EventFeed;
+import org.calx.api.client.EventsMissingException;
+import org.calx.api.client.ExchangeClient;
+import org.calx.operations.OperatorError;
+import org.calx.view.MarketView;
+import org.calx.view.VenueMirror;
+import org.calx.view.records.Statement;
+import org.calx.view.records.StatementException;
+import org.calx.view.records.StatementReader;
+
+/**
+ * The gate at which every account's statement of the date is made from the recorded events. Money may still move for a date until the next one
+ * begins, so those of the date before are made again, which are final by now.
+ */
+public final class DayStatements implements DayStep.Gate {
+    private static final long FIRST_LOOK = 1 << 20;
+    private static final int EVENTS_AT_ONCE = 512;
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    private final VenueMirror venue;
+    private final LongFunction<EventFeed> recording;
+    private final Executor executor;
+    private final Consumer<Statement> keeper;
+
+    /**
+     * @param recording feeds of the recorded events after a number
+     * @param executor reads them, which may take long
+     * @param keeper is given, by the executor, each statement that has anything in it; a later one replaces the same account's and date's
+     */
+    public DayStatements(
+            VenueMirror venue, LongFunction<EventFeed> recording, Executor executor, Consumer<Statement> keeper) {
+        this.venue = venue;
+        this.recording = recording;
+        this.executor = executor;
+        this.keeper = keeper;
+    }
+
+    @Override
+    public CompletableFuture<?> pass(MarketView market, ExchangeClient client) {
+        int day = market.businessDay();
+        long last = venue.lastSequence();
+        return CompletableFuture.runAsync(() -> keep(day, last).ifPresent(before -> keepAgain(before, last)), executor);
+    }
+
+    /** @return the date before */
+    private Optional<Integer> keep(int day, long last) {
+        StatementReader reader = read(day, last);
+        for (Statement statement : reader.finishAll()) {
+            if (!statement.cash().isEmpty() || !statement.defaultFund().isEmpty() || !statement.positions().isEmpty()) {
+                keeper.accept(statement);
+            }
+        }
+        return reader.dayBefore();
+    }
+
+    private void keepAgain(int day, long last) {
+        try {
+            keep(day, last);
+        } catch (StatementException _) {
+            // The recording no longer has that date whole: what was written on it stays.
+        }
+    }
+
+    /** Looks back ever further for a state image before the date's month, as far as the recording reaches. */
+    private StatementReader read(int day, long last) {
+        StatementReader reader = null;
+        long after = last;
+        for (long length = FIRST_LOOK; reader == null || after > 0 && !reader.knowsMonth(); length *= 4) {
+            after = Math.max(0, last - length);
+            try (EventFeed feed = recording.apply(after)) {
+                reader = read(new StatementReader(null, day), feed, last);
+            } catch (EventsMissingException e) {
+                if (reader == null) {
+                    throw e;
+                }
+                return reader;
+            }
+        }
+        return reader;
+    }
+
+    private static StatementReader read(StatementReader reader, EventFeed feed, long last) {
+        long heardNs = System.nanoTime();
+        while (reader.lastSequence() < last) {
+            if (feed.poll(reader, EVENTS_AT_ONCE) > 0) {
+                heardNs = System.nanoTime();
+            } else if (System.nanoTime() - heardNs > PATIENCE.toNanos()) {
+                throw new OperatorError(
+                        OperatorError.Kind.FAILED, "the recording has told nothing for " + PATIENCE.toSeconds() + " s");
+            } else {
+                LockSupport.parkNanos(IDLE_NS);
+            }
+        }
+        return reader;
+    }
+}

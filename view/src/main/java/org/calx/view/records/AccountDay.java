@@ -1,0 +1,131 @@
+package org.calx.view.records;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.calx.model.Currency;
+import org.calx.view.AccountView;
+import org.calx.view.MarketView;
+import org.calx.view.PositionView;
+import org.calx.view.ProductView;
+import org.calx.view.Transaction;
+
+/** What is collected for one account's statement while the events pass. */
+final class AccountDay {
+    private final AccountView account;
+    private final int day;
+    private final BusinessDays days;
+    private final List<Transaction> ofDay = new ArrayList<>();
+    private final Map<Currency, Long> laterMicros = new EnumMap<>(Currency.class);
+    private final Map<Currency, Long> laterFundMicros = new EnumMap<>(Currency.class);
+    private final Map<ProductView, Result> dayResults = new HashMap<>();
+    private final Map<ProductView, Result> monthResults = new HashMap<>();
+    private final Map<Integer, HeldPosition> positions = new TreeMap<>();
+
+    AccountDay(AccountView account, int day, BusinessDays days) {
+        this.account = account;
+        this.day = day;
+        this.days = days;
+    }
+
+    void add(Transaction transaction) {
+        if (transaction.businessDay > day) {
+            laterMicros.merge(transaction.currency, transaction.changeMicros(), Math::addExact);
+            laterFundMicros.merge(transaction.currency, transaction.fundMicros(), Math::addExact);
+            return;
+        }
+        if (transaction.businessDay == day) {
+            if (ofDay.size() == StatementReader.MAX_TRANSACTIONS) {
+                throw new StatementException(
+                        "the account has more than " + StatementReader.MAX_TRANSACTIONS + " transactions that day");
+            }
+            ofDay.add(transaction);
+            addTo(dayResults, transaction);
+        }
+        if (days.countsForMonth(transaction.businessDay)) {
+            addTo(monthResults, transaction);
+        }
+    }
+
+    private static void addTo(Map<ProductView, Result> results, Transaction transaction) {
+        if (transaction.instrument != null) {
+            results.computeIfAbsent(transaction.instrument.product, unused -> new Result())
+                    .add(transaction);
+        }
+    }
+
+    /** Notes the positions in a market as they are now. */
+    void hold(MarketView market) {
+        for (PositionView position : account.positions()) {
+            if (position.lots() != 0 && position.instrument().product.market == market) {
+                positions.put(position.instrument().spec.instrumentId(), HeldPosition.of(position, day));
+            }
+        }
+    }
+
+    /** @param indexMicros each product's last fixing at the end of the date */
+    Statement statement(boolean hasEnded, Map<ProductView, Long> indexMicros) {
+        return new Statement(
+                account,
+                day,
+                days.monthFrom(),
+                hasEnded,
+                cash(),
+                defaultFund(),
+                List.copyOf(positions.values()),
+                results(indexMicros));
+    }
+
+    private List<CashStatement> cash() {
+        List<CashStatement> cash = new ArrayList<>();
+        for (Currency currency : Currency.values()) {
+            List<Transaction> lines = ofDay.stream()
+                    .filter(transaction -> transaction.currency == currency)
+                    .toList();
+            long closing = Math.subtractExact(account.balanceMicros(currency), laterMicros.getOrDefault(currency, 0L));
+            if (closing != 0 || !lines.isEmpty()) {
+                cash.add(CashStatement.of(currency, closing, lines));
+            }
+        }
+        return cash;
+    }
+
+    private List<CashStatement> defaultFund() {
+        List<CashStatement> parts = new ArrayList<>();
+        for (Currency currency : Currency.values()) {
+            List<Transaction> lines = ofDay.stream()
+                    .filter(transaction -> transaction.currency == currency && transaction.fundJournalId() != 0)
+                    .toList();
+            long later = laterFundMicros.getOrDefault(currency, 0L);
+            long closing = Math.subtractExact(account.fundPartMicros(currency), later);
+            if (closing != 0 || !lines.isEmpty()) {
+                parts.add(CashStatement.ofFund(currency, closing, lines));
+            }
+        }
+        return parts;
+    }
+
+    private List<ProductResult> results(Map<ProductView, Long> indexMicros) {
+        Map<ProductView, Long> held = new HashMap<>();
+        for (HeldPosition position : positions.values()) {
+            if (!position.instrument().spec.kind().isPremiumStyle()) {
+                held.merge(position.instrument().product, position.units(), Math::addExact);
+            }
+        }
+        return Stream.concat(held.keySet().stream(), monthResults.keySet().stream())
+                .distinct()
+                .sorted(Comparator.comparing(product -> product.spec.code()))
+                .map(product -> new ProductResult(
+                        product,
+                        held.getOrDefault(product, 0L),
+                        indexMicros.getOrDefault(product, 0L),
+                        dayResults.getOrDefault(product, new Result()),
+                        monthResults.getOrDefault(product, new Result())))
+                .toList();
+    }
+}
