@@ -101,7 +101,7 @@ public final class PriceChanges {
             totals.addUnrealised(positions.accountId(row), rates.currency(instrumentId), gain);
         }
         instruments.prices().setValuation(instrumentId, priceMicros);
-        revaluation.endOrders(instrumentId);
+        revaluation.endOrdersAlone(instrumentId);
     }
 
     /** Checks a risk array, then puts it in force. Emits {@code riskArraySet}. */

@@ -66,6 +66,17 @@ final class Revaluation {
         touch(instrumentId);
     }
 
+    /** Ends it where nothing else has changed: what is kept for accounts without orders in the instrument stands. */
+    void endOrdersAlone(int instrumentId) {
+        working.putBack(instrumentId);
+        for (int row = positions.first(instrumentId); row != Positions.NONE; row = positions.next(row)) {
+            if (positions.low(row) != positions.high(row)) {
+                table.invalidate(positions.marginRow(row));
+            }
+            requirements.touch(positions.accountId(row), rates.currency(instrumentId));
+        }
+    }
+
     private void addPositions(int instrumentId, int sign) {
         for (int row = positions.first(instrumentId); row != Positions.NONE; row = positions.next(row)) {
             contributions.addPosition(row, sign * positions.lots(row));

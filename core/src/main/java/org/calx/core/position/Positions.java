@@ -11,12 +11,16 @@ import org.calx.model.Side;
  * instrument are linked in the order in which they were made, which is the order of settlement; the rows of an account
  * in a product hang from its row of margin. Row numbers are handles, never part of what anyone is told:
  * snapshots keep the order of each instrument's list alone.
+ *
+ * <p>An instrument takes its rows in blocks, so that a pass over its holders reads memory in runs. Given out one by one in the order of
+ * trading, each would be a miss of the cache in every column.
  */
 public final class Positions {
     /** No row. It reads as an empty one and is never written. */
     public static final int NONE = 0;
 
     private static final int INITIAL_ROWS = 1_024;
+    private static final int BLOCK_ROWS = 64;
 
     private final int maxInstruments;
     private final int[][] rowOf;
@@ -36,7 +40,10 @@ public final class Positions {
     /** Of each row the buys, then the sells: the side is an index and no branch. */
     private long[] openLots = new long[2 * INITIAL_ROWS];
 
-    private int used = 1;
+    /** The first block has {@link #NONE}, and is never given out. */
+    private int used = BLOCK_ROWS;
+
+    /** The first row of a free block, which leads to that of the next. */
     private int free;
 
     /** No rows yet, of accounts 1 to {@code maxAccounts} in instruments 1 to {@code maxInstruments}. */
@@ -59,7 +66,8 @@ public final class Positions {
         if (rowOf[accountId] == null) {
             rowOf[accountId] = new int[maxInstruments + 1];
         }
-        int row = take();
+        int row = countOfInstrument[instrumentId] % BLOCK_ROWS == 0 ? takeBlock() : lastOfInstrument[instrumentId] + 1;
+        clear(row);
         accountIds[row] = accountId;
         instrumentIds[row] = instrumentId;
         nextOfInstrument[row] = NONE;
@@ -80,8 +88,7 @@ public final class Positions {
         while (row != NONE) {
             int next = nextOfInstrument[row];
             rowOf[accountIds[row]][instrumentId] = 0;
-            nextOfInstrument[row] = free;
-            free = row;
+            release(row);
             row = next;
         }
         firstOfInstrument[instrumentId] = NONE;
@@ -104,8 +111,15 @@ public final class Positions {
         lastOfInstrument[instrumentId] = before;
         countOfInstrument[instrumentId]--;
         rowOf[accountIds[last]][instrumentId] = NONE;
-        nextOfInstrument[last] = free;
-        free = last;
+        release(last);
+    }
+
+    /** Rows go from an instrument's end or all at once, so a block is free with its first. */
+    private void release(int row) {
+        if (row % BLOCK_ROWS == 0) {
+            nextOfInstrument[row] = free;
+            free = row;
+        }
     }
 
     /** How many rows an instrument has. */
@@ -246,21 +260,25 @@ public final class Positions {
         return Math.max(0, -low(row));
     }
 
-    private int take() {
+    private int takeBlock() {
         int row = free;
         if (row != NONE) {
             free = nextOfInstrument[row];
         } else {
-            row = used++;
+            row = used;
+            used += BLOCK_ROWS;
             if (row == lots.length) {
                 grow();
             }
         }
+        return row;
+    }
+
+    private void clear(int row) {
         set(row, 0, 0);
         entryValues[row] = 0;
         paid[row] = 0;
         Arrays.fill(openLots, 2 * row, 2 * row + 2, 0);
-        return row;
     }
 
     private void grow() {
