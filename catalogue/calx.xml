@@ -2312,4 +2312,17 @@
         <field name="productId" id="3" type="int32"/>
         <field name="hedger" id="4" type="BooleanType"/>
     </sbe:message>
+    <sbe:message name="SetVegaQuoteGroup" id="305" sinceVersion="11" description="Sets the limits of an account's quote group of this name, and one on vega with them; the outcome's reference is its number." calx:protocol="MEMBERS_AND_DELIVERY" calx:desk="accountDesk">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="accountId" id="2" type="int32"/>
+        <field name="limits" id="3" type="QuoteGroupLimits" description="They need have a window alone."/>
+        <field name="vegaMicros" id="4" type="int64" description="What the lots traded in a window gain or lose when volatility rises by its scan range; 0 for no limit."/>
+        <data name="name" id="5" type="varText" description="The account's own name for it."/>
+    </sbe:message>
+    <sbe:message name="QuoteGroupVegaSet" id="306" sinceVersion="11" description="The quote group that was just told has a limit on vega too.">
+        <field name="envelope" id="1" type="eventEnvelope"/>
+        <field name="accountId" id="2" type="int32"/>
+        <field name="quoteGroup" id="3" type="int32"/>
+        <field name="vegaMicros" id="4" type="int64"/>
+    </sbe:message>
 </sbe:messageSchema>

@@ -20,9 +20,19 @@ public record QuoteGroupLimits(long windowNs, long freezeNs, long lots, long del
     /** The longest window, and the longest freeze that ends by itself: an hour. */
     public static final long MAX_PERIOD_NS = 3_600_000_000_000L;
 
+    /** The highest limit on vega: a thousand million of the currency. */
+    public static final long MAX_VEGA_MICROS = 1_000_000_000_000_000L;
+
     /** Whether they can be set: periods and numbers in range, and with a window at least one limit. */
     public boolean arePossible() {
-        boolean inRange = windowNs >= 0
+        return arePossibleWith(0);
+    }
+
+    /** The same together with a limit on vega, from 0 for none to {@link #MAX_VEGA_MICROS}. */
+    public boolean arePossibleWith(long vegaMicros) {
+        boolean inRange = vegaMicros >= 0
+                && vegaMicros <= MAX_VEGA_MICROS
+                && windowNs >= 0
                 && windowNs <= MAX_PERIOD_NS
                 && freezeNs >= 0
                 && freezeNs <= MAX_PERIOD_NS
@@ -30,7 +40,7 @@ public record QuoteGroupLimits(long windowNs, long freezeNs, long lots, long del
                 && deltaBps >= 0
                 && fills >= 0
                 && quoteLots >= 0;
-        return inRange && (isNone() ? equals(NONE) : lots + deltaBps + fills != 0);
+        return inRange && (isNone() ? equals(NONE) && vegaMicros == 0 : lots + deltaBps + fills != 0 || vegaMicros != 0);
     }
 
     /** Whether they take the group away. */

@@ -60,6 +60,7 @@ public final class Accounts {
             case ExchangeEvent.KillSwitchSet e ->
                 get(e.accountId()).setKillSwitch(new KillSwitchView(e.byAccount(), e.byVenue()));
             case ExchangeEvent.QuoteGroupSet e -> quoteGroupSet(e);
+            case ExchangeEvent.QuoteGroupVegaSet e -> quoteGroupVegaSet(e);
             case ExchangeEvent.QuoteGroupFrozen e -> quoteGroupFrozen(e);
             case ExchangeEvent.ImageBalance e -> setBalance(e.accountId(), e.currency(), e.balanceMicros());
             case ExchangeEvent.ProtocolVersionSet e -> {
@@ -94,11 +95,19 @@ public final class Accounts {
         account.setQuoteGroup(new QuoteGroupView(event.quoteGroup(), event.name(), event.limits(), frozenUntilNs));
     }
 
+    private void quoteGroupVegaSet(ExchangeEvent.QuoteGroupVegaSet event) {
+        AccountView account = get(event.accountId());
+        QuoteGroupView group = account.quoteGroups().get(event.quoteGroup());
+        if (group != null) {
+            account.setQuoteGroup(new QuoteGroupView(group.number(), group.name(), group.limits(), group.frozenUntilNs(), event.vegaMicros()));
+        }
+    }
+
     private void quoteGroupFrozen(ExchangeEvent.QuoteGroupFrozen event) {
         AccountView account = get(event.accountId());
         QuoteGroupView group = account.quoteGroups().get(event.quoteGroup());
         if (group != null) {
-            account.setQuoteGroup(new QuoteGroupView(group.number(), group.name(), group.limits(), event.untilNs()));
+            account.setQuoteGroup(new QuoteGroupView(group.number(), group.name(), group.limits(), event.untilNs(), group.vegaMicros()));
         }
     }
 

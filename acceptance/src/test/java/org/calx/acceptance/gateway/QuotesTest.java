@@ -60,6 +60,21 @@ class QuotesTest {
     }
 
     @Test
+    void aLimitOnVegaIsKeptUntilTheGroupIsSetWithoutOne() {
+        String group = "{\"mmp_group\":\"wings\",\"interval\":60,\"frozen_time\":0,";
+        JsonNode config = client.result("private/set_mmp_config", group + "\"vega_limit\":250.5}");
+        venue.awaitGateway();
+        assertThat(config.get("vega_limit").decimalValue()).isEqualByComparingTo("250.5");
+        assertThat(client.result("private/get_mmp_config", "{\"mmp_group\":\"wings\"}")).containsExactly(config);
+
+        client.result("private/set_mmp_config", group + "\"trade_limit\":3}");
+        venue.awaitGateway();
+        assertThat(client.result("private/get_mmp_config", "{\"mmp_group\":\"wings\"}").get(0).has("vega_limit")).isFalse();
+        assertThat(client.error("private/set_mmp_config", group + "\"vega_limit\":\"much\"}").at("/data/param").asString())
+                .isEqualTo("vega_limit");
+    }
+
+    @Test
     void aMakerIsToldWhatIsLeftToDo() {
         assertThat(client.result("private/calx.get_duties", "{}")).isEmpty();
         venue.done(venue.operator.setMakerDuty(DutyProfiles.chineseFutures(GatewayVenue.TRADER_ACCOUNT, 1, 1, 20, 0)));

@@ -210,6 +210,9 @@ final class MirrorRows {
 
     private void add(int accountId, QuoteGroupView group, long nowNs) {
         add(new ExchangeEvent.QuoteGroupSet(accountId, group.number(), group.limits(), group.name()));
+        if (group.vegaMicros() != 0) {
+            add(new ExchangeEvent.QuoteGroupVegaSet(accountId, group.number(), group.vegaMicros()));
+        }
         if (group.isFrozen(nowNs)) {
             add(new ExchangeEvent.QuoteGroupFrozen(accountId, group.number(), group.frozenUntilNs()));
         }

@@ -44,9 +44,15 @@ public final class AccountDesk {
 
     /** Sets, makes or takes away the account's quote group of this name. */
     public void setQuoteGroup(CommandHeader header, int accountId, QuoteGroupLimits limits, String name) {
+        setVegaQuoteGroup(header, accountId, limits, 0, name);
+    }
+
+    /** The same with a limit on vega: what the lots of a window gain or lose when volatility rises by its scan range, 0 for none. */
+    public void setVegaQuoteGroup(
+            CommandHeader header, int accountId, QuoteGroupLimits limits, long vegaMicros, String name) {
         if (envelope.beginOrders(header, accountId)) {
             end.finish(
-                    trading.quotes().setGroup(accountId, name, limits),
+                    trading.quotes().setGroup(accountId, name, limits, vegaMicros),
                     trading.quotes().groupNumber());
         }
     }

@@ -179,7 +179,7 @@ final class Venue {
             trading.triggers().writeTo(writer, protocol.version());
         }
         if (protocol.has(ProtocolVersion.QUALIFIED_ORDERS)) {
-            trading.quoteGroups().writeTo(writer);
+            trading.quoteGroups().writeTo(writer, protocol.version());
         }
         if (protocol.has(ProtocolVersion.SPREADS_AND_PROTECTIONS)) {
             writeProtections(writer);
@@ -231,7 +231,7 @@ final class Venue {
             trading.triggers().readFrom(reader, protocol.version());
         }
         if (protocol.has(ProtocolVersion.QUALIFIED_ORDERS)) {
-            trading.quoteGroups().readFrom(reader);
+            trading.quoteGroups().readFrom(reader, protocol.version());
         }
         clearing.snapshot().endRestore();
         if (protocol.has(ProtocolVersion.SPREADS_AND_PROTECTIONS)) {

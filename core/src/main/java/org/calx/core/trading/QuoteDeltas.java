@@ -42,10 +42,24 @@ final class QuoteDeltas {
         return sign * Math.clamp(ofOption * QuoteGroupLimits.LOT_BPS / ofFuture, 0, QuoteGroupLimits.LOT_BPS);
     }
 
-    private long differenceMicros(int instrumentId) {
+    /**
+     * What a long lot of an option gains when volatility rises by its scan range, in micros: half of what its published losses at an
+     * unchanged price differ by. Nothing for what is no option, or has no such losses.
+     */
+    long vegaOfLotMicros(int instrumentId) {
+        long[] losses = instruments.right(instrumentId) == null ? null : published(instrumentId);
+        return losses == null ? 0 : (losses[1] - losses[0]) / 2;
+    }
+
+    private long[] published(int instrumentId) {
         RiskArrays arrays = instruments.riskArrays();
         long[] losses = arrays.isPublished(instrumentId) ? arrays.published(instrumentId) : null;
-        return losses == null || losses.length != SCENARIOS
+        return losses != null && losses.length == SCENARIOS ? losses : null;
+    }
+
+    private long differenceMicros(int instrumentId) {
+        long[] losses = published(instrumentId);
+        return losses == null
                 ? 0
                 : losses[DOWN] + losses[DOWN + 1] - losses[UP] - losses[UP + 1];
     }

@@ -1,5 +1,6 @@
 package org.calx.core.trading;
 
+import org.calx.model.ProtocolVersion;
 import java.util.Arrays;
 import org.calx.core.event.ExchangeEvents;
 import org.calx.core.snapshot.SnapshotReader;
@@ -19,6 +20,7 @@ final class QuoteGroup {
 
     private final QuoteTally traded = new QuoteTally();
     private QuoteGroupLimits limits = QuoteGroupLimits.NONE;
+    private long vegaLimitMicros;
     private long frozenUntilNs;
 
     /** Why its orders were cancelled when it was frozen last in this command. */
@@ -41,8 +43,9 @@ final class QuoteGroup {
     }
 
     /** Sets other limits; what was traded counts no more, and a freeze goes on. */
-    void limit(QuoteGroupLimits newLimits) {
+    void limit(QuoteGroupLimits newLimits, long newVegaMicros) {
         limits = newLimits;
+        vegaLimitMicros = newVegaMicros;
         traded.clear();
     }
 
@@ -50,13 +53,17 @@ final class QuoteGroup {
         return limits;
     }
 
+    boolean limitsVega() {
+        return vegaLimitMicros != 0;
+    }
+
     boolean isFrozen(long nowNs) {
         return nowNs < frozenUntilNs;
     }
 
     /** Counts a fill. @return whether a limit is reached: {@link #freeze} follows */
-    boolean count(long nowNs, long lots, long deltaBps) {
-        return traded.add(limits, nowNs, lots, deltaBps);
+    boolean count(long nowNs, long lots, long deltaBps, long vegaMicros) {
+        return traded.add(limits, vegaLimitMicros, nowNs, lots, deltaBps, vegaMicros);
     }
 
     /** Takes no orders from now on for as long as the limits say. */
@@ -95,8 +102,8 @@ final class QuoteGroup {
     }
 
     /** Counts a fill on paper, after {@link #isSupposedOut}. */
-    void suppose(long nowNs, long lots, long deltaBps) {
-        isSupposedOut = supposed.add(limits, nowNs, lots, deltaBps);
+    void suppose(long nowNs, long lots, long deltaBps, long vegaMicros) {
+        isSupposedOut = supposed.add(limits, vegaLimitMicros, nowNs, lots, deltaBps, vegaMicros);
     }
 
     /** The order that it quotes with on a side, if that still works; 0 for none. */
@@ -115,15 +122,25 @@ final class QuoteGroup {
 
     /** Tells its limits, and whether it is frozen. @return how many rows */
     int tell(long nowNs, ExchangeEvents events) {
-        events.quoteGroupSet(accountId, number, limits, name);
+        int rows = tellLimits(events);
         if (!isFrozen(nowNs)) {
-            return 1;
+            return rows;
         }
         events.quoteGroupFrozen(accountId, number, frozenUntilNs);
+        return rows + 1;
+    }
+
+    /** Tells its limits. @return how many rows */
+    int tellLimits(ExchangeEvents events) {
+        events.quoteGroupSet(accountId, number, limits, name);
+        if (!limitsVega()) {
+            return 1;
+        }
+        events.quoteGroupVegaSet(accountId, number, vegaLimitMicros);
         return 2;
     }
 
-    void writeTo(SnapshotWriter writer) {
+    void writeTo(SnapshotWriter writer, ProtocolVersion version) {
         writer.writeInt(accountId);
         writer.writeInt(number);
         writer.writeText(name);
@@ -135,10 +152,14 @@ final class QuoteGroup {
         writer.writeLong(limits.quoteLots());
         writer.writeLong(frozenUntilNs);
         traded.writeTo(writer);
+        if (hasVega(version)) {
+            writer.writeLong(vegaLimitMicros);
+            writer.writeLong(traded.vegaMicros);
+        }
     }
 
     /** Reads the rest of a group whose account was read. */
-    static QuoteGroup read(int accountId, SnapshotReader reader) {
+    static QuoteGroup read(int accountId, SnapshotReader reader, ProtocolVersion version) {
         QuoteGroup group = new QuoteGroup(accountId, reader.readInt(), reader.readText());
         group.limits = new QuoteGroupLimits(
                 reader.readLong(),
@@ -149,6 +170,14 @@ final class QuoteGroup {
                 reader.readLong());
         group.frozenUntilNs = reader.readLong();
         group.traded.readFrom(reader);
+        if (hasVega(version)) {
+            group.vegaLimitMicros = reader.readLong();
+            group.traded.vegaMicros = reader.readLong();
+        }
         return group;
+    }
+
+    private static boolean hasVega(ProtocolVersion version) {
+        return version.compareTo(ProtocolVersion.MEMBERS_AND_DELIVERY) >= 0;
     }
 }

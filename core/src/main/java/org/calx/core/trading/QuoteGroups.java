@@ -1,5 +1,6 @@
 package org.calx.core.trading;
 
+import org.calx.model.ProtocolVersion;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.LongSupplier;
@@ -234,11 +235,18 @@ public final class QuoteGroups extends RareAttribute {
 
     /** Counts lots that an order of a group trades. @return whether the group has reached a limit */
     boolean count(QuoteGroup group, int slot, long lots) {
-        return group.count(logNowNs.getAsLong(), lots, deltaBps(slot, lots));
+        return group.count(logNowNs.getAsLong(), lots, deltaBps(slot, lots), vegaMicros(group, slot, lots));
     }
 
     private long deltaBps(int slot, long lots) {
         return table.sideOf(slot).sign() * lots * deltas.ofLotBps(orders.instrumentId(slot));
+    }
+
+    /** Counted only under a limit, which bounds the sum. */
+    private long vegaMicros(QuoteGroup group, int slot, long lots) {
+        return group.limitsVega()
+                ? table.sideOf(slot).sign() * lots * deltas.vegaOfLotMicros(orders.instrumentId(slot))
+                : 0;
     }
 
     /** Whether the order's group takes no orders. */
@@ -269,7 +277,7 @@ public final class QuoteGroups extends RareAttribute {
     void suppose(int slot, long lots) {
         QuoteGroup group = groupOf(slot);
         if (group != null) {
-            group.suppose(logNowNs.getAsLong(), lots, deltaBps(slot, lots));
+            group.suppose(logNowNs.getAsLong(), lots, deltaBps(slot, lots), vegaMicros(group, slot, lots));
             if (!group.isSupposedUnsure() && couldRunShort(group, orders.instrumentId(slot))) {
                 group.supposeUnsure();
             }
@@ -303,13 +311,13 @@ public final class QuoteGroups extends RareAttribute {
     }
 
     /** Writes all groups. */
-    public void writeTo(SnapshotWriter writer) {
+    public void writeTo(SnapshotWriter writer, ProtocolVersion version) {
         writer.section("quoteGroups");
         for (int accountId = 1; accountId < groups.length; accountId++) {
             for (int number = 1; number <= MAX_GROUPS; number++) {
                 QuoteGroup group = find(accountId, number);
                 if (group != null) {
-                    group.writeTo(writer);
+                    group.writeTo(writer, version);
                 }
             }
         }
@@ -317,10 +325,10 @@ public final class QuoteGroups extends RareAttribute {
     }
 
     /** Reads them; there are none yet, and all orders have been read. */
-    public void readFrom(SnapshotReader reader) {
+    public void readFrom(SnapshotReader reader, ProtocolVersion version) {
         reader.section("quoteGroups");
         for (int accountId = reader.readInt(); accountId != END; accountId = reader.readInt()) {
-            QuoteGroup group = put(QuoteGroup.read(accountId, reader));
+            QuoteGroup group = put(QuoteGroup.read(accountId, reader, version));
             caps.limit(accountId, group.number, group.limits().lots());
         }
         for (int slot = terms.areAny() ? orders.nextLive(0) : Orders.NONE;

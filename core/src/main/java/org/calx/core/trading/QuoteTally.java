@@ -6,22 +6,27 @@ import org.calx.model.QuoteGroupLimits;
 
 /** What a quote group has traded in its window, which begins with the first fill and is not moved by later ones. */
 final class QuoteTally {
+    /** Not in {@link #writeTo}: early protocol versions have none. */
+    long vegaMicros;
+
     private long endNs;
     private long lots;
     private long deltaBps;
     private int fills;
 
     /** Adds a fill. @return whether a limit is reached */
-    boolean add(QuoteGroupLimits limits, long nowNs, long filledLots, long filledDeltaBps) {
+    boolean add(QuoteGroupLimits limits, long vegaLimitMicros, long nowNs, long filledLots, long filledDeltaBps, long filledVegaMicros) {
         if (nowNs >= endNs) {
             clear();
             endNs = nowNs + limits.windowNs();
         }
         lots += filledLots;
         deltaBps += filledDeltaBps;
+        vegaMicros += filledVegaMicros;
         fills++;
         return isReached(lots, limits.lots())
                 || isReached(Math.abs(deltaBps), limits.deltaBps())
+                || isReached(Math.abs(vegaMicros), vegaLimitMicros)
                 || isReached(fills, limits.fills());
     }
 
@@ -34,6 +39,7 @@ final class QuoteTally {
         endNs = 0;
         lots = 0;
         deltaBps = 0;
+        vegaMicros = 0;
         fills = 0;
     }
 
@@ -41,6 +47,7 @@ final class QuoteTally {
         endNs = other.endNs;
         lots = other.lots;
         deltaBps = other.deltaBps;
+        vegaMicros = other.vegaMicros;
         fills = other.fills;
     }
 

@@ -35,8 +35,8 @@ public final class Quotes {
     }
 
     /** Sets the limits of an account's group, makes it, or takes it away with its orders. */
-    public RejectReason setGroup(int accountId, String name, QuoteGroupLimits limits) {
-        if (name.isEmpty() || !ShortText.fits(name) || !limits.arePossible()) {
+    public RejectReason setGroup(int accountId, String name, QuoteGroupLimits limits, long vegaMicros) {
+        if (name.isEmpty() || !ShortText.fits(name) || !limits.arePossibleWith(vegaMicros)) {
             return RejectReason.INVALID_PARAMETER;
         }
         if (!accounts.exists(accountId)) {
@@ -56,8 +56,8 @@ public final class Quotes {
         if (!limits.isNone() && !canLimit(group, limits.lots())) {
             return RejectReason.INSUFFICIENT_MARGIN;
         }
-        group.limit(limits);
-        events.quoteGroupSet(accountId, group.number, limits, name);
+        group.limit(limits, vegaMicros);
+        group.tellLimits(events);
         if (limits.isNone()) {
             removal.cancelGroup(accountId, group.number, CancelReason.REQUESTED);
             caps.limit(accountId, group.number, 0);

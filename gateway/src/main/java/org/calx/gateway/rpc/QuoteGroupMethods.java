@@ -23,7 +23,9 @@ import tools.jackson.databind.node.ObjectNode;
 final class QuoteGroupMethods {
     private static final String INDEX = "index_name";
     private static final String GROUP = "mmp_group";
+    private static final String VEGA = "vega_limit";
     private static final int DELTA_SCALE = 4;
+    private static final int MONEY_SCALE = 6;
     private static final long SECOND_NS = 1_000_000_000L;
     private static final int MAX_SECONDS = (int) (QuoteGroupLimits.MAX_PERIOD_NS / SECOND_NS);
 
@@ -39,7 +41,7 @@ final class QuoteGroupMethods {
         methods.order(
                         "private/set_mmp_config",
                         "Protects orders of a group: `index_name` or `mmp_group`, `interval` and `frozen_time` in s,"
-                                + " `quantity_limit`, `delta_limit`, `trade_limit`, `max_quote_quantity`.",
+                                + " `quantity_limit`, `delta_limit`, `vega_limit`, `trade_limit`, `max_quote_quantity`.",
                         this::set)
                 .query(
                         "private/get_mmp_config",
@@ -56,18 +58,19 @@ final class QuoteGroupMethods {
 
     private CompletionStage<JsonNode> set(Call call) {
         Params params = call.params();
-        for (String name : new String[] {"vega_limit", "block_rfq"}) {
-            if (params.has(name) && !params.text(name).equals("false")) {
-                throw RpcException.ofParam(ErrorCode.NOT_IMPLEMENTED, name, "not offered");
-            }
+        if (params.has("block_rfq") && !params.text("block_rfq").equals("false")) {
+            throw RpcException.ofParam(ErrorCode.NOT_IMPLEMENTED, "block_rfq", "not offered");
         }
         String group = name(params).orElseThrow(() -> RpcException.invalid(GROUP, "this or index_name must be given"));
         QuoteGroupLimits limits = limits(params);
         int accountId = call.identity().accountId();
-        return OrderCommands.send(() -> context.client().setQuoteGroup(accountId, limits, group))
+        long vegaMicros = limits.isNone() ? 0 : decimal(params, VEGA, MONEY_SCALE, "an amount");
+        return OrderCommands.send(() -> vegaMicros == 0
+                        ? context.client().setQuoteGroup(accountId, limits, group)
+                        : context.client().setVegaQuoteGroup(accountId, limits, vegaMicros, group))
                 .thenApply(outcome -> {
-                    commands.accepted(outcome, GROUP, "this venue has no protection yet");
-                    return config(new QuoteGroupView((int) outcome.reference(), group, limits, 0));
+                    commands.accepted(outcome, vegaMicros == 0 ? GROUP : VEGA, "this venue has no such protection yet");
+                    return config(new QuoteGroupView((int) outcome.reference(), group, limits, 0, vegaMicros));
                 });
     }
 
@@ -81,7 +84,7 @@ final class QuoteGroupMethods {
                 intervalNs,
                 seconds(params, "frozen_time"),
                 lots(params, "quantity_limit"),
-                deltaBps(params),
+                decimal(params, "delta_limit", DELTA_SCALE, "a number of lots"),
                 (int) Math.min(Integer.MAX_VALUE, trades),
                 lots(params, "max_quote_quantity"));
     }
@@ -98,11 +101,11 @@ final class QuoteGroupMethods {
         return params.has(name) ? OrderNumbers.lots(params, name) : 0;
     }
 
-    private static long deltaBps(Params params) {
+    private static long decimal(Params params, String name, int scale, String what) {
         try {
-            return Decimals.parse(params.optionalText("delta_limit").orElse("0"), DELTA_SCALE);
+            return Decimals.parse(params.optionalText(name).orElse("0"), scale);
         } catch (ArithmeticException | NumberFormatException e) {
-            throw RpcException.invalid("delta_limit", "must be a number of lots with at most 4 decimals");
+            throw RpcException.invalid(name, "must be " + what + " with at most " + scale + " decimals");
         }
     }
 
@@ -189,6 +192,9 @@ final class QuoteGroupMethods {
         put(json, "quantity_limit", limits.lots());
         if (limits.deltaBps() != 0) {
             json.put("delta_limit", Json.decimal(limits.deltaBps(), DELTA_SCALE));
+        }
+        if (group.vegaMicros() != 0) {
+            json.put(VEGA, Json.micros(group.vegaMicros()));
         }
         put(json, "trade_limit", limits.fills());
         put(json, "max_quote_quantity", limits.quoteLots());

@@ -24,11 +24,12 @@ final class QuoteVerbs {
         switch (verb) {
             case "quote-group" -> {
                 String name = words.next("a name for the group");
-                QuoteGroupLimits limits = words.take("off") ? QuoteGroupLimits.NONE : limits(words);
-                if (isLater) {
+                Protection protection = words.take("off") ? new Protection(QuoteGroupLimits.NONE, 0) : limits(words);
+                boolean hasVega = exchange.protocolVersion().compareTo(ProtocolVersion.MEMBERS_AND_DELIVERY) >= 0;
+                if (isLater || protection.vegaMicros() != 0 && !hasVega) {
                     exchange.refuseLater(header);
                 } else {
-                    exchange.accountDesk().setQuoteGroup(header, accountId, limits, name);
+                    exchange.accountDesk().setVegaQuoteGroup(header, accountId, protection.limits(), protection.vegaMicros(), name);
                 }
             }
             case "quote" -> {
@@ -83,12 +84,15 @@ final class QuoteVerbs {
         return SpecWords.ticks(words.nextMicros("a price"), names.tickMicros(instrumentId));
     }
 
-    private static QuoteGroupLimits limits(Words words) {
+    private record Protection(QuoteGroupLimits limits, long vegaMicros) {}
+
+    private static Protection limits(Words words) {
         words.expect("window");
         long windowNs = ScenarioTime.durationNs(words.next("a duration"));
         long freezeNs = 0;
         long lots = 0;
         long deltaBps = 0;
+        long vegaMicros = 0;
         int fills = 0;
         long quoteLots = 0;
         while (words.hasNext()) {
@@ -97,13 +101,14 @@ final class QuoteVerbs {
                 case "freeze" -> freezeNs = ScenarioTime.durationNs(words.next("a duration"));
                 case "lots" -> lots = words.nextLong("a quantity in lots");
                 case "delta" -> deltaBps = words.nextMicros("a number of lots") / MICROS_PER_BPS;
+                case "vega" -> vegaMicros = words.nextMicros("an amount");
                 case "fills" -> fills = words.nextInt("a number of fills");
                 case "quote" -> quoteLots = words.nextLong("a quantity in lots");
                 default ->
                     throw new IllegalArgumentException(
-                            "expected one of freeze, lots, delta, fills, quote, found '" + field + "'");
+                            "expected one of freeze, lots, delta, vega, fills, quote, found '" + field + "'");
             }
         }
-        return new QuoteGroupLimits(windowNs, freezeNs, lots, deltaBps, fills, quoteLots);
+        return new Protection(new QuoteGroupLimits(windowNs, freezeNs, lots, deltaBps, fills, quoteLots), vegaMicros);
     }
 }
