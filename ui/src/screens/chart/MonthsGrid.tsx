@@ -1,10 +1,11 @@
-import { useEffect, useMemo, useState } from 'react';
+import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useFormat } from '../../format/useFormat';
 import { useExchange } from '../../services/context';
 import { byMonth } from '../../services/instruments/months';
 import { spreadKey } from '../../services/instruments/spreads';
+import { useSpreads } from '../instruments/useSpreads';
 import { MonthCell } from './MonthCell';
 import css from './months.module.css';
 
@@ -14,15 +15,7 @@ export function MonthsGrid() {
   const format = useFormat();
   const { instruments } = useExchange();
   const list = useStore(instruments.store, (state) => state.list);
-  const [spreads, setSpreads] = useState<Map<string, string>>(() => new Map());
-  useEffect(() => {
-    let left = false;
-    instruments.spreads().then(
-      (listed) => left || setSpreads(listed),
-      () => {},
-    );
-    return () => void (left = true);
-  }, [instruments, list]);
+  const spreads = useSpreads();
   const lines = useMemo(() => byMonth(list), [list]);
   const products = useMemo(() => [...new Set(list.map(({ product }) => product))], [list]);
   return (

@@ -9,15 +9,17 @@ import { rove } from '../shared/rove';
 import { Veil } from '../shared/Veil';
 import css from './instruments.module.css';
 import { ProductGroup } from './ProductGroup';
+import { SpreadGroup } from './SpreadGroup';
 
-/** Every listed future and whatever else is chosen, an option or what has expired, grouped by product. */
+/** Every listed future and whatever else is chosen, an option or what has expired, grouped by product; then the spreads. */
 export function InstrumentList() {
   const { t } = useTranslation();
   const { instruments } = useExchange();
   const { byName, list, selected, loaded } = useStore(instruments.store);
   const chosen = selected ? byName[selected] : undefined;
   const groups = useMemo(() => {
-    const beside = chosen && !list.includes(chosen) ? [chosen] : [];
+    const beside =
+      chosen && !list.includes(chosen) && (chosen.kind !== 'future_combo' || chosen.expired) ? [chosen] : [];
     return groupByProduct([...list, ...beside].sort(compareInstruments));
   }, [list, chosen]);
   return (
@@ -33,6 +35,7 @@ export function InstrumentList() {
         {groups.map(([product, members]) => (
           <ProductGroup key={product} product={product} members={members} />
         ))}
+        {loaded && <SpreadGroup />}
       </div>
       <Veil />
     </Panel>

@@ -5,7 +5,7 @@ import { useProductText } from '../../format/productText';
 import { useFormat } from '../../format/useFormat';
 import { useExchange } from '../../services/context';
 import { indexNameOf } from '../../services/index/indexService';
-import type { Instrument } from '../../services/instruments/Instrument';
+import { isStrip, type Instrument } from '../../services/instruments/Instrument';
 import { CurveSpark } from './CurveSpark';
 import { InstrumentRow } from './InstrumentRow';
 import css from './instruments.module.css';
@@ -16,7 +16,7 @@ interface ProductGroupProps {
 }
 
 /** Whether it is a point of the forward curve: what has no last day is none. */
-const isMonth = ({ expired, kind, perpetual }: Instrument) => !expired && kind === 'future' && !perpetual;
+const isMonth = (one: Instrument) => !one.expired && one.kind === 'future' && !one.perpetual && !isStrip(one);
 
 /** One product: its benchmark, the shape of its forward curve, and its contracts. */
 export function ProductGroup({ product, members }: ProductGroupProps) {

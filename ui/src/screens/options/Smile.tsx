@@ -1,4 +1,4 @@
-import { useEffect } from 'react';
+import { useEffect, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useFormat } from '../../format/useFormat';
 import { useExchange } from '../../services/context';
@@ -24,8 +24,11 @@ interface SmileProps {
 }
 
 /** What volatility the marks of each month have at each strike: the smile, and how it differs from month to month. */
-export function Smile({ chains, month }: SmileProps) {
+export function Smile({ chains: all, month }: SmileProps) {
   const { options } = useExchange();
+  // The volatility of an average is not that of a future, so the two kinds are not drawn together.
+  const intoFuture = all.find((chain) => chain.month === month)?.intoFuture ?? false;
+  const chains = useMemo(() => all.filter((chain) => chain.intoFuture === intoFuture), [all, intoFuture]);
   useEffect(() => options.follow(chains.flatMap(smileOptions)), [options, chains]);
   const quotes = useSlowQuotes();
   const lines = chains.map((chain) => {

@@ -30,9 +30,13 @@ export function InstrumentStrip() {
   const indicative = ticker?.indicative ?? null;
   const isCall = indicative !== null || ticker?.inVolatilityAuction;
   const auction: [string, string][] = isCall ? [[t('summary.auction'), price(indicative)]] : [];
+  const lowest = ticker?.lowest ?? null;
+  const limits: [string, string][] =
+    lowest === null ? [] : [[t('summary.dailyLimits'), `${price(lowest)}–${price(ticker?.highest)}`]];
   const ofFuture: [string, string][] = [
     [t('summary.index'), format.fixing(fixing?.price ?? ticker?.index ?? null, instrument)],
     [t('summary.settlement'), price(ticker?.settlement)],
+    ...limits,
   ];
   const trading: [string, string, string?][] = [
     ...auction,

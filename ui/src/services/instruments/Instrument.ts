@@ -29,6 +29,10 @@ export interface Instrument {
   maxOrderLots: number | null;
   /** How many ticks from the best opposite price a market order may trade; null where the exchange does not tell. */
   protectionTicks: number | null;
+  /** Whether the orders at a price share what comes in by their sizes, instead of the oldest going first. */
+  proRata: boolean;
+  /** Of an option that is exercised into a future: when it may be, and that future's name. */
+  exercise: { style: 'european' | 'american'; into: string } | null;
   expirationMs: number | null;
   /** Whether it has no last day: its holders pay each other funding instead. */
   perpetual: boolean;
@@ -46,6 +50,7 @@ export function parseInstrument(raw: Wire): Instrument | null {
   const product = str(raw.price_index) ?? str(raw.base_currency) ?? name.split('-')[0] ?? name;
   const lotStep = num(raw.min_trade_amount) ?? 1;
   const protection = num(raw.market_protection);
+  const into = str(raw.exercised_into);
   const quoteCurrency = str(raw.quote_currency) ?? str(raw.counter_currency) ?? '';
   return {
     name,
@@ -64,6 +69,8 @@ export function parseInstrument(raw: Wire): Instrument | null {
     lotDecimals: decimalsOf(lotStep),
     maxOrderLots: num(raw.max_trade_amount),
     protectionTicks: protection === null ? null : toTicks(protection, tickSize),
+    proRata: raw.matching_algorithm === 'pro_rata',
+    exercise: into ? { style: raw.exercise_style === 'american' ? 'american' : 'european', into } : null,
     expirationMs: num(raw.expiration_timestamp),
     perpetual: raw.settlement_period === 'perpetual',
     expired: raw.is_active === false,
@@ -95,18 +102,22 @@ export function openingContract(listed: readonly Instrument[], nowMs: number | n
   return (nowMs === null ? undefined : listed.find(lasts)) ?? first ?? null;
 }
 
-const PRODUCT_ORDER = ['H100', 'H200', 'B200', 'A100', 'H100.CNY', 'DEBASE', 'DEPEAK'];
+const PRODUCT_ORDER = ['H100', 'H200', 'B200', 'A100', 'H100.CNY', 'DEBASE', 'DEPEAK', 'DEBASE.USD'];
 
 const rank = (product: string) => {
   const at = PRODUCT_ORDER.indexOf(product);
   return at < 0 ? PRODUCT_ORDER.length : at;
 };
 
-/** Known products first in a fixed order, then by name; within a product by expiry. */
+/** Whether it is a quarter or a year, which ends before it begins and so is no point of the curve at its last day. */
+export const isStrip = ({ contract }: Instrument): boolean => /^[QY]\d/.test(contract);
+
+/** Known products first in a fixed order, then by name; within a product by expiry, quarters and years after the rest. */
 export function compareInstruments(a: Instrument, b: Instrument): number {
   return (
     rank(a.product) - rank(b.product) ||
     a.product.localeCompare(b.product) ||
+    Number(isStrip(a)) - Number(isStrip(b)) ||
     (a.expirationMs ?? 0) - (b.expirationMs ?? 0) ||
     a.name.localeCompare(b.name)
   );

@@ -1,4 +1,4 @@
-import type { Instrument } from './Instrument';
+import { isStrip, type Instrument } from './Instrument';
 
 /** One line of the grid: a month, or a quarter or year, with the contract of each product that has one. */
 export interface MonthRow {
@@ -11,7 +11,7 @@ export interface MonthRow {
 
 const IS_MONTH = /^\d+[A-Z]+\d+$/;
 
-/** Listed contracts by when they end, nearest first: months of all products stand together whatever their last days are. */
+/** Listed contracts by when they end, nearest first, and quarters and years last: months of all products stand together whatever their last days are. */
 export function byMonth(instruments: Instrument[]): MonthRow[] {
   const lines = new Map<string, MonthRow>();
   for (const instrument of instruments) {
@@ -22,5 +22,6 @@ export function byMonth(instruments: Instrument[]): MonthRow[] {
     line.byProduct.set(product, instrument);
     lines.set(key, line);
   }
-  return [...lines.values()].sort((a, b) => (a.expirationMs ?? 0) - (b.expirationMs ?? 0));
+  const last = ({ byProduct }: MonthRow) => Number([...byProduct.values()].some(isStrip));
+  return [...lines.values()].sort((a, b) => last(a) - last(b) || (a.expirationMs ?? 0) - (b.expirationMs ?? 0));
 }

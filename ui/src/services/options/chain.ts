@@ -12,6 +12,8 @@ export interface Chain {
   /** The month as its future names it, such as 31AUG26. */
   month: string;
   expirationMs: number | null;
+  /** Whether they are exercised into the month's future, instead of paying its average. */
+  intoFuture: boolean;
   /** Lowest first. */
   strikes: Strike[];
 }
@@ -21,7 +23,8 @@ export function chainsOf(options: readonly Instrument[]): Chain[] {
   const chains = new Map<string, Chain>();
   for (const option of options) {
     const month = monthPart(option.contract);
-    const chain = chains.get(month) ?? { month, expirationMs: option.expirationMs, strikes: [] };
+    const intoFuture = option.exercise !== null;
+    const chain = chains.get(month) ?? { month, expirationMs: option.expirationMs, intoFuture, strikes: [] };
     chains.set(month, chain);
     const strike = option.strike ?? 0;
     let line = chain.strikes.find((known) => known.strike === strike);

@@ -10,6 +10,9 @@ export interface Ticker {
   /** Lots that would trade there, and how many would then still be wanted (above 0) or offered. */
   indicativeLots: number | null;
   indicativeSurplus: number | null;
+  /** The prices that it may have today; null without daily limits. */
+  lowest: number | null;
+  highest: number | null;
   /** Whether the price has reached a daily limit, so that this contract alone takes no orders for a while. */
   atLimit: boolean;
   /** Whether this contract alone collects orders, because the next trade would have been too far away. */
@@ -38,6 +41,8 @@ const EMPTY: Ticker = {
   indicative: null,
   indicativeLots: null,
   indicativeSurplus: null,
+  lowest: null,
+  highest: null,
   atLimit: false,
   inVolatilityAuction: false,
   mark: null,
@@ -60,6 +65,7 @@ const EMPTY: Ticker = {
 export function mergeTicker(before: Ticker | undefined, raw: Wire): Ticker {
   // The other statistics are of the last 24 hours by the wall's clock, which may be many days of the venue.
   const stats = isWire(raw.business_day) ? raw.business_day : {};
+  const limits = isWire(raw.daily_limits) ? raw.daily_limits : {};
   const was = before ?? EMPTY;
   const pick = (source: Wire, keys: string[], old: number | null): number | null => {
     const key = keys.find((candidate) => candidate in source);
@@ -72,6 +78,8 @@ export function mergeTicker(before: Ticker | undefined, raw: Wire): Ticker {
     indicative: pick(raw, ['indicative_price'], was.indicative),
     indicativeLots: pick(raw, ['indicative_amount'], was.indicativeLots),
     indicativeSurplus: pick(raw, ['indicative_surplus'], was.indicativeSurplus),
+    lowest: 'daily_limits' in raw ? num(limits.lowest) : was.lowest,
+    highest: 'daily_limits' in raw ? num(limits.highest) : was.highest,
     atLimit: 'daily_limits' in raw ? isWire(raw.daily_limits) && raw.daily_limits.halted_until !== null : was.atLimit,
     inVolatilityAuction: 'volatility_auction' in raw ? isWire(raw.volatility_auction) : was.inVolatilityAuction,
     mark: pick(raw, ['mark_price'], was.mark),
