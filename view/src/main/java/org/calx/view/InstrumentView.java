@@ -135,6 +135,11 @@ public final class InstrumentView {
                 second.product.spec.tickMicros());
     }
 
+    /** Units that its price is paid for in a lot: of a spread those of all lots of its first leg. */
+    public long pricedUnitsPerLot() {
+        return (long) spec.unitsPerLot() * (spec.spread() == null ? 1 : spec.spread().firstLots());
+    }
+
     /** How the prices of a spread's legs compare, null for anything else. */
     public LegPrices legPrices() {
         return legPrices;

@@ -46,13 +46,18 @@ class AuctionAndWaterfallTest {
                 .collect(Collectors.joining());
     }
 
-    /** The first from the HKEX's page on the closing auction, the second from the ASX's on its four principles, the third from MarketGrid's manual. */
+    /**
+     * The first from the HKEX's page on the closing auction, the second from the ASX's on its four principles, the third from MarketGrid's manual,
+     * the last two from CME Globex, "Application of the Indicative Opening Price Rules", rules 1 and 2.
+     */
     @ParameterizedTest
     @CsvSource({
         "200@24.05 1000@24.00 400@23.95 | 400@23.95 600@24.00 400@24.05 400@24.05, 24, 1000",
         "500@6.40 500@6.39 500@6.39 1000@6.34 500@6.33 | 1000@6.10 500@6.40 520@6.41 550@6.42 519@6.43, 6.39, 1000",
         "45@13000 95@12900 25@12800 35@12700 25@12600 55@12500 200@12400 80@12300 60@12200 | 35@13100 50@13000 10@12900"
-                + " 15@12800 10@12700 20@12600 90@12500 155@12400 125@12300 10@12200, 12400, 290"
+                + " 15@12800 10@12700 20@12600 90@12500 155@12400 125@12300 10@12200, 12400, 290",
+        "10@51 20@50 30@49 40@48 50@47 70@46 100@45 1@44 30@43 | 30@51 100@50 1@49 25@48 1@47 100@46 90@45 4@44 6@43, 46, 200",
+        "10@51 20@50 30@49 40@48 50@47 30@46 100@45 1@44 30@43 | 30@51 100@50 1@49 25@48 50@46 90@45 4@44 6@43, 47, 150"
     })
     void publishedExamplesHaveTheirPrices(String orders, String price, String volume) throws IOException {
         assertThat(auction(orders)).startsWith("{\"price\":" + price + ",\"volume\":" + volume + ",");

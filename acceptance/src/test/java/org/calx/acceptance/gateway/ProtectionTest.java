@@ -95,6 +95,10 @@ class ProtectionTest {
         client.result("private/cancel_all", "{}");
         JsonNode cleared = client.result("private/get_last_block_trades_by_currency", "{\"currency\":\"H100\"}");
         assertThat(cleared.at("/0/trades/0/amount").asInt()).isEqualTo(12);
+        JsonNode published = client.result("public/calx.get_block_trades", "{\"currency\":\"H100\"}");
+        assertThat(published.at("/0/kind").asString()).isEqualTo("block");
+        assertThat(published.at("/0/trades").toString())
+                .isEqualTo("[{\"instrument_name\":\"H100-31DEC26\",\"price\":2.52,\"amount\":12}]");
         JsonNode log = client.result(
                 "private/get_transaction_log",
                 "{\"currency\":\"USD\",\"start_timestamp\":0,\"end_timestamp\":99999999999999}");

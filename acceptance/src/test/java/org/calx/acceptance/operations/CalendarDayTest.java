@@ -1,5 +1,11 @@
 package org.calx.acceptance.operations;
 
+import org.calx.operations.calendar.TradingHours;
+import org.calx.operations.calendar.MarketCalendar;
+import java.util.Set;
+import java.util.EnumSet;
+import java.time.DayOfWeek;
+import java.time.ZoneOffset;
 import org.calx.operations.calendar.FutureOptions;
 import org.calx.model.ExerciseStyle;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -117,6 +123,30 @@ class CalendarDayTest {
                         "2026-12-31 expire 5",
                         "2026-12-31 list H100.FEB27-29JAN27-2d5-C",
                         "2026-12-31 list H100.FEB27-29JAN27-2d5-P");
+        assertThat(venue.refused).isEmpty();
+    }
+
+    @Test
+    void aMarketThatOpensWhenItClosesTradesAroundTheClock() {
+        MarketCalendar always = new MarketCalendar(
+                ZoneOffset.UTC,
+                new TradingHours(LocalTime.of(8, 0), LocalTime.of(7, 30), LocalTime.of(8, 0)),
+                EnumSet.allOf(DayOfWeek.class),
+                Set.of(),
+                Map.of(),
+                Duration.ZERO,
+                Duration.ZERO);
+        RunVenue venue = new RunVenue(Instant.parse("2026-12-25T12:00:00Z"), LocalDate.of(2026, 12, 26));
+        venue.startRunner(new VenueCalendar(Map.of("COMPUTE", always), Map.of("H100", new MonthsAhead(always, 1, 730, 2_500_000))));
+        venue.runUntil("2026-12-26T12:00:00Z");
+
+        assertThat(venue.steps())
+                .endsWith(
+                        "2026-12-26T07:30Z 2026-12-26 closing",
+                        "2026-12-26T08:00Z 2026-12-26 closed",
+                        "2026-12-26T08:00Z settle 1",
+                        "2026-12-26T08:00Z 2026-12-27 closed",
+                        "2026-12-26T08:00Z 2026-12-27 open");
         assertThat(venue.refused).isEmpty();
     }
 

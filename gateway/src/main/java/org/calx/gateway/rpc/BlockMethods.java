@@ -1,5 +1,7 @@
 package org.calx.gateway.rpc;
 
+import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.calx.api.client.CommandOutcome;
@@ -62,7 +64,12 @@ final class BlockMethods {
                         "private/get_last_block_trades_by_currency",
                         Access.READ,
                         "The account's last ones, newest first: `currency`, `count`.",
-                        call -> context.loop().ask(() -> last(call)));
+                        call -> context.loop().ask(() -> last(call)))
+                .query(
+                        "public/calx.get_block_trades",
+                        Access.PUBLIC,
+                        "Everybody's last ones without their sides, newest first: `currency`, `kind`, `count`.",
+                        call -> context.loop().ask(() -> last(call.params(), _ -> true, BlockShape::published)));
     }
 
     private CompletionStage<JsonNode> verify(Call call) {
@@ -172,14 +179,18 @@ final class BlockMethods {
 
     private JsonNode last(Call call) {
         int accountId = call.identity().accountId();
-        int count = call.params().count("count", 20, MOST);
-        var wanted = Selection.byCurrencyAndKind(call.params());
+        return last(call.params(), trade -> trade.isOf(accountId), trades -> BlockShape.traded(trades, accountId));
+    }
+
+    private JsonNode last(Params params, Predicate<BlockView> isTold, Function<List<BlockView>, JsonNode> shape) {
+        int count = params.count("count", 20, MOST);
+        var wanted = Selection.byCurrencyAndKind(params);
         ArrayNode json = Json.array();
         context.mirror().blocks().tradedNewestFirst().stream()
-                .filter(trades -> trades.getFirst().isOf(accountId))
+                .filter(trades -> isTold.test(trades.getFirst()))
                 .filter(trades -> wanted.test(trades.getFirst().instrument()))
                 .limit(count)
-                .forEach(trades -> json.add(BlockShape.traded(trades, accountId)));
+                .forEach(trades -> json.add(shape.apply(trades)));
         return json;
     }
 }

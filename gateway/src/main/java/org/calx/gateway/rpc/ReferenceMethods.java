@@ -120,7 +120,7 @@ final class ReferenceMethods {
 
     private CompletionStage<JsonNode> contractSize(Call call) {
         InstrumentView instrument = call.params().instrument(context.listings());
-        return completedFuture(Json.object().put("contract_size", instrument.spec.unitsPerLot()));
+        return completedFuture(Json.object().put("contract_size", instrument.pricedUnitsPerLot()));
     }
 
     private CompletionStage<ObjectNode> indexPrice(Call call) {

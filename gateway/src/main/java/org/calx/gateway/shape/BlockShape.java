@@ -1,5 +1,6 @@
 package org.calx.gateway.shape;
 
+import java.util.Locale;
 import java.util.List;
 import org.calx.gateway.json.Json;
 import org.calx.model.BlockKind;
@@ -33,6 +34,23 @@ public final class BlockShape {
                     .put("block_trade_id", Long.toString(trade.blockId()))
                     .put("fee", Json.micros(trade.feeMicros(accountId)))
                     .put("timestamp", Prices.ms(trade.timeNs())));
+        }
+        return json;
+    }
+
+    /** One that was cleared as everybody may know it: what, at which price and when, but not who or which side came first. */
+    public static ObjectNode published(List<BlockView> trades) {
+        BlockView first = trades.getFirst();
+        ObjectNode json = Json.object()
+                .put("id", Long.toString(first.tradeId()))
+                .put("timestamp", Prices.ms(first.timeNs()))
+                .put("kind", first.kind().name().toLowerCase(Locale.ROOT));
+        ArrayNode all = json.putArray("trades");
+        for (BlockView trade : trades) {
+            all.addObject()
+                    .put("instrument_name", trade.instrument().spec.symbol())
+                    .put("price", Prices.price(trade.instrument(), trade.priceTicks()))
+                    .put("amount", trade.quantityLots());
         }
         return json;
     }

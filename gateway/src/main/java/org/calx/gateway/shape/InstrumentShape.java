@@ -36,7 +36,7 @@ public final class InstrumentShape {
                 .put("counter_currency", currency)
                 .put("settlement_currency", currency)
                 .put("price_index", product.spec.commodity())
-                .put("contract_size", instrument.spec.unitsPerLot())
+                .put("contract_size", instrument.pricedUnitsPerLot())
                 .put("unit_name", product.spec.unitName())
                 .put("tick_size", Json.micros(product.spec.tickMicros()))
                 .put("min_trade_amount", 1)

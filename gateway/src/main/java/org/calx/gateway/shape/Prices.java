@@ -19,7 +19,7 @@ public final class Prices {
     /** A sum of ticks times lots as money: value of the units traded. */
     public static BigDecimal notional(InstrumentView instrument, long costTicks) {
         long perUnit = Math.multiplyExact(costTicks, instrument.product.spec.tickMicros());
-        return Json.micros(Math.multiplyExact(perUnit, instrument.spec.unitsPerLot()));
+        return Json.micros(Math.multiplyExact(perUnit, instrument.pricedUnitsPerLot()));
     }
 
     /** Nanoseconds as milliseconds, down. */

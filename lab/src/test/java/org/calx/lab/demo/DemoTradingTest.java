@@ -1,5 +1,7 @@
 package org.calx.lab.demo;
 
+import org.calx.view.VenueMirror;
+import org.calx.view.Detail;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -23,6 +25,7 @@ class DemoTradingTest {
     private static final long DAY_NS = 40_000_000_000L;
     private static final long STEP_NS = 20_000_000;
     private static final List<ExchangeEvent> EVENTS = new ArrayList<>();
+    private static final VenueMirror VENUE = new VenueMirror(Detail.LISTINGS);
     private static DemoReport report;
 
     @BeforeAll
@@ -33,6 +36,7 @@ class DemoTradingTest {
             ExchangeClient client = new SequencedClient(senderId, 1, key, exchange, exchange.feed(0));
             if (senderId == DemoRoster.OPERATOR_SENDER) {
                 client.addReader((sequence, timestampNs, last, event) -> EVENTS.add(event));
+                client.addReader(VENUE);
             }
             return client;
         };
@@ -59,6 +63,14 @@ class DemoTradingTest {
                 .contains("DEBASE-31AUG26", "DEPEAK-31AUG26", "H100-31AUG26_30SEP26", "B200_H100-31JUL26")
                 .anyMatch(symbol -> symbol.startsWith("H100_DEBASE.USD-"))
                 .anyMatch(symbol -> symbol.matches("H100-31AUG26-.*-C"));
+    }
+
+    @Test
+    void aLotOfComputingAgainstPowerIsTheHoursThatAMegawattRuns() {
+        assertThat(VENUE.listings().live())
+                .filteredOn(instrument -> instrument.spec.symbol().equals("H100_DEBASE.USD-31AUG26"))
+                .singleElement()
+                .matches(spread -> spread.pricedUnitsPerLot() == 625 * 730);
     }
 
     @Test
