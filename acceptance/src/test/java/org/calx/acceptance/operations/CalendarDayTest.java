@@ -110,6 +110,7 @@ class CalendarDayTest {
                 new FutureOptions(new OptionStrikes(1, 0, 100_000), ExerciseStyle.EUROPEAN));
         venue.startRunner(new VenueCalendar(RunVenue.CALENDAR.markets(), Map.of("H100", months)));
         venue.runUntil("2026-12-31T12:00:00Z");
+        venue.done(venue.operator.setRiskArray(2, 1, ScenarioArray.ofFuture(219_000_000)));
         venue.publishFixing(LocalDate.of(2026, 12, 31));
         venue.runUntil("2027-01-04T12:00:00Z");
 
@@ -121,8 +122,8 @@ class CalendarDayTest {
                         "2026-12-29 list H100.JAN27-31DEC26-2d5-P",
                         "2026-12-31 expire 4",
                         "2026-12-31 expire 5",
-                        "2026-12-31 list H100.FEB27-29JAN27-2d5-C",
-                        "2026-12-31 list H100.FEB27-29JAN27-2d5-P");
+                        "2027-01-03 list H100.FEB27-29JAN27-2d5-C",
+                        "2027-01-03 list H100.FEB27-29JAN27-2d5-P");
         assertThat(venue.refused).isEmpty();
     }
 
