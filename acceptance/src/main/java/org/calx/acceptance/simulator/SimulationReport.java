@@ -1,7 +1,9 @@
 package org.calx.acceptance.simulator;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import org.calx.acceptance.simulator.tally.Count;
 import org.calx.acceptance.simulator.tally.Tally;
 
@@ -13,10 +15,10 @@ final class SimulationReport {
     /** In so many seeds once, on average. */
     private static final long SEEDS_FOR_ONE = 8;
 
-    /** The same for {@link #RARE}: few seeds are long enough for a month to expire while an order rests in one of its spreads. */
+    /** The same for {@link #RARE}: they need a day to end, for which many seeds are too short, and luck at its close. */
     private static final long SEEDS_FOR_A_RARE_ONE = 40;
 
-    private static final Count RARE = Count.EXPIRED_SPREAD_ORDERS;
+    private static final Set<Count> RARE = EnumSet.of(Count.EXPIRED_SPREAD_ORDERS, Count.BACKSTOPS, Count.FORCED_REDUCTIONS, Count.DELIVERIES, Count.DELIVERIES_FAILED);
 
     private static final List<Count> MUST_HAPPEN = List.of(
             Count.FAILOVERS,
@@ -55,6 +57,17 @@ final class SimulationReport {
             Count.LIQUIDATIONS,
             Count.DEFAULTS,
             Count.PORTFOLIOS_SOLD,
+            Count.TRANSFERS,
+            Count.CLIENT_MONEY_REJECTS,
+            Count.GUARANTEES,
+            Count.GIVE_UPS,
+            Count.EXERCISES,
+            Count.BACKSTOPS,
+            Count.TEAR_UPS,
+            Count.FORCED_REDUCTIONS,
+            Count.DELIVERIES,
+            Count.DELIVERIES_FAILED,
+            Count.PAYMENTS_DUE,
             Count.WITHDRAWALS,
             Count.MARGIN_CALLS,
             Count.QUOTE_REQUESTS,
@@ -94,7 +107,7 @@ final class SimulationReport {
     List<String> missed() {
         List<String> missed = new ArrayList<>();
         for (Count count : MUST_HAPPEN) {
-            long seedsForOne = count == RARE ? SEEDS_FOR_A_RARE_ONE : SEEDS_FOR_ONE;
+            long seedsForOne = RARE.contains(count) ? SEEDS_FOR_A_RARE_ONE : SEEDS_FOR_ONE;
             if (seeds >= GUARDED_SEEDS && tally.get(count) < seeds / seedsForOne) {
                 missed.add(count.label() + " " + tally.get(count) + " times in " + seeds + " seeds");
             }

@@ -67,7 +67,7 @@ public final class EarlyContracts {
         return symbol;
     }
 
-    /** Sends those of the call and the put at each strike. @return their names, such as {@code H100.FEB27-29JAN27-2d50-C} */
+    /** Sends those of the call and the put at each strike. @return their names, such as {@code H100.FEB27-29JAN27-2d5-C} */
     public List<String> options(List<Long> strikesMicros, ExerciseStyle style) {
         String series = name(
                 MONTH.format(LocalDate.ofEpochDay(month.spec.firstFixingDay())).toUpperCase(Locale.ROOT));

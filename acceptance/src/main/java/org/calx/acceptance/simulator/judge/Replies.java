@@ -29,99 +29,6 @@ import org.calx.model.WithdrawalStatus;
  * predicted, but for requirements and the rows of state images: of these it is checked that they are true.
  */
 final class Replies {
-    /** Kinds of event that the model says, or knows to be true. */
-    private static final Set<Class<? extends ExchangeEvent>> MODELLED = Set.of(
-            ExchangeEvent.CommandResult.class,
-            ExchangeEvent.OutcomeFound.class,
-            ExchangeEvent.VenueOpened.class,
-            ExchangeEvent.SenderRegistered.class,
-            ExchangeEvent.MarketDefined.class,
-            ExchangeEvent.ProductDefined.class,
-            ExchangeEvent.ProductParametersSet.class,
-            ExchangeEvent.InstrumentListed.class,
-            ExchangeEvent.AccountOpened.class,
-            ExchangeEvent.VenueClockSet.class,
-            ExchangeEvent.MarketPhaseChanged.class,
-            ExchangeEvent.MarkSet.class,
-            ExchangeEvent.MarkDated.class,
-            ExchangeEvent.MarketGuardsSet.class,
-            ExchangeEvent.DailyLimitsSet.class,
-            ExchangeEvent.VolatilityCallSet.class,
-            ExchangeEvent.ValuationSet.class,
-            ExchangeEvent.RiskArraySet.class,
-            ExchangeEvent.FixingPublished.class,
-            ExchangeEvent.SettlementPriceSet.class,
-            ExchangeEvent.InstrumentExpired.class,
-            ExchangeEvent.FundingPaid.class,
-            ExchangeEvent.OrderAccepted.class,
-            ExchangeEvent.OrderRefused.class,
-            ExchangeEvent.OrderRested.class,
-            ExchangeEvent.OrderAmended.class,
-            ExchangeEvent.OrderCancelled.class,
-            ExchangeEvent.Trade.class,
-            ExchangeEvent.SpreadOrderFilled.class,
-            ExchangeEvent.PositionChanged.class,
-            ExchangeEvent.Posted.class,
-            ExchangeEvent.RequirementChanged.class,
-            ExchangeEvent.ImageBegin.class,
-            ExchangeEvent.ImageOrder.class,
-            ExchangeEvent.ImageBalance.class,
-            ExchangeEvent.PositionEntered.class,
-            ExchangeEvent.PositionRealised.class,
-            ExchangeEvent.ImageEnd.class,
-            ExchangeEvent.SessionChanged.class,
-            ExchangeEvent.CountdownSet.class,
-            ExchangeEvent.CancelOnDisconnectSet.class,
-            ExchangeEvent.ProtocolVersionSet.class,
-            ExchangeEvent.EventsRetained.class,
-            ExchangeEvent.TimerFired.class,
-            ExchangeEvent.ProposalChanged.class,
-            ExchangeEvent.ParametersStaged.class,
-            ExchangeEvent.ParametersChanged.class,
-            ExchangeEvent.MarginChargesSet.class,
-            ExchangeEvent.RiskRulesSet.class,
-            ExchangeEvent.CommoditySpreadsSet.class,
-            ExchangeEvent.MarginPolicySet.class,
-            ExchangeEvent.OrdersLinked.class,
-            ExchangeEvent.OrderWaiting.class,
-            ExchangeEvent.OrderTriggered.class,
-            ExchangeEvent.OrderQualified.class,
-            ExchangeEvent.OrderShown.class,
-            ExchangeEvent.OrderInstructed.class,
-            ExchangeEvent.KillSwitchSet.class,
-            ExchangeEvent.AccountLiquidated.class,
-            ExchangeEvent.DefaultClosed.class,
-            ExchangeEvent.MarginCallChanged.class,
-            ExchangeEvent.WithdrawalChanged.class,
-            ExchangeEvent.BankEntryBooked.class,
-            ExchangeEvent.CollateralKindSet.class,
-            ExchangeEvent.CollateralPriceSet.class,
-            ExchangeEvent.CollateralChanged.class,
-            ExchangeEvent.CollateralCounted.class,
-            ExchangeEvent.PortfolioAuctionBegun.class,
-            ExchangeEvent.PortfolioBidOpened.class,
-            ExchangeEvent.PortfolioAuctionEnded.class,
-            ExchangeEvent.TradeBusted.class,
-            ExchangeEvent.TradeAdjusted.class,
-            ExchangeEvent.BlockProposed.class,
-            ExchangeEvent.QuoteRequested.class,
-            ExchangeEvent.BlockWithdrawn.class,
-            ExchangeEvent.BlockTraded.class,
-            ExchangeEvent.BlockRulesSet.class,
-            ExchangeEvent.MatchingRulesSet.class,
-            ExchangeEvent.FeeTierSet.class,
-            ExchangeEvent.MakerDutySet.class,
-            ExchangeEvent.AccountFeeTierSet.class,
-            ExchangeEvent.TriggerSet.class,
-            ExchangeEvent.StopAttached.class,
-            ExchangeEvent.AuctionChosen.class,
-            ExchangeEvent.BracketSet.class,
-            ExchangeEvent.ExitEntered.class,
-            ExchangeEvent.QuoteGroupSet.class,
-            ExchangeEvent.QuoteGroupFrozen.class,
-            ExchangeEvent.QuoteAnswered.class,
-            ExchangeEvent.AccountRiskSet.class);
-
     private final ModelVenue model;
     private long quotesCapped;
     private final Tally tally;
@@ -252,7 +159,7 @@ final class Replies {
 
     /** Whether an event that is not predicted may be told at any time, and is true; of newer kinds nothing is known. */
     private boolean isTrueBesides(ExchangeEvent event) {
-        if (!MODELLED.contains(event.getClass())) {
+        if (!ModelledEvents.include(event)) {
             tally.add(Count.EVENTS_NOT_MODELLED);
             return true;
         }
@@ -298,6 +205,7 @@ final class Replies {
 
     private void count(ExchangeEvent event) {
         spreads.count(event);
+        ClearingCounts.count(event, tally);
         switch (event) {
             case ExchangeEvent.OrderAccepted unused -> tally.add(Count.ORDERS);
             case ExchangeEvent.Trade trade -> count(trade);

@@ -3,6 +3,7 @@ package org.calx.acceptance.simulator.load;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.calx.model.Currency;
@@ -55,10 +56,13 @@ public final class Calendar {
 
     private final List<InstrumentSpec> live = new ArrayList<>();
     private final List<InstrumentSpec> spreads = new ArrayList<>();
+    private final List<InstrumentSpec> single = new ArrayList<>();
     private final List<Integer> tradable = new ArrayList<>();
     private final Map<Integer, Long> centers = new TreeMap<>();
     private int lastInstrumentId;
     private boolean hasPayments;
+    private boolean hasMembers;
+    private boolean isQuiet;
     private boolean isOpen;
     private boolean hasStops;
 
@@ -114,6 +118,11 @@ public final class Calendar {
 
     /** An option on a month that has just been listed, with the month's price as its strike. */
     InstrumentSpec option(InstrumentSpec month, OptionType type) {
+        return option(month, type, month.lastTradingDay());
+    }
+
+    /** The same, which ends on a day of its own. */
+    InstrumentSpec option(InstrumentSpec month, OptionType type, int lastDay) {
         int id = ++lastInstrumentId;
         InstrumentSpec spec = new InstrumentSpec(
                 id,
@@ -121,13 +130,36 @@ public final class Calendar {
                 month.productId(),
                 month.firstFixingDay(),
                 month.lastFixingDay(),
-                month.lastTradingDay(),
+                lastDay,
                 month.unitsPerLot(),
                 PREMIUM_TICKS * TICK_MICROS,
                 new OptionTerms(month.instrumentId(), type, month.referencePriceMicros()));
         live.add(spec);
         centers.put(id, PREMIUM_TICKS);
         return spec;
+    }
+
+    /** A contract on the day after a date, which has no spreads and nothing that is listed in its place. */
+    InstrumentSpec after(int day, int productId, int lastTradingDay, int units) {
+        int id = ++lastInstrumentId;
+        InstrumentSpec spec = new InstrumentSpec(
+                id, "GPU" + productId + "-" + id, productId, day + 1, day + 1, lastTradingDay, units, CENTER_TICKS * TICK_MICROS);
+        live.add(spec);
+        single.add(spec);
+        return spec;
+    }
+
+    /** Whether another month is listed when this one ends. */
+    boolean isFollowed(InstrumentSpec spec) {
+        return !spec.isOption() && !single.contains(spec);
+    }
+
+    /** The id of an option that is exercised into its future, if one is live. */
+    Optional<Integer> exercisable() {
+        return live.stream()
+                .filter(spec -> spec.isOption() && spec.lastTradingDay() < spec.firstFixingDay())
+                .map(InstrumentSpec::instrumentId)
+                .findFirst();
     }
 
     /** The price that orders in an instrument are around. */
@@ -140,7 +172,7 @@ public final class Calendar {
         int id = ++lastInstrumentId;
         int lastDay = today + days;
         boolean isSecond =
-                live.stream().anyMatch(spec -> spec.productId() == productId && spec.firstFixingDay() == today);
+                live.stream().anyMatch(spec -> spec.productId() == productId && spec.firstFixingDay() == today && !single.contains(spec));
         InstrumentSpec spec = new InstrumentSpec(
                 id,
                 "GPU" + productId + "-" + id,
@@ -162,7 +194,7 @@ public final class Calendar {
             boolean isSameMonth =
                     other.firstFixingDay() == month.firstFixingDay() && other.lastFixingDay() == month.lastFixingDay();
             boolean isOther =
-                    other.instrumentId() != month.instrumentId() && other.kind() == InstrumentKind.MONTH_FUTURE;
+                    other.instrumentId() != month.instrumentId() && other.kind() == InstrumentKind.MONTH_FUTURE && isFollowed(other);
             if (hasStops
                     && isOther
                     && (isSameProduct ? other.firstFixingDay() < month.firstFixingDay() : isSameMonth)) {
@@ -242,6 +274,24 @@ public final class Calendar {
     /** The venue has booked an entry of the bank's: from now on it also answers requests for money. */
     void beginPayments() {
         hasPayments = true;
+    }
+
+    /** The venue has taken an order about its clearing house: it also answers accounts'. */
+    void beginMembers() {
+        hasMembers = true;
+    }
+
+    boolean hasMembers() {
+        return hasMembers;
+    }
+
+    /** Traders do little, so that the same number of commands lasts for more days. */
+    void setQuiet(boolean quiet) {
+        isQuiet = quiet;
+    }
+
+    boolean isQuiet() {
+        return isQuiet;
     }
 
     boolean hasPayments() {

@@ -25,13 +25,13 @@ final class DefaultLoad {
     }
 
     /** Rounds one after the other: what one asks for is there before the next. First a default without an auction, then one with it. */
-    static List<List<Request>> all(int instrumentId, int today, long nowNs, Chance chance) {
-        List<List<Request>> rounds = new ArrayList<>(withoutAuction(instrumentId, today, nowNs, chance));
+    static List<List<Request>> all(int instrumentId, int today, long nowNs, HouseLoad house, Chance chance) {
+        List<List<Request>> rounds = new ArrayList<>(withoutAuction(instrumentId, today, nowNs, house, chance));
         rounds.addAll(auction(instrumentId, today, nowNs, chance));
         return rounds;
     }
 
-    private static List<List<Request>> withoutAuction(int instrumentId, int today, long nowNs, Chance chance) {
+    private static List<List<Request>> withoutAuction(int instrumentId, int today, long nowNs, HouseLoad house, Chance chance) {
         List<Request> money = new ArrayList<>();
         money.add(new Request.SetHouseCapital(Currency.USD, chance.between(0, 5_000) * USD));
         for (int time = 0; time < CONTRIBUTIONS; time++) {
@@ -45,6 +45,7 @@ final class DefaultLoad {
                 money,
                 calls(chance),
                 Collections.nCopies(STEPS, new Request.Liquidate(buyer)),
+                house.closeOuts(buyer),
                 List.of(new Request.CloseDefault(buyer, Currency.USD, chance.between(0, 205))));
     }
 

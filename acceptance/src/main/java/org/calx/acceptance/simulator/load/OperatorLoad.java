@@ -3,7 +3,6 @@ package org.calx.acceptance.simulator.load;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -11,7 +10,6 @@ import org.calx.acceptance.simulator.world.Chance;
 import org.calx.acceptance.simulator.world.SimulatedClock;
 import org.calx.api.client.CommandOutcome;
 import org.calx.model.Currency;
-import org.calx.model.Fixing;
 import org.calx.model.FixingStatus;
 import org.calx.model.InstrumentSpec;
 import org.calx.model.MarketPhase;
@@ -28,11 +26,16 @@ public final class OperatorLoad implements Load {
     private static final int OPEN_TICKS = 50;
     private static final int CLOSING_TICKS = 10;
     private static final int CALL_TICKS = 30;
+
+    /** So long after its time, nothing more is begun that would keep the market open. */
+    private static final int OVERDUE_TICKS = 200;
+
     private static final int PARAMETERS_PER_MILLE = 400;
     private static final int UPGRADES_PER_MILLE = 300;
+    private static final int EARLY_PER_MILLE = 400;
+    private static final int QUIET_PER_MILLE = 300;
     private static final long USD = 1_000_000;
 
-    /** So long an instrument collects orders by itself. */
     private final SimulatedClock clock;
 
     private final Calendar calendar;
@@ -43,10 +46,15 @@ public final class OperatorLoad implements Load {
     private final FeeLoad fees;
     private final PaymentLoad payments;
     private final RuleLoad rules;
+    private final PriceLoad marks;
+    private final HouseLoad house;
     private final Deque<List<Request>> rounds = new ArrayDeque<>();
     private final List<Request> waiting = new ArrayList<>();
     private final Deque<Request> toSend = new ArrayDeque<>();
-    private final Map<Integer, Long> versions = new HashMap<>();
+
+    /** A round that lasts until the second operator has caught up. */
+    private final List<Request> awaitSecond = new ArrayList<>();
+
     private boolean hasShares;
     private final PerpetualLoad perpetuals;
     private int today = Calendar.FIRST_DAY;
@@ -72,6 +80,8 @@ public final class OperatorLoad implements Load {
         fees = new FeeLoad(chance.split());
         payments = new PaymentLoad(chance);
         rules = new RuleLoad(chance);
+        marks = new PriceLoad(chance);
+        house = new HouseLoad(calendar, chance.split());
         perpetuals = new PerpetualLoad(calendar, chance.split());
         open();
     }
@@ -80,6 +90,7 @@ public final class OperatorLoad implements Load {
         round(new Request.OpenVenue(Calendar.limits()));
         if (chance.perMille(800)) {
             goToNewestVersion();
+            calendar.setQuiet(chance.perMille(QUIET_PER_MILLE));
         }
         round(new Request.DefineMarket(Calendar.market()));
         for (int productId = 1; productId <= Calendar.PRODUCTS; productId++) {
@@ -104,6 +115,7 @@ public final class OperatorLoad implements Load {
         rounds.add(accounts);
         rounds.add(money);
         rounds.add(fees.begin(calendar.hasStops()));
+        rounds.add(fees.hasBegun() ? house.begin() : List.of());
         registerSenders();
         Listings listings = new Listings();
         listings.list(1, 0);
@@ -112,6 +124,7 @@ public final class OperatorLoad implements Load {
         listings.list(Calendar.BY_GRID, 1);
         listings.list(Calendar.BY_PERCENT, 1);
         listings.list(perpetuals.list(calendar.hasStops()));
+        listings.listEarly(today);
         listings.plan();
     }
 
@@ -162,11 +175,21 @@ public final class OperatorLoad implements Load {
             perpetuals.forEach(this::price);
         }
 
+        /** On the first date and some others, what is exercised or delivered after them. */
+        private void listEarly(int lastDay) {
+            if (fees.hasBegun() && (lastDay == Calendar.FIRST_DAY || chance.perMille(EARLY_PER_MILLE))) {
+                house.contracts(lastDay).forEach((spec, listing) -> {
+                    (spec.isOption() ? options : months).add(listing);
+                    price(spec);
+                });
+            }
+        }
+
         private void price(InstrumentSpec spec) {
             if (Calendar.scenarios(spec.productId()) != 0) {
-                prices.add(riskArray(spec));
+                prices.add(marks.riskArray(spec));
             }
-            prices.add(mark(spec));
+            prices.add(marks.mark(spec));
         }
 
         private void expire(InstrumentSpec spec) {
@@ -187,14 +210,16 @@ public final class OperatorLoad implements Load {
         if (waiting.isEmpty() && rounds.isEmpty() && clock.tick() >= phaseEndsTick) {
             planNextPhase();
         }
-        while (waiting.isEmpty() && !rounds.isEmpty()) {
+        while (waiting.isEmpty() && !rounds.isEmpty() && (rounds.peek() != awaitSecond || !second.isBehind())) {
             waiting.addAll(rounds.poll());
             toSend.addAll(waiting);
         }
-        if (!toSend.isEmpty()) {
-            return toSend.poll();
+        Request planned = toSend.isEmpty() ? house.following() : toSend.poll();
+        if (planned != null) {
+            return planned;
         }
-        return phase == MarketPhase.OPEN && chance.perMille(500) ? besides() : null;
+        boolean isOverdue = clock.tick() > phaseEndsTick + OVERDUE_TICKS;
+        return phase == MarketPhase.OPEN && !isOverdue && chance.perMille(500) ? besides() : null;
     }
 
     private void planNextPhase() {
@@ -223,39 +248,34 @@ public final class OperatorLoad implements Load {
     /** Closes, settles what is listed, fixes, expires what has ended and lists what comes after it. */
     private void endDay() {
         to(MarketPhase.CLOSED, 0);
-        List<Request> settlements = fixings(FixingStatus.PRELIMINARY);
+        rounds.add(fees.hasBegun() ? house.reductions(rules) : List.of());
+        rounds.add(awaitSecond);
+        List<Request> settlements = marks.fixings(FixingStatus.PRELIMINARY, today);
         Listings listings = new Listings();
         int days = chance.between(1, 3);
         for (InstrumentSpec spec : List.copyOf(calendar.live())) {
             settlements.add(new Request.Settle(spec.instrumentId(), today));
             if (spec.lastTradingDay() == today) {
                 listings.expire(spec);
-                if (!spec.isOption()) {
+                if (calendar.isFollowed(spec)) {
                     listings.list(spec.productId(), chance.perMille(800) ? days : chance.between(1, 3));
                 }
             }
         }
         rounds.add(settlements);
-        rounds.add(fixings(FixingStatus.FINAL));
+        rounds.add(marks.fixings(FixingStatus.FINAL, today));
         rounds.add(perpetuals.fund(today));
         if (fees.hasBegun()) {
             rounds.add(payments.endOfDay(today));
         }
         listings.list(perpetuals.list(second.hasGoneToNewest()));
+        listings.listEarly(today + 1);
         listings.plan();
+        rounds.add(fees.hasBegun() ? house.meters() : List.of());
         if (!calendar.hasStops() && chance.perMille(UPGRADES_PER_MILLE)) {
             goToNewestVersion();
         }
         today++;
-    }
-
-    private List<Request> fixings(FixingStatus status) {
-        List<Request> fixings = new ArrayList<>();
-        for (int productId = 1; productId <= Calendar.PRODUCTS; productId++) {
-            long priceMicros = Calendar.CENTER_TICKS * Calendar.TICK_MICROS + chance.between(-50_000, 50_000);
-            fixings.add(new Request.PublishFixing(new Fixing(productId, today, priceMicros, 5, status)));
-        }
-        return fixings;
     }
 
     /** Something between the steps. */
@@ -265,21 +285,21 @@ public final class OperatorLoad implements Load {
         if (chance.perMille(PARAMETERS_PER_MILLE)) {
             return parameterSets.next(today);
         }
-        return switch (chance.below(27)) {
+        return switch (chance.below(28)) {
             case 0 -> new Request.Image();
             case 1 -> {
                 if (fees.hasBegun()) {
-                    rounds.addAll(DefaultLoad.all(spec.instrumentId(), today, clock.nanoTime(), chance));
+                    rounds.addAll(DefaultLoad.all(spec.instrumentId(), today, clock.nanoTime(), house, chance));
                 }
                 yield new Request.Image();
             }
             case 2 -> new Request.Deposit(accountId, Currency.USD, chance.between(100, 2_000) * USD);
-            case 3 -> fees.hasBegun() ? payments.deposit(accountId, clock) : mark(spec);
-            case 20, 25 -> fees.hasBegun() ? payments.cover(accountId) : mark(spec);
-            case 4 -> fees.hasBegun() ? liquidate(spec) : mark(spec);
+            case 3 -> fees.hasBegun() ? payments.deposit(accountId, clock) : marks.mark(spec);
+            case 20, 25 -> fees.hasBegun() ? payments.cover(accountId) : marks.mark(spec);
+            case 4 -> fees.hasBegun() ? liquidate(spec) : marks.mark(spec);
             case 5 -> new Request.Withdraw(accountId, Currency.USD, chance.between(0, 5_000) * USD);
             case 6 -> settleWithdrawal(spec);
-            case 7 -> Calendar.scenarios(spec.productId()) == 0 ? mark(spec) : riskArray(spec);
+            case 7 -> Calendar.scenarios(spec.productId()) == 0 ? marks.mark(spec) : marks.riskArray(spec);
             case 8 -> rules.riskRules(spec.productId());
             case 9 -> rules.parameters(spec.productId());
             case 10 -> new Request.Settle(spec.instrumentId(), today);
@@ -288,11 +308,12 @@ public final class OperatorLoad implements Load {
             case 13 -> rules.policy(spec.productId());
             case 14, 22, 23, 24 -> rules.guards(spec.productId());
             case 16, 17, 26 -> ErrorLoad.correction(spec, today, clock.nanoTime(), chance);
-            case 21 -> fees.hasBegun() ? fees.next(spec.productId(), accountId) : mark(spec);
+            case 21 -> fees.hasBegun() ? fees.next(spec.productId(), accountId) : marks.mark(spec);
+            case 27 -> fees.hasBegun() ? house.next(accountId) : marks.mark(spec);
             case 15 -> BlockLoad.rules(spec.productId());
-            case 19 -> hasShares ? MatchingLoad.next(chance) : mark(spec);
+            case 19 -> hasShares ? MatchingLoad.next(chance) : marks.mark(spec);
             case 18 -> new Request.SetKillSwitch(accountId, chance.perMille(60));
-            default -> mark(spec);
+            default -> marks.mark(spec);
         };
     }
 
@@ -300,16 +321,16 @@ public final class OperatorLoad implements Load {
         if (fees.hasBegun()) {
             rounds.add(payments.settle(clock));
         }
-        return mark(spec);
+        return marks.mark(spec);
     }
 
     /** Losses for which some accounts have too little, two steps for each, and usual ones again. */
     private Request liquidate(InstrumentSpec spec) {
         if (Calendar.scenarios(spec.productId()) == 0) {
-            return mark(spec);
+            return marks.mark(spec);
         }
         rounds.add(DefaultLoad.calls(chance));
-        Request.SetRiskArray usual = riskArray(spec);
+        Request.SetRiskArray usual = marks.riskArray(spec);
         long[] losses = usual.lossMicrosPerLot().clone();
         for (int i = 0; i < losses.length; i++) {
             losses[i] *= 12;
@@ -319,7 +340,7 @@ public final class OperatorLoad implements Load {
                     .<Request>mapToObj(Request.Liquidate::new)
                     .toList());
         }
-        round(riskArray(spec));
+        round(marks.riskArray(spec));
         return new Request.SetRiskArray(spec.instrumentId(), usual.version(), losses);
     }
 
@@ -328,26 +349,11 @@ public final class OperatorLoad implements Load {
         return new Request.SetPhase(Calendar.MARKET, today, MarketPhase.HALTED);
     }
 
-    private Request mark(InstrumentSpec spec) {
-        long micros = spec.referencePriceMicros() + chance.between(-60_000, 60_000);
-        return new Request.SetMark(spec.instrumentId(), chance.perMille(20) ? micros * 3 : micros);
-    }
-
-    private Request.SetRiskArray riskArray(InstrumentSpec spec) {
-        int instrumentId = spec.instrumentId();
-        long scan = chance.between(150, 400) * USD / (spec.isOption() ? 3 : 1);
-        long[] losses = new long[Calendar.scenarios(spec.productId())];
-        for (int i = 0; i < losses.length; i++) {
-            losses[i] = (i % 2 == 0 ? 1 : -1) * scan * (i / 2) / 7;
-        }
-        long version = versions.merge(instrumentId, 1L, Long::sum);
-        return new Request.SetRiskArray(instrumentId, chance.perMille(50) ? version - 1 : version, losses);
-    }
-
     @Override
     public void onAnswer(Request request, CommandOutcome outcome) {
         waiting.remove(request);
         payments.onAnswer(request, outcome);
+        house.onAnswer(request, outcome);
         if (outcome.reference() < 0) {
             second.show(request);
         }
@@ -358,8 +364,7 @@ public final class OperatorLoad implements Load {
         } else if (request instanceof Request.SetRiskArray array && outcome.accepted()) {
             calendar.setTradable(array.instrumentId());
         } else if (request instanceof Request.SetRiskArray array) {
-            // A set of parameters has taken the next versions.
-            versions.merge(array.instrumentId(), 2L, Long::sum);
+            marks.onRefused(array);
         } else if (request instanceof Request.SetMark mark && outcome.accepted()) {
             calendar.noteMarked(mark.instrumentId());
         } else if (request instanceof Request.SetPhase step && outcome.accepted()) {
@@ -392,6 +397,6 @@ public final class OperatorLoad implements Load {
 
     /** A command that changes nothing much, so that what goes on in slices comes to its end. */
     public Request idle() {
-        return mark(calendar.live().getFirst());
+        return marks.mark(calendar.live().getFirst());
     }
 }

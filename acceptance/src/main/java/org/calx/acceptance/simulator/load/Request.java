@@ -6,6 +6,7 @@ import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.OrderRequest;
 import org.calx.model.BlockRules;
 import org.calx.model.BlockTerms;
+import org.calx.model.ClearingOrder;
 import org.calx.model.Currency;
 import org.calx.model.Digest;
 import org.calx.model.ErrorTrade;
@@ -259,6 +260,10 @@ public sealed interface Request {
         }
     }
 
+    record OfHouse(ClearingOrder order) implements Request {}
+
+    record OfAccount(AccountCommand command) implements Request {}
+
     record SetMakerDuty(MakerDuty duty) implements Request {}
 
     record SetFeeTier(FeeTier fees) implements Request {}
@@ -346,6 +351,8 @@ public sealed interface Request {
             case BustTrade r -> client.bustTrade(r.trade);
             case AdjustTrade r -> client.adjustTrade(r.trade, r.newPriceTicks);
             case OfDefault r -> r.send(client);
+            case OfHouse r -> client.order(r.order);
+            case OfAccount r -> r.command.send(client);
             case SetMakerDuty r -> client.setMakerDuty(r.duty);
             case SetFeeTier r -> client.setFeeTier(r.fees);
             case SetAccountFeeTier r -> client.setAccountFeeTier(r.accountId, r.productId, r.tier);

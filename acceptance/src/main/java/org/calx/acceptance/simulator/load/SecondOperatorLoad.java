@@ -26,6 +26,11 @@ public final class SecondOperatorLoad implements Load {
         }
     }
 
+    /** Whether something that was shown is still to be ordered. */
+    boolean isBehind() {
+        return !proposed.isEmpty();
+    }
+
     @Override
     public Request next() {
         return chance.perMille(300) ? proposed.poll() : null;

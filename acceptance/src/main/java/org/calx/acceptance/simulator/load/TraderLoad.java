@@ -18,6 +18,7 @@ public final class TraderLoad implements Load {
     private static final int MOST_REMEMBERED = 64;
     private static final int MOST_UNANSWERED = 400;
     private static final int CLOSED_PER_MILLE = 20;
+    private static final int QUIET_PER_MILLE = 450;
     private static final int SESSIONS_PER_MILLE = 25;
     private static final int GUARDED_PER_MILLE = 400;
     private static final int LINKED_PER_MILLE = 80;
@@ -27,6 +28,7 @@ public final class TraderLoad implements Load {
     private static final int PROTECTIONS_PER_MILLE = 20;
     private static final int BLOCKS_PER_MILLE = 25;
     private static final int PAYMENTS_PER_MILLE = 10;
+    private static final int MEMBERS_PER_MILLE = 40;
     private static final int GROUPED_PER_MILLE = 250;
     private static final long LASTING_NS = 20_000_000;
     private static final int NO_ACCOUNT = 77;
@@ -43,6 +45,7 @@ public final class TraderLoad implements Load {
     private final ProtectionLoad protections;
     private final BlockLoad blocks;
     private final PaymentLoad payments;
+    private final MemberLoad members;
     private final List<Request.Cancel> working = new ArrayList<>();
     private final Map<Long, OrderRequest> entered = new LinkedHashMap<>() {
         @Override
@@ -66,12 +69,16 @@ public final class TraderLoad implements Load {
         protections = new ProtectionLoad(chance);
         blocks = new BlockLoad(calendar, chance);
         payments = new PaymentLoad(chance);
+        members = new MemberLoad(calendar, chance);
     }
 
     @Override
     public Request next() {
         List<Integer> tradable = calendar.tradable();
         if (tradable.isEmpty() || !calendar.isOpen() && !chance.perMille(CLOSED_PER_MILLE)) {
+            return null;
+        }
+        if (calendar.isQuiet() && !chance.perMille(QUIET_PER_MILLE)) {
             return null;
         }
         if (chance.perMille(SESSIONS_PER_MILLE)) {
@@ -86,6 +93,9 @@ public final class TraderLoad implements Load {
         }
         if (calendar.hasPayments() && chance.perMille(PAYMENTS_PER_MILLE)) {
             return payments.ask(account());
+        }
+        if (calendar.hasMembers() && chance.perMille(MEMBERS_PER_MILLE)) {
+            return members.next(accounts[chance.below(accounts.length)], instrumentId);
         }
         if (chance.perMille(calendar.hasStops() ? BLOCKS_PER_MILLE : 1)) {
             return blocks.next(account(), instrumentId);
@@ -243,6 +253,7 @@ public final class TraderLoad implements Load {
         }
         sessions.onAnswer(request, outcome);
         blocks.onAnswer(request, outcome);
+        members.onAnswer(request, outcome);
         if (request instanceof Request.Submit submit && mayRest(submit.order())) {
             entered.put(outcome.reference(), submit.order());
             remember(submit.order().accountId(), outcome.reference());

@@ -134,7 +134,7 @@ final class ModelBlocks {
     }
 
     private static boolean isMonth(ModelInstrument instrument) {
-        return instrument.spec.kind() == InstrumentKind.MONTH_FUTURE;
+        return instrument.spec.kind() == InstrumentKind.MONTH_FUTURE && !instrument.isForward;
     }
 
     ModelAnswer confirm(Request.ConfirmBlock request) {

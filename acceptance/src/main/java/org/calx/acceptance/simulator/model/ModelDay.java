@@ -32,6 +32,7 @@ final class ModelDay {
     private final ModelParameters parameters;
     private final ModelKeeping keeping;
     private final ModelFunding funding;
+    private final ModelHouse house;
 
     ModelDay(
             ModelState state,
@@ -41,7 +42,9 @@ final class ModelDay {
             ModelKeeping keeping,
             ModelLimits limits,
             ModelVolatility volatility,
-            ModelFunding funding) {
+            ModelFunding funding,
+            ModelHouse house) {
+        this.house = house;
         this.volatility = volatility;
         this.funding = funding;
         this.limits = limits;
@@ -92,6 +95,7 @@ final class ModelDay {
                 parameters.beginDay(marketId, businessDay);
                 limits.beginDay(market);
                 volatility.beginDay(market);
+                state.terms.beginDay(businessDay);
             }
         }
         return reason;
@@ -191,7 +195,7 @@ final class ModelDay {
         return RejectReason.NONE;
     }
 
-    private static RejectReason checkSettlement(ModelInstrument instrument, int businessDay) {
+    static RejectReason checkSettlement(ModelInstrument instrument, int businessDay) {
         if (instrument == null) {
             return RejectReason.UNKNOWN_INSTRUMENT;
         }
@@ -253,6 +257,9 @@ final class ModelDay {
         if (reason == RejectReason.NONE && businessDay < instrument.spec.lastTradingDay()) {
             reason = RejectReason.WRONG_BUSINESS_DATE;
         }
+        if (reason == RejectReason.NONE && house.endsBy(instrument) != null) {
+            return expireEarly(instrument, house.endsBy(instrument), businessDay);
+        }
         if (reason == RejectReason.NONE && instrument.isOption()) {
             return expireOption(instrument, businessDay);
         }
@@ -269,6 +276,18 @@ final class ModelDay {
             end(instrument, businessDay, divide(sum, unit) * FIXING_ROUNDING_MICROS, month.size());
         }
         return reason;
+    }
+
+    /** A forward ends at its settlement price, an option that is not exercised at nothing. */
+    private RejectReason expireEarly(ModelInstrument instrument, ModelInstrument by, int businessDay) {
+        if (by.settledDay < instrument.spec.lastTradingDay()) {
+            return RejectReason.NOT_SETTLED;
+        }
+        if (instrument.isOption() && by.riskArrayVersion == 0) {
+            return RejectReason.NO_RISK_ARRAY;
+        }
+        end(instrument, businessDay, instrument.isOption() ? 0 : by.settlementMicros, 0);
+        return RejectReason.NONE;
     }
 
     /** An option is worth what its right is, against the final price of what it is on. */
@@ -309,6 +328,7 @@ final class ModelDay {
         List.copyOf(instrument.spreads).forEach(spread -> endSpread(spread, businessDay));
         int instrumentId = instrument.spec.instrumentId();
         endOrders(instrument, false, CancelReason.EXPIRED);
+        house.expire(instrument);
         instrument.expired = true;
         record(instrument, businessDay, priceMicros);
         state.say(new ExchangeEvent.InstrumentExpired(instrumentId, businessDay, priceMicros, fixings));
@@ -346,6 +366,7 @@ final class ModelDay {
         }
         state.say(state.money.move(
                 kind, ModelMoney.CLEARING, position.accountId, instrument.product.spec.currency(), paid));
+        state.terms.note(instrument.product, position.accountId, paid);
         position.openValueMicros = worth;
     }
 

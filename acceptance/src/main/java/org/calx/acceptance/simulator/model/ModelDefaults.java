@@ -18,8 +18,10 @@ final class ModelDefaults {
     private final ModelState state;
     private final ModelMargin margin;
     private final ModelPortfolioAuctions portfolios;
+    private final ModelHouse clearing;
 
-    ModelDefaults(ModelState state, ModelMargin margin, ModelPortfolioAuctions portfolios) {
+    ModelDefaults(ModelState state, ModelMargin margin, ModelPortfolioAuctions portfolios, ModelHouse clearing) {
+        this.clearing = clearing;
         this.portfolios = portfolios;
         this.state = state;
         this.margin = margin;
@@ -57,7 +59,7 @@ final class ModelDefaults {
             return RejectReason.INVALID_PARAMETER;
         }
         boolean holds = state.instruments.values().stream().anyMatch(any -> any.positionLots(accountId) != 0);
-        if (holds || !state.accounts.get(accountId).orders.isEmpty()) {
+        if (holds || clearing.deliveries.bind(accountId) || !state.accounts.get(accountId).orders.isEmpty()) {
             return RejectReason.POSITIONS_LEFT;
         }
         long owed = -margin.equityMicros(accountId, currency);
@@ -65,6 +67,7 @@ final class ModelDefaults {
             return RejectReason.NOTHING_OWED;
         }
         margin.collateral().take(accountId, owed);
+        clearing.members.guarantee(accountId);
         Layers layers = new Layers(request, -margin.equityMicros(accountId, currency));
         state.say(layers.event());
         layers.book();

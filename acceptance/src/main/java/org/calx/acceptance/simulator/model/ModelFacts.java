@@ -28,6 +28,7 @@ public final class ModelFacts {
     private final ModelPayments payments;
     private final ModelPortfolioAuctions portfolios;
     private final ModelMargin margin;
+    private final ModelHouse house;
 
     ModelFacts(
             ModelState state,
@@ -39,7 +40,9 @@ public final class ModelFacts {
             ModelQuoteRequests requests,
             ModelPayments payments,
             ModelPortfolioAuctions portfolios,
-            ModelMargin margin) {
+            ModelMargin margin,
+            ModelHouse house) {
+        this.house = house;
         this.margin = margin;
         this.portfolios = portfolios;
         this.requests = requests;
@@ -193,7 +196,7 @@ public final class ModelFacts {
             case ExchangeEvent.PortfolioAuctionBegun r -> portfolios.isTrue(r);
             case ExchangeEvent.MatchingRulesSet r ->
                 r.rules().equals(state.products.get(r.rules().productId()).matching);
-            default -> false;
+            default -> house.isTrue(row);
         };
     }
 

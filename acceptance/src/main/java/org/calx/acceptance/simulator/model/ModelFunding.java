@@ -88,6 +88,7 @@ final class ModelFunding {
                     ModelMoney.CLEARING,
                     instrument.product.spec.currency(),
                     instrument.valueMicros(position.lots, funding)));
+            state.terms.note(instrument.product, position.accountId, -instrument.valueMicros(position.lots, funding));
         }
     }
 }

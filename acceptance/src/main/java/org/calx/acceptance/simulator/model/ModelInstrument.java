@@ -42,6 +42,9 @@ final class ModelInstrument {
     /** What is counted of the price of a spread's second leg where margin counts orders in it, in ticks of the spread. */
     long countedTicks;
 
+    /** Whether its holders deliver and take GPUs when it ends. */
+    boolean isForward;
+
     boolean expired;
     long valuationMicros;
     boolean marked;

@@ -148,6 +148,15 @@ final class ModelLimits {
         }
     }
 
+    /** The side whose orders stand at a limit; null for none. */
+    static Side stuckSide(ModelInstrument instrument) {
+        if (instrument.limits == null || ModelAuctions.isCrossed(instrument) || !isReached(instrument)) {
+            return null;
+        }
+        Long ask = instrument.ownTicks(Side.SELL);
+        return ask != null && ask <= instrument.limits.lowestTicks ? Side.SELL : Side.BUY;
+    }
+
     private static boolean isReached(ModelInstrument instrument) {
         return !instrument.bids.isEmpty() && instrument.bids.getFirst().priceTicks >= instrument.limits.highestTicks
                 || !instrument.asks.isEmpty() && instrument.asks.getFirst().priceTicks <= instrument.limits.lowestTicks;

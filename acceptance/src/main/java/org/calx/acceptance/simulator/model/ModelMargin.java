@@ -36,7 +36,8 @@ final class ModelMargin {
     long freeMicros(int accountId, Currency currency) {
         long equity = equityMicros(accountId, currency);
         long free = coverMicros(accountId, currency) - requirementMicros(state.accounts.get(accountId), currency);
-        return Math.min(state.money.balanceMicros(accountId, currency), Math.min(equity, free));
+        long due = state.money.balanceMicros(accountId, currency) - state.terms.heldMicros(accountId);
+        return Math.min(due, Math.min(equity, free));
     }
 
     /** What an account has to pay in, in dollars: for its margin, or because it owes that much. */

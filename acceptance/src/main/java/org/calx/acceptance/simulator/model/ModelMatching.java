@@ -236,7 +236,8 @@ final class ModelMatching {
         }
     }
 
-    private void giveUp(ModelOrder order, long lots, boolean rests, CancelReason reason) {
+    /** Takes lots off an order, which ends if it has no more. */
+    void giveUp(ModelOrder order, long lots, boolean rests, CancelReason reason) {
         if (lots == order.remainingLots) {
             end(order, reason);
         } else {

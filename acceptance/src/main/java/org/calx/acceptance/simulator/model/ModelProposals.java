@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.calx.acceptance.simulator.load.Request;
 import org.calx.api.event.ExchangeEvent;
+import org.calx.model.ClearingOrder;
 import org.calx.model.Privilege;
 import org.calx.model.ProposalStatus;
 import org.calx.model.RejectReason;
@@ -95,6 +96,11 @@ final class ModelProposals {
             case Request.Withdraw unused -> Privilege.WITHDRAW;
             case Request.SetProtocolVersion unused -> Privilege.SET_PROTOCOL_VERSION;
             case Request.ActivateParameters unused -> Privilege.ACTIVATE_PARAMETERS;
+            case Request.OfHouse(var order) ->
+                switch (order) {
+                    case ClearingOrder.ListForward _, ClearingOrder.ListFutureOption _, ClearingOrder.MeterDelivery _ -> null;
+                    default -> order.privilege();
+                };
             default -> null;
         };
     }

@@ -19,6 +19,7 @@ final class ModelState {
     final Map<Integer, ModelInstrument> instruments = new TreeMap<>();
     final Map<Integer, ModelAccount> accounts = new TreeMap<>();
     final ModelMoney money = new ModelMoney();
+    final ModelPaymentTerms terms = new ModelPaymentTerms(this);
     final List<ExchangeEvent> said = new ArrayList<>();
     VenueLimits limits;
     long nowNs = Long.MIN_VALUE;

@@ -23,7 +23,6 @@ public final class ModelVenue {
             state, checks, new ModelRefusals(state, checks, margin), stops, auctions, matching, brackets);
     private final ModelLiquidations liquidations = new ModelLiquidations(state, margin, checks, trading, matching);
     private final ModelPortfolioAuctions portfolios = new ModelPortfolioAuctions(state, margin, matching);
-    private final ModelDefaults defaults = new ModelDefaults(state, margin, portfolios);
     private final ModelCalls calls = new ModelCalls(state, margin);
     private final ModelInterest interest = new ModelInterest(state);
     private final ModelBlocks blocks = new ModelBlocks(state, checks, matching);
@@ -39,12 +38,14 @@ public final class ModelVenue {
     private final ModelClock clock = new ModelClock(keeping);
     private final ModelLimits limits = new ModelLimits(state);
     private final ModelFunding funding = new ModelFunding(state);
-    private final ModelDay day =
-            new ModelDay(state, matching, auctions, parameters, keeping, limits, volatility, funding);
     private final ModelOperator operator = new ModelOperator(state, margin, limits, funding);
+    private final ModelHouse house = new ModelHouse(state, margin, matching, operator, portfolios);
+    private final ModelDefaults defaults = new ModelDefaults(state, margin, portfolios, house);
+    private final ModelDay day =
+            new ModelDay(state, matching, auctions, parameters, keeping, limits, volatility, funding, house);
     private final ModelPayments payments = new ModelPayments(state, margin);
     private final ModelFacts facts = new ModelFacts(
-            state, liveness, keeping, parameters, proposals, blocks, requests, payments, portfolios, margin);
+            state, liveness, keeping, parameters, proposals, blocks, requests, payments, portfolios, margin, house);
     private boolean opens;
     private int accountsCounted;
 
@@ -204,6 +205,7 @@ public final class ModelVenue {
                     case Request.CancelWithdrawal r -> r.accountId();
                     case Request.BidForPortfolio r -> r.accountId();
                     case Request.ResetQuoteGroup r -> r.accountId();
+                    case Request.OfAccount r -> r.command().accountId();
                     default -> 0;
                 };
         if (request instanceof Request.EndSession || request instanceof Request.Heartbeat) {
@@ -255,6 +257,7 @@ public final class ModelVenue {
             }
             case Request.CancelAllAfter r -> ModelAnswer.of(liveness.countDown(r));
             case Request.SetCancelOnDisconnect r -> ModelAnswer.of(liveness.setDefault(r));
+            case Request.OfAccount r -> house.carryOut(r.command());
             case Request.RetainEvents r -> ModelAnswer.of(keeping.retain(r, senderId));
             default -> {
                 ModelAnswer waits = proposals.admit(request, senderId);
@@ -274,6 +277,7 @@ public final class ModelVenue {
             case Request.SetRiskRules r -> operator.set(r);
             case Request.BustTrade r -> errors.bust(r.trade());
             case Request.AdjustTrade r -> errors.adjust(r.trade(), r.newPriceTicks());
+            case Request.OfHouse r -> house.carryOut(r.order());
             case Request.OfDefault r -> ofDefault(r);
             case Request.SetInterestRate r -> interest.set(r);
             case Request.PayInterest r -> interest.pay(r);

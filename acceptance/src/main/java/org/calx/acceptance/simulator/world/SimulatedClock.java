@@ -7,7 +7,8 @@ public final class SimulatedClock implements NanoClock {
     /** Length of a tick. */
     public static final long TICK_NS = 1_000_000;
 
-    private static final long START_NS = 1_790_000_000_000_000_000L;
+    /** Three weeks after the first business date, so that the hours of deliveries are over when they are metered. */
+    private static final long START_NS = 1_792_400_000_000_000_000L;
 
     private long tick;
 

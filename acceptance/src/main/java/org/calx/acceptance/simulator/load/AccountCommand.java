@@ -1,0 +1,58 @@
+package org.calx.acceptance.simulator.load;
+
+import java.util.concurrent.CompletableFuture;
+import org.calx.api.client.CommandOutcome;
+import org.calx.api.client.ExchangeClient;
+import org.calx.model.Currency;
+import org.calx.model.TransferPurpose;
+
+/** What an account tells the clearing house. */
+public sealed interface AccountCommand {
+    /** Who speaks. */
+    int accountId();
+
+    /** Sends it. */
+    CompletableFuture<CommandOutcome> send(ExchangeClient client);
+
+    record Transfer(int accountId, int fromId, int toId, long micros, TransferPurpose purpose) implements AccountCommand {
+        @Override
+        public CompletableFuture<CommandOutcome> send(ExchangeClient client) {
+            return client.transferCash(accountId, fromId, toId, micros, Currency.USD, purpose);
+        }
+    }
+
+    record GiveUp(int accountId, int instrumentId, long lots, int takerId) implements AccountCommand {
+        @Override
+        public CompletableFuture<CommandOutcome> send(ExchangeClient client) {
+            return client.giveUp(accountId, instrumentId, lots, takerId);
+        }
+    }
+
+    record TakeUp(int accountId, long giveUpId, boolean accepted) implements AccountCommand {
+        @Override
+        public CompletableFuture<CommandOutcome> send(ExchangeClient client) {
+            return client.takeUp(accountId, giveUpId, accepted);
+        }
+    }
+
+    record Exercise(int accountId, int instrumentId, long lots) implements AccountCommand {
+        @Override
+        public CompletableFuture<CommandOutcome> send(ExchangeClient client) {
+            return client.exerciseOption(accountId, instrumentId, lots);
+        }
+    }
+
+    record Instruct(int accountId, int instrumentId, long lots) implements AccountCommand {
+        @Override
+        public CompletableFuture<CommandOutcome> send(ExchangeClient client) {
+            return client.instructExercise(accountId, instrumentId, lots);
+        }
+    }
+
+    record Backstop(int accountId, int productId, long lots, int discountBps) implements AccountCommand {
+        @Override
+        public CompletableFuture<CommandOutcome> send(ExchangeClient client) {
+            return client.setBackstop(accountId, productId, lots, discountBps);
+        }
+    }
+}
