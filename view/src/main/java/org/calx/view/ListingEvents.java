@@ -48,7 +48,8 @@ final class ListingEvents {
                 changes.venue = true;
             }
             case ExchangeEvent.MarketPhaseChanged e -> changePhase(e, timestampNs);
-            case ExchangeEvent.DayStepFinished e -> listings.market(e.marketId()).setDayEnd(e);
+            case ExchangeEvent.DayStepFinished e ->
+                listings.market(e.marketId()).setDayEnd(e);
             case ExchangeEvent.HaltSet e -> halt(e);
             case ExchangeEvent.ExerciseStyleSet e -> touch(e.instrumentId()).exerciseStyle = e.style();
             case ExchangeEvent.DeliveryTermsSet e -> touch(e.instrumentId()).deliveryTerms = e;

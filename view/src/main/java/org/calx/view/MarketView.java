@@ -57,7 +57,9 @@ public final class MarketView {
 
     /** Whether the end of its present date is past this step. */
     public boolean isPast(DayEndStep step) {
-        return dayEnd != null && dayEnd.businessDay() == businessDay && dayEnd.step().compareTo(step) >= 0;
+        return dayEnd != null
+                && dayEnd.businessDay() == businessDay
+                && dayEnd.step().compareTo(step) >= 0;
     }
 
     /** What the market does at present. */

@@ -18,7 +18,12 @@ final class SimulationReport {
     /** The same for {@link #RARE}: they need a day to end, for which many seeds are too short, and luck at its close. */
     private static final long SEEDS_FOR_A_RARE_ONE = 40;
 
-    private static final Set<Count> RARE = EnumSet.of(Count.EXPIRED_SPREAD_ORDERS, Count.BACKSTOPS, Count.FORCED_REDUCTIONS, Count.DELIVERIES, Count.DELIVERIES_FAILED);
+    private static final Set<Count> RARE = EnumSet.of(
+            Count.EXPIRED_SPREAD_ORDERS,
+            Count.BACKSTOPS,
+            Count.FORCED_REDUCTIONS,
+            Count.DELIVERIES,
+            Count.DELIVERIES_FAILED);
 
     private static final List<Count> MUST_HAPPEN = List.of(
             Count.FAILOVERS,

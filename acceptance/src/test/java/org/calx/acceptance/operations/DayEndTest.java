@@ -83,8 +83,7 @@ class DayEndTest {
         venue.done(operator.deposit(BOB, Currency.USD, 493 * USD));
         venue.startRunner();
         venue.runUntil("2026-12-24T00:30:00Z");
-        assertThat(ending())
-                .containsExactly("CALLS done", "COLLATERAL done", "FUND done", "RECONCILIATION done");
+        assertThat(ending()).containsExactly("CALLS done", "COLLATERAL done", "FUND done", "RECONCILIATION done");
         assertThat(account(ALICE).fundPartMicros(Currency.USD)).isEqualTo(803 * USD);
         assertThat(account(BOB).balanceMicros(Currency.USD)).isEqualTo(2_190 * USD);
         assertThat(venue.steps().getLast()).endsWith("2026-12-24 open");

@@ -239,7 +239,8 @@ final class RunVenue {
 
     private void startRunner(CommandLog log, VenueCalendar calendar) {
         runner = null;
-        client = new SequencedClient(dayEnd == null ? SERVICE : SECOND_OPERATOR, ++epoch, log, exchange.feed(exchange.lastEventSequence()));
+        client = new SequencedClient(
+                dayEnd == null ? SERVICE : SECOND_OPERATOR, ++epoch, log, exchange.feed(exchange.lastEventSequence()));
         VenueMirror venue = new VenueMirror(Detail.ORDERS);
         OperatorClient.open(client, venue);
         DayEnd end = dayEnd == null ? DayEnd.NONE : DayEndGates.of(dayEnd, venue, exchange::feed, Runnable::run);

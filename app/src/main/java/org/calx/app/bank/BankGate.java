@@ -72,10 +72,12 @@ public final class BankGate implements DayStep.Gate {
         if (bankMicros != booksMicros) {
             String bank = closingMicros.isEmpty()
                     ? "no file " + folder.resolve(date + "*") + " has a statement in it"
-                    : "the bank says " + BankStatement.amount(bankMicros) + "; operate reconcile shows what matches nothing";
+                    : "the bank says " + BankStatement.amount(bankMicros)
+                            + "; operate reconcile shows what matches nothing";
             throw new UserError(
                     ExitCode.FAILED,
-                    "the books have " + BankStatement.amount(booksMicros) + " " + currency + " at the bank, and " + bank);
+                    "the books have " + BankStatement.amount(booksMicros) + " " + currency + " at the bank, and "
+                            + bank);
         }
     }
 }

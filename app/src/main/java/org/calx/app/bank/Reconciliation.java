@@ -54,7 +54,8 @@ final class Reconciliation {
         /** Sends what books a deposit or a withdrawal. */
         CompletableFuture<CommandOutcome> book(Currency currency, ExchangeClient client) {
             return kind == Kind.DEPOSIT
-                    ? client.bookDeposit(accountId, currency, entry.amountMicros(), entry.bookingDay(), entry.reference())
+                    ? client.bookDeposit(
+                            accountId, currency, entry.amountMicros(), entry.bookingDay(), entry.reference())
                     : client.settleWithdrawal(accountId, withdrawalId, true, entry.bookingDay(), entry.reference());
         }
     }

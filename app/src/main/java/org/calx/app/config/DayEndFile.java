@@ -21,7 +21,11 @@ import org.calx.app.risk.FundSizing;
  * @param bank the folder that the bank's statements come to
  */
 public record DayEndFile(
-        String market, Optional<Path> collateral, List<FundSizing> funds, Optional<Path> statements, Optional<Path> bank) {
+        String market,
+        Optional<Path> collateral,
+        List<FundSizing> funds,
+        Optional<Path> statements,
+        Optional<Path> bank) {
     private static final Set<String> KEYS = Set.of("market", "collateral", "fund", "statements", "bank");
 
     /** Reads a file. @throws UserError if it is wrong */

@@ -62,11 +62,13 @@ final class CloseOutCommand {
                     String product,
             @Option(names = "--lift", description = "No longer.") boolean lift) {
         return venue.send("account " + account, "hedgers set", operator -> operator.client()
-                .setHedger(account, new ManualDay(operator).product(product).spec.productId(), !lift));
+                .setHedger(
+                        account, new ManualDay(operator).product(product).spec.productId(), !lift));
     }
 
     @Command(name = "hedgers", description = "List who is recognised as a hedger.")
     int hedgers(@Mixin ClearingOptions venue) {
-        return venue.print(operator -> List.copyOf(operator.venue().obligations().hedgers()));
+        return venue.print(
+                operator -> List.copyOf(operator.venue().obligations().hedgers()));
     }
 }

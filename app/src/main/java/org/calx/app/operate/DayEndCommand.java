@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 @Command(name = "day-end", description = "Show how far a day's end is, or let it go on without a step.")
 final class DayEndCommand {
     /** The last step that a market is past. */
-    record Past(String market, String date, DayEndStep step, boolean waived) {}
+    public record Past(String market, String date, DayEndStep step, boolean waived) {}
 
     @Command(name = "status", description = "List the last step that each market is past.")
     int status(@Mixin ClearingOptions venue) {

@@ -41,14 +41,16 @@ public final class DayEndGates {
         Map<DayEndStep, DayStep.Gate> gates = new EnumMap<>(DayEndStep.class);
         gates.put(DayEndStep.CALLS, clearing.calls());
         Path prices = file.collateral().orElse(null);
-        gates.put(DayEndStep.COLLATERAL, clearing.collateral(prices == null ? null : date -> pricesMicros(prices, date)));
+        gates.put(
+                DayEndStep.COLLATERAL, clearing.collateral(prices == null ? null : date -> pricesMicros(prices, date)));
         if (!file.funds().isEmpty()) {
             gates.put(DayEndStep.FUND, clearing.fund(() -> file.funds().stream()
                     .collect(Collectors.toMap(FundSizing::currency, fund -> fund.contributionsMicros(venue)))));
         }
         file.statements()
                 .ifPresent(folder -> gates.put(
-                        DayEndStep.STATEMENTS, new DayStatements(venue, recording, beside, new StatementFolder(folder))));
+                        DayEndStep.STATEMENTS,
+                        new DayStatements(venue, recording, beside, new StatementFolder(folder))));
         DayStep.Gate bank = file.bank()
                 .<DayStep.Gate>map(folder -> new BankGate(venue, folder))
                 .orElse((_, _) -> CompletableFuture.completedFuture(null));
@@ -64,7 +66,9 @@ public final class DayEndGates {
         for (int row = 0; row < table.size(); row++) {
             try {
                 if (form.read(table.text(row, "date")).day().equals(date)) {
-                    long micros = table.decimal(row, "price").movePointRight(MICRO_DIGITS).longValueExact();
+                    long micros = table.decimal(row, "price")
+                            .movePointRight(MICRO_DIGITS)
+                            .longValueExact();
                     if (prices.put(table.text(row, "kind"), micros) != null) {
                         throw table.refuseRow(row, table.text(row, "kind") + " has a price for " + date + " already");
                     }

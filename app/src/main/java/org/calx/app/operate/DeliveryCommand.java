@@ -59,7 +59,8 @@ final class DeliveryCommand {
         return venue.print(operator -> {
             InstrumentView month = ClearingOptions.instrument(operator, future);
             int days = paymentDays == null ? month.product.paymentDays() : paymentDays;
-            return List.of(new EarlyContracts(operator, month, lastTrading).forward(gpus, bondBps, penaltyBps, cureHours, days));
+            return List.of(new EarlyContracts(operator, month, lastTrading)
+                    .forward(gpus, bondBps, penaltyBps, cureHours, days));
         });
     }
 

@@ -34,7 +34,8 @@ public final class StatementFolder implements Consumer<Statement> {
         form.accept(statement, lines::add);
         Path file = folder.resolve(LocalDate.ofEpochDay(statement.day()).toString())
                 .resolve(statement.account().accountId + ending);
-        Path begun = file.resolveSibling("." + file.getFileName() + "." + ProcessHandle.current().pid());
+        Path begun = file.resolveSibling(
+                "." + file.getFileName() + "." + ProcessHandle.current().pid());
         try {
             Files.createDirectories(file.getParent());
             Files.write(begun, lines);

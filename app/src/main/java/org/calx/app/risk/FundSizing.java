@@ -79,7 +79,9 @@ public final class FundSizing {
             throw new UserError(ExitCode.USAGE, "--minimum is from 0 to " + MOST / 1_000);
         }
         StressTest.Result worst = inputs.read(source).run(inputs.scenarios()).getFirst();
-        long[] weights = inputs.books().stream().mapToLong(book -> minor(book.marginWithClients())).toArray();
+        long[] weights = inputs.books().stream()
+                .mapToLong(book -> minor(book.marginWithClients()))
+                .toArray();
         return new Sized(worst, DefaultFund.of(minor(worst.uncovered()), bufferPermille, minor(minimum), weights));
     }
 

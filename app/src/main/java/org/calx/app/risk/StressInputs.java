@@ -101,7 +101,9 @@ final class StressInputs {
                 book.exposures(),
                 book.margin(),
                 charge(book.exposures(), depths, levels),
-                book.clients().stream().map(client -> book(client.name(), client, depths, levels)).toList());
+                book.clients().stream()
+                        .map(client -> book(client.name(), client, depths, levels))
+                        .toList());
     }
 
     private DepthFile depths() {

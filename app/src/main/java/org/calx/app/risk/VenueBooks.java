@@ -55,7 +55,8 @@ record VenueBooks(int accountId, String name, List<Exposure> exposures, double m
             double margin = 0;
             for (AccountView account : accounts) {
                 VenueBooks book = of(account, currency, levels, figures);
-                if (account.accountId == memberId || assigned.get(account.accountId).segregation() == Segregation.HOUSE) {
+                if (account.accountId == memberId
+                        || assigned.get(account.accountId).segregation() == Segregation.HOUSE) {
                     exposures.addAll(book.exposures);
                     margin += book.margin;
                 } else {
@@ -70,7 +71,8 @@ record VenueBooks(int accountId, String name, List<Exposure> exposures, double m
 
     private static VenueBooks of(AccountView account, Currency currency, PastLevels levels, OptionFigures figures) {
         List<Exposure> exposures = account.positions().stream()
-                .filter(position -> position.lots() != 0 && position.instrument().product.spec.currency() == currency)
+                .filter(position -> position.lots() != 0
+                        && position.instrument().product.spec.currency() == currency)
                 .map(position -> exposure(position, levels, figures))
                 .toList();
         long margin = Math.min(account.coverMicros(currency), account.requirementMicros(currency));

@@ -47,7 +47,8 @@ public final class PaymentTerms {
         if (daysOfProduct[productId] != 0 && micros != 0) {
             int dueDay = businessDay + daysOfProduct[productId];
             Deferred old = deferred.get(accountId, number(currency, dueDay));
-            Deferred sum = new Deferred(accountId, currency, dueDay, Math.addExact(micros, old == null ? 0 : old.micros));
+            Deferred sum =
+                    new Deferred(accountId, currency, dueDay, Math.addExact(micros, old == null ? 0 : old.micros));
             keep(sum);
             tell(sum);
         }
@@ -121,7 +122,8 @@ public final class PaymentTerms {
     /** Reads them; there are none yet. */
     public void readFrom(SnapshotReader reader) {
         reader.section("paymentTerms");
-        ClearingRows.readAll(reader, SetPaymentTerm.class, term -> daysOfProduct[term.productId()] = term.paymentDays());
+        ClearingRows.readAll(
+                reader, SetPaymentTerm.class, term -> daysOfProduct[term.productId()] = term.paymentDays());
         for (int left = reader.readInt(); left > 0; left--) {
             keep(new Deferred(reader.readInt(), Currency.of(reader.readInt()), reader.readInt(), reader.readLong()));
         }

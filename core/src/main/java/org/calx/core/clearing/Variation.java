@@ -149,7 +149,8 @@ public final class Variation {
     private void defer(int row, long paidMicros) {
         int id = positions.instrumentId(row);
         int businessDay = instruments.prices().settledDay(id);
-        funds.terms.note(positions.accountId(row), instruments.productId(id), rates.currency(id), businessDay, paidMicros);
+        funds.terms.note(
+                positions.accountId(row), instruments.productId(id), rates.currency(id), businessDay, paidMicros);
     }
 
     /** When what is paid here can leave an account. */

@@ -48,7 +48,7 @@ public final class LotShares {
             Arrays.setAll(
                     inTier,
                     i -> isHedger.test(holders.get(i).accountId()) == tier.ofHedgers
- && hasMoved(holders.get(i), lotMicros, 1, tier.gainBps)
+                                    && hasMoved(holders.get(i), lotMicros, 1, tier.gainBps)
                             ? Math.abs(holders.get(i).lots()) - taken[i]
                             : 0);
             long fromTier = Math.min(left, Arrays.stream(inTier).sum());

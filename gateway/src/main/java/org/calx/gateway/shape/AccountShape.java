@@ -115,7 +115,13 @@ public final class AccountShape {
     }
 
     private static ObjectNode summary(
-            String currency, long balance, long notDue, long floating, long collateral, long requirement, long optionsValue) {
+            String currency,
+            long balance,
+            long notDue,
+            long floating,
+            long collateral,
+            long requirement,
+            long optionsValue) {
         long equity = Math.addExact(balance, floating);
         long cover = Math.addExact(equity, collateral);
         long available = Math.subtractExact(cover, requirement);

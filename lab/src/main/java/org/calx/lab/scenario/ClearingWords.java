@@ -51,8 +51,7 @@ final class ClearingWords {
                                 words.nextMicros("an amount"));
                     case "option-into-future" -> option(words);
                     case "settlement-price" ->
-                        new SetSettlementPrice(
-                                instrument(words), day(words), words.nextMicros("a price"));
+                        new SetSettlementPrice(instrument(words), day(words), words.nextMicros("a price"));
                     case "call-backstops" ->
                         new CallBackstops(account(words), instrument(words), named(words, "discount"));
                     case "tear-up" -> new TearUp(account(words), instrument(words));

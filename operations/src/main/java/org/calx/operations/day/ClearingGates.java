@@ -95,8 +95,9 @@ public final class ClearingGates {
             for (AccountView account : venue.accounts().all()) {
                 long micros = parts.getOrDefault(account.accountId, 0L);
                 if (Long.signum(micros - account.fundPartMicros(currency)) == sign) {
-                    String what = "a part of " + BigDecimal.valueOf(micros, 6).stripTrailingZeros().toPlainString() + " "
-                            + currency + " of account " + account.accountId + " " + account.name;
+                    String what = "a part of "
+                            + BigDecimal.valueOf(micros, 6).stripTrailingZeros().toPlainString() + " " + currency
+                            + " of account " + account.accountId + " " + account.name;
                     sent.add(client.setFundContribution(account.accountId, currency, micros)
                             .thenAccept(outcome -> {
                                 if (outcome.reason() != RejectReason.DEFAULT_OPEN) {
@@ -114,7 +115,8 @@ public final class ClearingGates {
         return (market, client) -> {
             Map<String, Long> lots = new TreeMap<>();
             for (AccountView account : venue.accounts().all()) {
-                account.positions().forEach(held -> lots.merge(held.instrument().spec.symbol(), held.lots(), Long::sum));
+                account.positions()
+                        .forEach(held -> lots.merge(held.instrument().spec.symbol(), held.lots(), Long::sum));
             }
             lots.values().removeIf(sum -> sum == 0);
             if (!lots.isEmpty()) {

@@ -92,8 +92,8 @@ public final class DayRunner {
         Instant now = clock.apply(nanoTime);
         for (MarketView market : venue.listings().markets()) {
             List<DayStep> due = atGates.containsKey(market) ? List.of() : due(plan.next(market, now), now, nanoTime);
-            if (!due.isEmpty() && due.getFirst().command() instanceof DayStep.Gated(var gate, _)) {
-                atGates.put(market, new AtGate(due.getFirst(), tried(gate, market)));
+            if (!due.isEmpty() && due.getFirst().command() instanceof DayStep.Gated gated) {
+                atGates.put(market, new AtGate(due.getFirst(), tried(gated.gate(), market)));
             }
             if (atGates.containsKey(market)) {
                 due = passed(market, nanoTime);

@@ -57,7 +57,9 @@ public final class DayStatements implements DayStep.Gate {
     private Optional<Integer> keep(int day, long last) {
         StatementReader reader = read(day, last);
         for (Statement statement : reader.finishAll()) {
-            if (!statement.cash().isEmpty() || !statement.defaultFund().isEmpty() || !statement.positions().isEmpty()) {
+            if (!statement.cash().isEmpty()
+                    || !statement.defaultFund().isEmpty()
+                    || !statement.positions().isEmpty()) {
                 keeper.accept(statement);
             }
         }

@@ -13,7 +13,8 @@ import org.calx.risk.tail.Exposure;
  * @param closeOut what closing its positions out costs in any scenario
  * @param clients books that it stands for but whose money is not its own: it bears their shortfalls, and has nothing of their gains or margin
  */
-public record GroupBook(String group, List<Exposure> exposures, double margin, CloseOutCharge closeOut, List<GroupBook> clients) {
+public record GroupBook(
+        String group, List<Exposure> exposures, double margin, CloseOutCharge closeOut, List<GroupBook> clients) {
     /** One without clients. */
     public GroupBook(String group, List<Exposure> exposures, double margin, CloseOutCharge closeOut) {
         this(group, exposures, margin, closeOut, List.of());
@@ -23,7 +24,6 @@ public record GroupBook(String group, List<Exposure> exposures, double margin, C
     public double marginWithClients() {
         return margin + clients.stream().mapToDouble(GroupBook::margin).sum();
     }
-
 
     /** Loss of its own positions in a scenario's moves, in money; below 0 for a gain. */
     public double loss(double[] moves) {

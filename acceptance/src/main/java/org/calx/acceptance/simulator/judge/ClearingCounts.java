@@ -16,9 +16,11 @@ final class ClearingCounts {
         switch (event) {
             case ExchangeEvent.PositionMoved e when e.changeLots() > 0 -> tally.add(of(e.reason()));
             case ExchangeEvent.PaymentDeferred e when e.amountMicros() == 0 -> tally.add(Count.PAYMENTS_DUE);
-            case ExchangeEvent.DeliveryChanged e when e.status() != DeliveryStatus.RUNNING ->
+            case ExchangeEvent.DeliveryChanged e
+            when e.status() != DeliveryStatus.RUNNING ->
                 tally.add(e.status() == DeliveryStatus.METERED ? Count.DELIVERIES : Count.DELIVERIES_FAILED);
-            case ExchangeEvent.CommandResult e when e.reason() == RejectReason.CLIENT_MONEY -> tally.add(Count.CLIENT_MONEY_REJECTS);
+            case ExchangeEvent.CommandResult e
+            when e.reason() == RejectReason.CLIENT_MONEY -> tally.add(Count.CLIENT_MONEY_REJECTS);
             case ExchangeEvent.Posted e when e.kind() == JournalKind.MEMBER_GUARANTEE -> tally.add(Count.GUARANTEES);
             case ExchangeEvent.Posted e when e.kind() == JournalKind.TRANSFER -> tally.add(Count.TRANSFERS);
             default -> {}

@@ -14,7 +14,8 @@ public sealed interface AccountCommand {
     /** Sends it. */
     CompletableFuture<CommandOutcome> send(ExchangeClient client);
 
-    record Transfer(int accountId, int fromId, int toId, long micros, TransferPurpose purpose) implements AccountCommand {
+    record Transfer(int accountId, int fromId, int toId, long micros, TransferPurpose purpose)
+            implements AccountCommand {
         @Override
         public CompletableFuture<CommandOutcome> send(ExchangeClient client) {
             return client.transferCash(accountId, fromId, toId, micros, Currency.USD, purpose);

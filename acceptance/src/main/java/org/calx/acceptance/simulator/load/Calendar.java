@@ -143,7 +143,14 @@ public final class Calendar {
     InstrumentSpec after(int day, int productId, int lastTradingDay, int units) {
         int id = ++lastInstrumentId;
         InstrumentSpec spec = new InstrumentSpec(
-                id, "GPU" + productId + "-" + id, productId, day + 1, day + 1, lastTradingDay, units, CENTER_TICKS * TICK_MICROS);
+                id,
+                "GPU" + productId + "-" + id,
+                productId,
+                day + 1,
+                day + 1,
+                lastTradingDay,
+                units,
+                CENTER_TICKS * TICK_MICROS);
         live.add(spec);
         single.add(spec);
         return spec;
@@ -171,8 +178,9 @@ public final class Calendar {
     InstrumentSpec next(int productId, int today, int days) {
         int id = ++lastInstrumentId;
         int lastDay = today + days;
-        boolean isSecond =
-                live.stream().anyMatch(spec -> spec.productId() == productId && spec.firstFixingDay() == today && !single.contains(spec));
+        boolean isSecond = live.stream()
+                .anyMatch(spec ->
+                        spec.productId() == productId && spec.firstFixingDay() == today && !single.contains(spec));
         InstrumentSpec spec = new InstrumentSpec(
                 id,
                 "GPU" + productId + "-" + id,
@@ -193,8 +201,9 @@ public final class Calendar {
             boolean isSameProduct = other.productId() == month.productId();
             boolean isSameMonth =
                     other.firstFixingDay() == month.firstFixingDay() && other.lastFixingDay() == month.lastFixingDay();
-            boolean isOther =
-                    other.instrumentId() != month.instrumentId() && other.kind() == InstrumentKind.MONTH_FUTURE && isFollowed(other);
+            boolean isOther = other.instrumentId() != month.instrumentId()
+                    && other.kind() == InstrumentKind.MONTH_FUTURE
+                    && isFollowed(other);
             if (hasStops
                     && isOther
                     && (isSameProduct ? other.firstFixingDay() < month.firstFixingDay() : isSameMonth)) {

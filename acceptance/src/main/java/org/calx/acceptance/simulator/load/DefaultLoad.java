@@ -31,7 +31,8 @@ final class DefaultLoad {
         return rounds;
     }
 
-    private static List<List<Request>> withoutAuction(int instrumentId, int today, long nowNs, HouseLoad house, Chance chance) {
+    private static List<List<Request>> withoutAuction(
+            int instrumentId, int today, long nowNs, HouseLoad house, Chance chance) {
         List<Request> money = new ArrayList<>();
         money.add(new Request.SetHouseCapital(Currency.USD, chance.between(0, 5_000) * USD));
         for (int time = 0; time < CONTRIBUTIONS; time++) {

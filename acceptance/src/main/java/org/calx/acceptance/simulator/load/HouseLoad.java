@@ -69,7 +69,8 @@ final class HouseLoad {
     }
 
     private Request assign(int accountId, int memberId) {
-        return order(new AssignAccount(accountId, memberId, chance.of(Segregation.values()), chance.between(0, 200) * USD));
+        return order(
+                new AssignAccount(accountId, memberId, chance.of(Segregation.values()), chance.between(0, 200) * USD));
     }
 
     /** Terms of an account or a product. */
@@ -91,15 +92,17 @@ final class HouseLoad {
         Map<InstrumentSpec, Request> listings = new LinkedHashMap<>();
         listings.put(future, new Request.ListInstrument(future));
         listings.put(forward, list(forward));
-        listings.put(option, order(new ListFutureOption(
-                option.instrumentId(),
-                future.instrumentId(),
-                option.option().type(),
-                option.option().strikeMicros(),
-                chance.perMille(800) ? ExerciseStyle.AMERICAN : ExerciseStyle.EUROPEAN,
-                lastDay,
-                option.referencePriceMicros(),
-                option.symbol())));
+        listings.put(
+                option,
+                order(new ListFutureOption(
+                        option.instrumentId(),
+                        future.instrumentId(),
+                        option.option().type(),
+                        option.option().strikeMicros(),
+                        chance.perMille(800) ? ExerciseStyle.AMERICAN : ExerciseStyle.EUROPEAN,
+                        lastDay,
+                        option.referencePriceMicros(),
+                        option.symbol())));
         return listings;
     }
 
@@ -123,7 +126,8 @@ final class HouseLoad {
     List<Request> reductions(RuleLoad rules) {
         List<Request> orders = new ArrayList<>();
         for (int productId = 1; productId <= Calendar.PRODUCTS; productId++) {
-            orders.add(new Request.SetGuards(MarketGuards.none(productId).withDailyLimits(chance.between(1, 39), 0, 0)));
+            orders.add(
+                    new Request.SetGuards(MarketGuards.none(productId).withDailyLimits(chance.between(1, 39), 0, 0)));
             for (InstrumentSpec spec : calendar.live()) {
                 if (spec.productId() == productId && !spec.isOption()) {
                     orders.add(order(new ForceReduction(spec.instrumentId(), chance.between(0, 20))));
@@ -157,9 +161,11 @@ final class HouseLoad {
         if (request instanceof Request.OfHouse && outcome.accepted()) {
             calendar.beginMembers();
         }
-        if (!(request instanceof Request.OfHouse(MeterDelivery(long id, int hour, _)))) {
+        if (!(request instanceof Request.OfHouse(MeterDelivery reading))) {
             return;
         }
+        long id = reading.deliveryId();
+        int hour = reading.hour();
         if (outcome.reason() == RejectReason.QUANTITY_TOO_LARGE) {
             following.add(meter(id, hour, 0));
         } else if (outcome.accepted() && id % 2 == 0 && hour == 2) {

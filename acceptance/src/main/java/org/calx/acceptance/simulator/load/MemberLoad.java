@@ -30,7 +30,8 @@ final class MemberLoad {
         return switch (chance.below(10)) {
             case 0, 1, 2 -> transfer(accountId);
             case 3, 4 ->
-                new AccountCommand.GiveUp(accountId, instrumentId, chance.between(1, 2), chance.between(1, Calendar.ACCOUNTS));
+                new AccountCommand.GiveUp(
+                        accountId, instrumentId, chance.between(1, 2), chance.between(1, Calendar.ACCOUNTS));
             case 5, 6 -> new AccountCommand.Exercise(accountId, optionId, chance.between(1, 2));
             case 7 -> new AccountCommand.Instruct(accountId, optionId, chance.between(-1, 3));
             default ->

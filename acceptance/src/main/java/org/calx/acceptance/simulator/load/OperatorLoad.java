@@ -26,7 +26,6 @@ public final class OperatorLoad implements Load {
     private static final int OPEN_TICKS = 50;
     private static final int CLOSING_TICKS = 10;
     private static final int CALL_TICKS = 30;
-
     /** So long after its time, nothing more is begun that would keep the market open. */
     private static final int OVERDUE_TICKS = 200;
 
@@ -215,11 +214,8 @@ public final class OperatorLoad implements Load {
             toSend.addAll(waiting);
         }
         Request planned = toSend.isEmpty() ? house.following() : toSend.poll();
-        if (planned != null) {
-            return planned;
-        }
-        boolean isOverdue = clock.tick() > phaseEndsTick + OVERDUE_TICKS;
-        return phase == MarketPhase.OPEN && !isOverdue && chance.perMille(500) ? besides() : null;
+        boolean hasTime = phase == MarketPhase.OPEN && clock.tick() <= phaseEndsTick + OVERDUE_TICKS;
+        return planned == null && hasTime && chance.perMille(500) ? besides() : planned;
     }
 
     private void planNextPhase() {

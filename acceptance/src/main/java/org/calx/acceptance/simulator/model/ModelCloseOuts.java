@@ -36,7 +36,12 @@ final class ModelCloseOuts {
     private final Map<List<Integer>, BackstopSet> backstops = new HashMap<>();
     private final Set<HedgerSet> hedgers = new HashSet<>();
 
-    ModelCloseOuts(ModelState state, ModelMargin margin, ModelMatching matching, ModelPortfolioAuctions portfolios, ModelMoves moves) {
+    ModelCloseOuts(
+            ModelState state,
+            ModelMargin margin,
+            ModelMatching matching,
+            ModelPortfolioAuctions portfolios,
+            ModelMoves moves) {
         this.state = state;
         this.margin = margin;
         this.matching = matching;
@@ -45,7 +50,8 @@ final class ModelCloseOuts {
     }
 
     RejectReason set(BackstopSet offer) {
-        backstops.compute(List.of(offer.accountId(), offer.productId()), (_, _) -> offer.quantityLots() == 0 ? null : offer);
+        backstops.compute(
+                List.of(offer.accountId(), offer.productId()), (_, _) -> offer.quantityLots() == 0 ? null : offer);
         state.say(offer);
         return RejectReason.NONE;
     }
@@ -82,7 +88,8 @@ final class ModelCloseOuts {
         long before = instrument.positionLots(accountId);
         backstops.values().stream()
                 .filter(offer -> offer.productId() == instrument.spec.productId() && offer.accountId() != accountId)
-                .filter(offer -> offer.discountBps() <= order.discountBps() && !state.accounts.get(offer.accountId()).isStopped())
+                .filter(offer -> offer.discountBps() <= order.discountBps()
+                        && !state.accounts.get(offer.accountId()).isStopped())
                 .sorted(Comparator.comparingInt(BackstopSet::discountBps).thenComparingInt(BackstopSet::accountId))
                 .toList()
                 .forEach(offer -> pass(accountId, instrument, offer));
@@ -97,7 +104,8 @@ final class ModelCloseOuts {
         if (lots != 0 && moves.checkTaken(offer.accountId(), leg) == RejectReason.NONE) {
             moves.move(accountId, leg.opposite(), MoveReason.BACKSTOP);
             moves.move(offer.accountId(), leg, MoveReason.BACKSTOP);
-            set(new BackstopSet(offer.accountId(), offer.productId(), offer.quantityLots() - lots, offer.discountBps()));
+            set(new BackstopSet(
+                    offer.accountId(), offer.productId(), offer.quantityLots() - lots, offer.discountBps()));
         }
     }
 
@@ -107,7 +115,11 @@ final class ModelCloseOuts {
         if (reason == RejectReason.NONE) {
             long lots = instrument.positionLots(order.accountId());
             Map<Integer, Long> others = share(Math.abs(lots), ModelMoves.holders(instrument, -Long.signum(lots)));
-            close(Map.of(order.accountId(), Math.abs(lots)), instrument, instrument.valuationMicros, MoveReason.TEAR_UP);
+            close(
+                    Map.of(order.accountId(), Math.abs(lots)),
+                    instrument,
+                    instrument.valuationMicros,
+                    MoveReason.TEAR_UP);
             close(others, instrument, instrument.valuationMicros, MoveReason.TEAR_UP);
         }
         return reason;
@@ -115,7 +127,8 @@ final class ModelCloseOuts {
 
     RejectReason reduce(ForceReduction order) {
         ModelInstrument instrument = state.instruments.get(order.instrumentId());
-        RejectReason reason = ModelDay.checkSettlement(instrument, instrument == null ? 0 : instrument.product.market.businessDay);
+        RejectReason reason =
+                ModelDay.checkSettlement(instrument, instrument == null ? 0 : instrument.product.market.businessDay);
         if (reason != RejectReason.NONE) {
             return reason;
         }
@@ -126,16 +139,21 @@ final class ModelCloseOuts {
     private RejectReason reduce(ModelInstrument instrument, Side stuck, int lossBps) {
         long ticks = instrument.ownTicks(stuck);
         long priceMicros = ticks * instrument.product.spec.tickMicros();
-        List<ModelOrder> orders = instrument.side(stuck).stream().filter(order -> order.priceTicks == ticks).toList();
+        List<ModelOrder> orders = instrument.side(stuck).stream()
+                .filter(order -> order.priceTicks == ticks)
+                .toList();
         Map<Integer, Long> wanted = ModelMoves.holders(instrument, -stuck.sign());
         wanted.keySet().removeIf(id -> !hasMade(instrument, id, priceMicros, -1, lossBps));
-        wanted.replaceAll((id, held) -> Math.min(held, orders.stream()
-                .filter(order -> order.accountId == id)
-                .mapToLong(order -> order.remainingLots)
-                .sum()));
+        wanted.replaceAll((id, held) -> Math.min(
+                held,
+                orders.stream()
+                        .filter(order -> order.accountId == id)
+                        .mapToLong(order -> order.remainingLots)
+                        .sum()));
         Map<Integer, Map<Integer, Long>> tiers = new TreeMap<>();
         ModelMoves.holders(instrument, stuck.sign()).forEach((id, held) -> tier(instrument, id, priceMicros)
-                .ifPresent(tier -> tiers.computeIfAbsent(tier, _ -> new TreeMap<>()).put(id, held)));
+                .ifPresent(tier ->
+                        tiers.computeIfAbsent(tier, _ -> new TreeMap<>()).put(id, held)));
         Map<Integer, Long> taken = new TreeMap<>();
         tiers.values().forEach(tier -> taken.putAll(share(Math.min(sum(tier), sum(wanted) - sum(taken)), tier)));
         if (sum(taken) == 0) {
@@ -178,7 +196,8 @@ final class ModelCloseOuts {
         shares.replaceAll((_, _) -> 0L);
         long whole = sum(weights);
         for (long lot = 0; lot < lots; lot++) {
-            int next = Collections.min(shares.keySet(), Comparator.comparingLong(id -> shares.get(id) * whole - lots * weights.get(id)));
+            int next = Collections.min(
+                    shares.keySet(), Comparator.comparingLong(id -> shares.get(id) * whole - lots * weights.get(id)));
             shares.merge(next, 1L, Long::sum);
         }
         return shares;
@@ -189,7 +208,10 @@ final class ModelCloseOuts {
     }
 
     private void close(Map<Integer, Long> lots, ModelInstrument instrument, long priceMicros, MoveReason reason) {
-        lots.forEach((id, own) -> moves.move(id, new ModelMoves.Leg(instrument, -Long.signum(instrument.positionLots(id)) * own, priceMicros), reason));
+        lots.forEach((id, own) -> moves.move(
+                id,
+                new ModelMoves.Leg(instrument, -Long.signum(instrument.positionLots(id)) * own, priceMicros),
+                reason));
     }
 
     boolean isTrue(ExchangeEvent row) {

@@ -59,7 +59,9 @@ final class ModelDefaults {
             return RejectReason.INVALID_PARAMETER;
         }
         boolean holds = state.instruments.values().stream().anyMatch(any -> any.positionLots(accountId) != 0);
-        if (holds || clearing.deliveries.bind(accountId) || !state.accounts.get(accountId).orders.isEmpty()) {
+        if (holds
+                || clearing.deliveries.bind(accountId)
+                || !state.accounts.get(accountId).orders.isEmpty()) {
             return RejectReason.POSITIONS_LEFT;
         }
         long owed = -margin.equityMicros(accountId, currency);

@@ -35,7 +35,14 @@ final class ModelDeliveries {
 
     RejectReason list(ListForward order) {
         RejectReason reason = operator.list(new Request.ListInstrument(new InstrumentSpec(
-                order.instrumentId(), order.symbol(), order.productId(), order.firstDay(), order.lastDay(), order.lastTradingDay(), order.unitsPerLot(), order.referencePriceMicros())));
+                order.instrumentId(),
+                order.symbol(),
+                order.productId(),
+                order.firstDay(),
+                order.lastDay(),
+                order.lastTradingDay(),
+                order.unitsPerLot(),
+                order.referencePriceMicros())));
         if (reason == RejectReason.NONE) {
             forwards.put(order.instrumentId(), order);
             state.instruments.get(order.instrumentId()).isForward = true;
@@ -45,7 +52,8 @@ final class ModelDeliveries {
     }
 
     private static DeliveryTermsSet row(ListForward terms) {
-        return new DeliveryTermsSet(terms.instrumentId(), terms.bondBps(), terms.penaltyBps(), terms.cureHours(), terms.paymentDays());
+        return new DeliveryTermsSet(
+                terms.instrumentId(), terms.bondBps(), terms.penaltyBps(), terms.cureHours(), terms.paymentDays());
     }
 
     RejectReason certify(CertifyCapacity order) {
@@ -65,7 +73,8 @@ final class ModelDeliveries {
         for (int lot = 0; lot < buyers.size(); lot++) {
             pairs.merge(List.of(buyers.get(lot), sellers.get(lot)), 1L, Long::sum);
         }
-        pairs.forEach((pair, lots) -> begin(forwards.get(instrument.spec.instrumentId()), pair.getFirst(), pair.getLast(), lots));
+        pairs.forEach((pair, lots) ->
+                begin(forwards.get(instrument.spec.instrumentId()), pair.getFirst(), pair.getLast(), lots));
     }
 
     private static List<Integer> line(ModelInstrument instrument, int sign) {
@@ -103,7 +112,10 @@ final class ModelDeliveries {
         }
         delivery.paySeller(true);
         if (delivery.status == DeliveryStatus.RUNNING) {
-            delivery.end(order.accountId() == delivery.sellerId ? DeliveryStatus.SELLER_FAILED : DeliveryStatus.BUYER_FAILED);
+            delivery.end(
+                    order.accountId() == delivery.sellerId
+                            ? DeliveryStatus.SELLER_FAILED
+                            : DeliveryStatus.BUYER_FAILED);
         }
         state.say(delivery.row());
         return RejectReason.NONE;

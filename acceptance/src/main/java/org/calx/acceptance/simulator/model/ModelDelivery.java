@@ -39,7 +39,8 @@ final class ModelDelivery {
     private long earnedMicros;
 
     /** Takes bonds and the day's price. @param certifiedGpus those of the seller that stand for nothing else */
-    ModelDelivery(ModelState state, ListForward terms, long id, int buyerId, int sellerId, long lots, long certifiedGpus) {
+    ModelDelivery(
+            ModelState state, ListForward terms, long id, int buyerId, int sellerId, long lots, long certifiedGpus) {
         this.state = state;
         this.terms = terms;
         this.id = id;
@@ -103,7 +104,11 @@ final class ModelDelivery {
                 .reduce(priceMicros, (_, later) -> later);
         long loss = payerId == sellerId ? indexMicros - priceMicros : priceMicros - indexMicros;
         failed += gpuHours;
-        pay(JournalKind.DELIVERY_DAMAGES, payerId, otherId, gpuHours * Math.max(0, loss) + part(gpuHours, terms.penaltyBps()));
+        pay(
+                JournalKind.DELIVERY_DAMAGES,
+                payerId,
+                otherId,
+                gpuHours * Math.max(0, loss) + part(gpuHours, terms.penaltyBps()));
     }
 
     /** A world is over within one day of its clock: nothing falls due by waiting. @param atOnce also before the day of payment */
@@ -124,10 +129,24 @@ final class ModelDelivery {
 
     /** Whether it still asks something of the account, or holds something for it. */
     boolean binds(int accountId) {
-        return status == DeliveryStatus.RUNNING ? accountId == buyerId || accountId == sellerId : accountId == sellerId && earnedMicros != 0;
+        return status == DeliveryStatus.RUNNING
+                ? accountId == buyerId || accountId == sellerId
+                : accountId == sellerId && earnedMicros != 0;
     }
 
     DeliveryChanged row() {
-        return new DeliveryChanged(id, terms.instrumentId(), buyerId, sellerId, gpus, priceMicros, metered, delivered, missing.size(), failed, ofBuyerMicros + ofSellerMicros + earnedMicros, status);
+        return new DeliveryChanged(
+                id,
+                terms.instrumentId(),
+                buyerId,
+                sellerId,
+                gpus,
+                priceMicros,
+                metered,
+                delivered,
+                missing.size(),
+                failed,
+                ofBuyerMicros + ofSellerMicros + earnedMicros,
+                status);
     }
 }

@@ -74,7 +74,8 @@ final class ModelExercises {
         RejectReason reason = check(state.instruments.get(request.instrumentId()));
         if (reason == RejectReason.NONE) {
             var row = new ExerciseInstructed(request.accountId(), request.instrumentId(), request.lots());
-            instructions.compute(List.of(request.accountId(), request.instrumentId()), (_, _) -> request.lots() < 0 ? null : row);
+            instructions.compute(
+                    List.of(request.accountId(), request.instrumentId()), (_, _) -> request.lots() < 0 ? null : row);
             state.say(row);
         }
         return reason;
@@ -109,7 +110,8 @@ final class ModelExercises {
     void expire(ModelInstrument option) {
         int id = option.spec.instrumentId();
         if (future(option) != null) {
-            long gain = direction(option) * (future(option).settlementMicros - option.spec.option().strikeMicros());
+            long gain = direction(option)
+                    * (future(option).settlementMicros - option.spec.option().strikeMicros());
             Map<Integer, Long> lots = ModelMoves.holders(option, 1);
             lots.replaceAll((accountId, held) -> {
                 ExerciseInstructed said = instructions.get(List.of(accountId, id));
@@ -124,11 +126,14 @@ final class ModelExercises {
     private void exercise(ModelInstrument option, Map<Integer, Long> lots) {
         lots.forEach((id, own) -> legs(option, own).forEach(leg -> moves.move(id, leg, MoveReason.EXERCISE)));
         List<Integer> wheel = new ArrayList<>();
-        ModelMoves.holders(option, -1).forEach((id, written) -> wheel.addAll(Collections.nCopies(written.intValue(), id)));
+        ModelMoves.holders(option, -1)
+                .forEach((id, written) -> wheel.addAll(Collections.nCopies(written.intValue(), id)));
         // The JDK's generator is SplitMix64, which takes a step before it mixes.
         long drawn = new SplittableRandom(state.nowNs + (option.spec.instrumentId() - 1) * SPLIT_MIX_STEP).nextLong();
         Map<Integer, Long> assigned = new TreeMap<>();
-        for (int lot = 0; lot < lots.values().stream().mapToLong(Long::longValue).sum(); lot++) {
+        for (int lot = 0;
+                lot < lots.values().stream().mapToLong(Long::longValue).sum();
+                lot++) {
             assigned.merge(wheel.get((Math.floorMod(drawn, wheel.size()) + lot) % wheel.size()), -1L, Long::sum);
         }
         assigned.forEach((id, own) -> legs(option, own).forEach(leg -> moves.move(id, leg, MoveReason.ASSIGNMENT)));
@@ -137,7 +142,10 @@ final class ModelExercises {
     private List<ModelMoves.Leg> legs(ModelInstrument option, long lots) {
         return List.of(
                 new ModelMoves.Leg(option, -lots, 0),
-                new ModelMoves.Leg(future(option), direction(option) * lots, option.spec.option().strikeMicros()));
+                new ModelMoves.Leg(
+                        future(option),
+                        direction(option) * lots,
+                        option.spec.option().strikeMicros()));
     }
 
     private static int direction(ModelInstrument option) {

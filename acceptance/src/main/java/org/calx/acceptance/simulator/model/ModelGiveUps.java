@@ -28,7 +28,8 @@ final class ModelGiveUps {
     ModelAnswer offer(AccountCommand.GiveUp request) {
         int giverId = request.accountId();
         ModelInstrument instrument = state.instruments.get(request.instrumentId());
-        RejectReason reason = giverId == request.takerId() ? RejectReason.INVALID_PARAMETER : ModelMoves.check(instrument);
+        RejectReason reason =
+                giverId == request.takerId() ? RejectReason.INVALID_PARAMETER : ModelMoves.check(instrument);
         if (reason != RejectReason.NONE) {
             return ModelAnswer.refused(reason);
         }
@@ -47,13 +48,17 @@ final class ModelGiveUps {
                 .longValueExact();
         int today = instrument.product.market.businessDay;
         lastId++;
-        offers.put(lastId, new GiveUpChanged(lastId, giverId, request.takerId(), request.instrumentId(), lots, priceMicros, today, true));
+        offers.put(
+                lastId,
+                new GiveUpChanged(
+                        lastId, giverId, request.takerId(), request.instrumentId(), lots, priceMicros, today, true));
         state.say(offers.get(lastId));
         return ModelAnswer.done(lastId);
     }
 
     private RejectReason check(int giverId, int takerId, ModelInstrument instrument, long lots) {
-        if (state.accounts.get(giverId).isStopped() || state.accounts.get(takerId).isStopped()) {
+        if (state.accounts.get(giverId).isStopped()
+                || state.accounts.get(takerId).isStopped()) {
             return RejectReason.KILL_SWITCH;
         }
         if (members.isToHouse(giverId, takerId)) {
@@ -66,7 +71,8 @@ final class ModelGiveUps {
     RejectReason answer(AccountCommand.TakeUp request) {
         GiveUpChanged offer = offers.get(request.giveUpId());
         boolean isHis = offer != null
-                && (request.accountId() == offer.takerAccountId() || request.accountId() == offer.accountId() && !request.accepted());
+                && (request.accountId() == offer.takerAccountId()
+                        || request.accountId() == offer.accountId() && !request.accepted());
         if (!isHis || !stands(offer)) {
             return RejectReason.UNKNOWN_GIVE_UP;
         }
@@ -78,7 +84,8 @@ final class ModelGiveUps {
     }
 
     private RejectReason take(GiveUpChanged offer) {
-        var leg = new ModelMoves.Leg(state.instruments.get(offer.instrumentId()), offer.positionLots(), offer.priceMicros());
+        var leg = new ModelMoves.Leg(
+                state.instruments.get(offer.instrumentId()), offer.positionLots(), offer.priceMicros());
         RejectReason reason = check(offer.accountId(), offer.takerAccountId(), leg.instrument(), leg.lots());
         reason = reason == RejectReason.NONE ? moves.checkTaken(offer.takerAccountId(), leg) : reason;
         if (reason != RejectReason.NONE) {
@@ -98,7 +105,15 @@ final class ModelGiveUps {
 
     private void end(GiveUpChanged offer) {
         offers.remove(offer.giveUpId());
-        state.say(new GiveUpChanged(offer.giveUpId(), offer.accountId(), offer.takerAccountId(), offer.instrumentId(), offer.positionLots(), offer.priceMicros(), offer.businessDay(), false));
+        state.say(new GiveUpChanged(
+                offer.giveUpId(),
+                offer.accountId(),
+                offer.takerAccountId(),
+                offer.instrumentId(),
+                offer.positionLots(),
+                offer.priceMicros(),
+                offer.businessDay(),
+                false));
     }
 
     boolean isTrue(ExchangeEvent row) {

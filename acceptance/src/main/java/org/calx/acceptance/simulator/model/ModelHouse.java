@@ -26,7 +26,12 @@ final class ModelHouse {
     private final ModelGiveUps giveUps;
     private final ModelCloseOuts closeOuts;
 
-    ModelHouse(ModelState state, ModelMargin margin, ModelMatching matching, ModelOperator operator, ModelPortfolioAuctions portfolios) {
+    ModelHouse(
+            ModelState state,
+            ModelMargin margin,
+            ModelMatching matching,
+            ModelOperator operator,
+            ModelPortfolioAuctions portfolios) {
         this.state = state;
         ModelMoves moves = new ModelMoves(state, margin, matching);
         members = new ModelMembers(state, margin);

@@ -54,7 +54,9 @@ final class ModelMembers {
 
     /** Whether what goes from the first to the second goes from a client to its member's house. */
     boolean isToHouse(int fromId, int toId) {
-        return memberOf(fromId) == memberOf(toId) && kind(fromId) != Segregation.HOUSE && kind(toId) == Segregation.HOUSE;
+        return memberOf(fromId) == memberOf(toId)
+                && kind(fromId) != Segregation.HOUSE
+                && kind(toId) == Segregation.HOUSE;
     }
 
     RejectReason transfer(AccountCommand.Transfer transfer) {
@@ -71,7 +73,10 @@ final class ModelMembers {
         boolean isAdvance = !isFee && transfer.purpose() != TransferPurpose.OTHER;
         boolean isAllowed = kind(fromId) == Segregation.HOUSE
                 || kind(fromId) == Segregation.GROSS_OMNIBUS && kind(toId) == Segregation.GROSS_OMNIBUS
-                || isToHouse(fromId, toId) && isFee && feesMicros.getOrDefault(fromId, 0L) + transfer.micros() <= assigned.get(fromId).dailyFeeMicros()
+                || isToHouse(fromId, toId)
+                        && isFee
+                        && feesMicros.getOrDefault(fromId, 0L) + transfer.micros()
+                                <= assigned.get(fromId).dailyFeeMicros()
                 || isToHouse(fromId, toId) && isAdvance && transfer.micros() <= advancedMicros.getOrDefault(fromId, 0L);
         if (!isAllowed) {
             return RejectReason.CLIENT_MONEY;

@@ -63,7 +63,8 @@ final class ModelMoves {
         ModelPosition position = leg.instrument.position(accountId);
         position.trade(leg.lots, leg.valueMicros());
         state.say(new ExchangeEvent.PositionChanged(accountId, id, position.lots, position.openValueMicros));
-        state.say(state.money.move(JournalKind.PREMIUM, accountId, ModelMoney.CLEARING, Currency.USD, leg.premiumMicros()));
+        state.say(state.money.move(
+                JournalKind.PREMIUM, accountId, ModelMoney.CLEARING, Currency.USD, leg.premiumMicros()));
         matching.cutAll(accountId, leg.instrument);
     }
 
@@ -90,12 +91,14 @@ final class ModelMoves {
             leg.instrument.positions.put(accountId, with);
             undoing.add(() -> leg.instrument.positions.compute(accountId, (_, _) -> own));
         }
-        long after = surplusMicros(accountId) - legs.stream().mapToLong(Leg::premiumMicros).sum();
+        long after = surplusMicros(accountId)
+                - legs.stream().mapToLong(Leg::premiumMicros).sum();
         undoing.forEach(Runnable::run);
         return after >= 0 || after >= before;
     }
 
     private long surplusMicros(int accountId) {
-        return margin.coverMicros(accountId, Currency.USD) - margin.requirementMicros(state.accounts.get(accountId), Currency.USD);
+        return margin.coverMicros(accountId, Currency.USD)
+                - margin.requirementMicros(state.accounts.get(accountId), Currency.USD);
     }
 }

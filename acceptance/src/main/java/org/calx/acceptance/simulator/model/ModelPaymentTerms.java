@@ -58,11 +58,13 @@ final class ModelPaymentTerms {
 
     /** What of an account's cash is not due. */
     long heldMicros(int accountId) {
-        return Math.max(0, of(accountId).values().stream().mapToLong(Long::longValue).sum());
+        return Math.max(
+                0, of(accountId).values().stream().mapToLong(Long::longValue).sum());
     }
 
     boolean isTrue(ExchangeEvent row) {
         return row instanceof PaymentTermSet term && days.get(term.productId()) == term.paymentDays()
-                || row instanceof PaymentDeferred r && of(r.accountId()).getOrDefault(r.dueDay(), 0L) == r.amountMicros();
+                || row instanceof PaymentDeferred r
+                        && of(r.accountId()).getOrDefault(r.dueDay(), 0L) == r.amountMicros();
     }
 }

@@ -98,7 +98,8 @@ final class ModelProposals {
             case Request.ActivateParameters unused -> Privilege.ACTIVATE_PARAMETERS;
             case Request.OfHouse(var order) ->
                 switch (order) {
-                    case ClearingOrder.ListForward _, ClearingOrder.ListFutureOption _, ClearingOrder.MeterDelivery _ -> null;
+                    case ClearingOrder.ListForward _, ClearingOrder.ListFutureOption _, ClearingOrder.MeterDelivery _ ->
+                        null;
                     default -> order.privilege();
                 };
             default -> null;
