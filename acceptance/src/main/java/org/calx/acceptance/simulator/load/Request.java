@@ -179,7 +179,11 @@ public sealed interface Request {
 
     record MassCancel(int accountId, int instrumentId) implements Request {}
 
-    record ProposeBlock(int accountId, BlockTerms terms, String nonce) implements Request {}
+    record ProposeBlock(int accountId, BlockTerms terms, String nonce) implements Request {
+        private CompletableFuture<CommandOutcome> propose(ExchangeClient client) {
+            return client.proposeBlock(accountId, terms, ShortText.high(nonce), ShortText.low(nonce));
+        }
+    }
 
     record ConfirmBlock(int accountId, long blockId, BlockTerms terms, String nonce) implements Request {}
 
@@ -343,8 +347,7 @@ public sealed interface Request {
             case Amend r -> client.amendOrder(r.accountId, r.orderId, r.priceTicks, r.quantityLots);
             case Cancel r -> client.cancelOrder(r.accountId, r.orderId);
             case MassCancel r -> client.massCancel(r.accountId, r.instrumentId);
-            case ProposeBlock r ->
-                client.proposeBlock(r.accountId, r.terms, ShortText.high(r.nonce), ShortText.low(r.nonce));
+            case ProposeBlock r -> r.propose(client);
             case ConfirmBlock r ->
                 client.confirmBlock(r.accountId, r.blockId, r.terms, ShortText.high(r.nonce), ShortText.low(r.nonce));
             case WithdrawBlock r -> client.withdrawBlock(r.accountId, r.blockId);

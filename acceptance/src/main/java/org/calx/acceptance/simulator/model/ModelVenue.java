@@ -5,6 +5,7 @@ import java.util.List;
 import org.calx.acceptance.simulator.load.Request;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.model.Currency;
+import org.calx.model.Fixing;
 import org.calx.model.MarketPhase;
 import org.calx.model.RejectReason;
 import org.calx.model.SenderRole;
@@ -306,13 +307,7 @@ public final class ModelVenue {
             case Request.StageParameters r -> parameters.stage(r.part());
             case Request.ActivateParameters r -> parameters.activate(r.version(), r.digest());
             case Request.CancelParameters r -> parameters.cancel(r.version());
-            case Request.PublishFixing r -> {
-                RejectReason reason = day.publish(r.fixing());
-                if (reason == RejectReason.NONE) {
-                    stops.noteFixing(r.fixing());
-                }
-                yield reason;
-            }
+            case Request.PublishFixing r -> publish(r.fixing());
             case Request.SetPhase r -> {
                 RejectReason reason = day.setPhase(r.marketId(), r.businessDay(), r.phase());
                 if (reason == RejectReason.NONE
@@ -326,6 +321,14 @@ public final class ModelVenue {
             case Request.Expire r -> day.expire(r.instrumentId(), r.businessDay());
             default -> RejectReason.NONE;
         };
+    }
+
+    private RejectReason publish(Fixing fixing) {
+        RejectReason reason = day.publish(fixing);
+        if (reason == RejectReason.NONE) {
+            stops.noteFixing(fixing);
+        }
+        return reason;
     }
 
     private RejectReason ofDefault(Request.OfDefault request) {
