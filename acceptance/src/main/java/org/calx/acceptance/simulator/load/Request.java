@@ -6,6 +6,7 @@ import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.OrderRequest;
 import org.calx.model.BlockRules;
 import org.calx.model.BlockTerms;
+import org.calx.model.ClearingOrder;
 import org.calx.model.Currency;
 import org.calx.model.Digest;
 import org.calx.model.ErrorTrade;
@@ -178,7 +179,11 @@ public sealed interface Request {
 
     record MassCancel(int accountId, int instrumentId) implements Request {}
 
-    record ProposeBlock(int accountId, BlockTerms terms, String nonce) implements Request {}
+    record ProposeBlock(int accountId, BlockTerms terms, String nonce) implements Request {
+        private CompletableFuture<CommandOutcome> propose(ExchangeClient client) {
+            return client.proposeBlock(accountId, terms, ShortText.high(nonce), ShortText.low(nonce));
+        }
+    }
 
     record ConfirmBlock(int accountId, long blockId, BlockTerms terms, String nonce) implements Request {}
 
@@ -259,6 +264,10 @@ public sealed interface Request {
         }
     }
 
+    record OfHouse(ClearingOrder order) implements Request {}
+
+    record OfAccount(AccountCommand command) implements Request {}
+
     record SetMakerDuty(MakerDuty duty) implements Request {}
 
     record SetFeeTier(FeeTier fees) implements Request {}
@@ -338,14 +347,15 @@ public sealed interface Request {
             case Amend r -> client.amendOrder(r.accountId, r.orderId, r.priceTicks, r.quantityLots);
             case Cancel r -> client.cancelOrder(r.accountId, r.orderId);
             case MassCancel r -> client.massCancel(r.accountId, r.instrumentId);
-            case ProposeBlock r ->
-                client.proposeBlock(r.accountId, r.terms, ShortText.high(r.nonce), ShortText.low(r.nonce));
+            case ProposeBlock r -> r.propose(client);
             case ConfirmBlock r ->
                 client.confirmBlock(r.accountId, r.blockId, r.terms, ShortText.high(r.nonce), ShortText.low(r.nonce));
             case WithdrawBlock r -> client.withdrawBlock(r.accountId, r.blockId);
             case BustTrade r -> client.bustTrade(r.trade);
             case AdjustTrade r -> client.adjustTrade(r.trade, r.newPriceTicks);
             case OfDefault r -> r.send(client);
+            case OfHouse r -> client.order(r.order);
+            case OfAccount r -> r.command.send(client);
             case SetMakerDuty r -> client.setMakerDuty(r.duty);
             case SetFeeTier r -> client.setFeeTier(r.fees);
             case SetAccountFeeTier r -> client.setAccountFeeTier(r.accountId, r.productId, r.tier);
