@@ -92,6 +92,7 @@ export const en = {
     age: 'Age of data, ms',
     'round-trip': 'Round trip, ms',
     reply: 'Reply missing, ms',
+    protection: 'Protection of quotes, %',
     warn: 'Warn',
     'stop-side': 'Stop one side',
     'stop-bids': 'Stop bids',

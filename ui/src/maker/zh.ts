@@ -93,6 +93,7 @@ export const zh: typeof en = {
     age: '行情延迟（毫秒）',
     'round-trip': '往返时延（毫秒）',
     reply: '未回报时长（毫秒）',
+    protection: '报价保护已用，%',
     warn: '警告',
     'stop-side': '停止单边',
     'stop-bids': '停止买单',

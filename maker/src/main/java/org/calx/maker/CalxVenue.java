@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
+import org.calx.api.event.ExchangeEvent;
 import org.calx.model.QuoteGroupLimits;
 import org.calx.model.Side;
 import org.calx.view.VenueMirror;
@@ -17,6 +18,7 @@ public final class CalxVenue implements Venue {
     private final ExchangeClient client;
     private final int accountId;
     private final QuoteGroupLimits protection;
+    private final ProtectionMirror mirrored = new ProtectionMirror();
     private final VenuePictures pictures;
     private final ExchangeOrders orders;
     private final FlowTape tape;
@@ -50,6 +52,24 @@ public final class CalxVenue implements Venue {
         orders = new ExchangeOrders(client, mirror, accountId, tape);
         client.addReader(pictures);
         client.addReader(orders);
+        mirrored.limit(protection);
+        client.addReader((_, timestampNs, _, event) -> protect(timestampNs, event));
+    }
+
+    private void protect(long timestampNs, ExchangeEvent event) {
+        mirrored.setTime(timestampNs);
+        if (event instanceof ExchangeEvent.Trade trade && trade.restingAccountId() == accountId) {
+            mirrored.fill(trade.instrumentId(), -trade.aggressorSide().sign() * trade.quantityLots());
+        } else if (event instanceof ExchangeEvent.QuoteGroupFrozen frozen
+                && frozen.accountId() == accountId
+                && ExchangeOrders.isOwn(mirror.accounts().get(accountId).quoteGroups().get(frozen.quoteGroup()))) {
+            mirrored.freezeUntil(frozen.untilNs());
+        }
+    }
+
+    @Override
+    public ProtectionMirror protection() {
+        return mirrored;
     }
 
     /** Lets it wait, from before the first event on, until no other process works as its sender. @param presentSequence events up to it are history */

@@ -66,6 +66,14 @@ public sealed interface Decision {
         }
     }
 
+    /** The protection has taken the quotes away, or lets them stand again. */
+    record ProtectionChanged(boolean isFrozen) implements Decision {
+        @Override
+        public String text() {
+            return isFrozen ? "protection freezes the quotes" : "protection lets the quotes stand again";
+        }
+    }
+
     /**
      * A trade for the trader to make or leave.
      *

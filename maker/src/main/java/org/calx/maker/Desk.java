@@ -42,6 +42,13 @@ public record Desk(
                     limit.action().word(),
                     watch.isBroken(limit)));
         }
+        Protection protection = figures.picture.protection();
+        gauges.add(new Gauge(
+                "protection",
+                protection.usedPercent(),
+                (double) Protection.FROZEN_PERCENT,
+                Limit.Action.CANCEL.word(),
+                protection.isFrozen()));
         free.forEach(kind -> gauges.add(new Gauge(kind.word(), figures.of(kind), null, null, false)));
         return gauges;
     }

@@ -19,6 +19,7 @@ import org.calx.model.RejectReason;
 import org.calx.model.Side;
 import org.calx.model.TimeInForce;
 import org.calx.view.OrderView;
+import org.calx.view.QuoteGroupView;
 import org.calx.view.VenueMirror;
 
 /**
@@ -65,6 +66,11 @@ final class ExchangeOrders implements OrderPort, EventReader {
         watch(cleared);
     }
 
+    /** Whether a group of the account is that of the quotes. @param group null if it is not known */
+    static boolean isOwn(QuoteGroupView group) {
+        return group != null && GROUP.equals(group.name());
+    }
+
     /** Whether that is done. Its answer is the first event of the present: until then the mirror may be reading history. */
     boolean hasBegun() {
         return cleared.isDone() && grouped.isDone();
@@ -107,8 +113,11 @@ final class ExchangeOrders implements OrderPort, EventReader {
 
     private void pause(int instrumentId, Side side, RejectReason reason) {
         if (reason != RejectReason.NONE) {
-            refusedNs.put(new Place(instrumentId, side), nowNs);
             tape.refused(instrumentId, side);
+        }
+        // When a freeze ends is known, and may be sooner.
+        if (reason != RejectReason.NONE && reason != RejectReason.QUOTE_GROUP_FROZEN) {
+            refusedNs.put(new Place(instrumentId, side), nowNs);
         }
     }
 

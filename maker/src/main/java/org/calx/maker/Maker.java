@@ -7,7 +7,7 @@ import org.calx.model.Side;
 
 /**
  * A maker at work: takes a picture of the venue at a steady pace, decides and sends; between two pictures each move of a future moves the
- * quotes of its options. It begins by cancelling what an earlier life has left in the market. One thread at a time.
+ * quotes of its options, and it looks at once when their protection freezes them or lets them go. It begins by cancelling what an earlier life has left in the market. One thread at a time.
  */
 public final class Maker {
     private final Venue venue;
@@ -16,6 +16,7 @@ public final class Maker {
     private final DecisionLog log;
     private final Consumer<Decision> told;
     private boolean hasBegun;
+    private boolean isFrozen;
     private MakerSettings changed;
     private Consumer<Desk> viewer;
     private List<Month> months = List.of();
@@ -43,6 +44,7 @@ public final class Maker {
         this.log = log;
         this.told = told;
         strategy = new Strategy(settings, rules);
+        venue.protection().valueBy(strategy::delta);
     }
 
     /** Whether it has begun to send. */
@@ -73,7 +75,8 @@ public final class Maker {
         if (!venue.isReady() || venue.isReplaced()) {
             return 0;
         }
-        if (nowNs - nextNs >= 0 || changed != null && !months.isEmpty()) {
+        boolean hasNews = venue.protection().isFrozen() != isFrozen || changed != null && !months.isEmpty();
+        if (nowNs - nextNs >= 0 || hasNews) {
             nextNs = nowNs + pace.pictureNs();
             nextTickNs = nowNs + pace.tickNs();
             return look(nowNs);
@@ -86,7 +89,8 @@ public final class Maker {
     }
 
     private int look(long nowNs) {
-        Picture picture = venue.take(nowNs - venue.heardNs());
+        Picture picture = venue.take(nowNs - venue.heardNs()).with(venue.protection().state());
+        isFrozen = picture.protection().isFrozen();
         months = picture.months();
         seenTicks = new long[2 * months.size()];
         for (int i = 0; i < months.size(); i++) {
@@ -111,6 +115,7 @@ public final class Maker {
                         Decision.RuleChanged _,
                         Decision.DayEnded _,
                         Decision.EventChanged _,
+                        Decision.ProtectionChanged _,
                         Decision.Proposed _ -> told.accept(decision);
                 default -> {
                     // A quote, which is sent.

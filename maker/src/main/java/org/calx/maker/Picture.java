@@ -21,9 +21,23 @@ public record Picture(
         long feesMicros,
         long depositedMicros,
         List<Month> months,
-        Vitals vitals) {
+        Vitals vitals,
+        Protection protection) {
     public Picture {
         months = List.copyOf(months);
+    }
+
+    /** One whose quotes have not traded. */
+    public Picture(
+            long timeNs,
+            long ageNs,
+            int businessDay,
+            long equityMicros,
+            long feesMicros,
+            long depositedMicros,
+            List<Month> months,
+            Vitals vitals) {
+        this(timeNs, ageNs, businessDay, equityMicros, feesMicros, depositedMicros, months, vitals, Protection.UNUSED);
     }
 
     /** One without vitals. */
@@ -40,7 +54,12 @@ public record Picture(
 
     /** The same with other vitals. */
     public Picture with(Vitals newVitals) {
-        return new Picture(timeNs, ageNs, businessDay, equityMicros, feesMicros, depositedMicros, months, newVitals);
+        return new Picture(timeNs, ageNs, businessDay, equityMicros, feesMicros, depositedMicros, months, newVitals, protection);
+    }
+
+    /** The same with another state of the protection. */
+    public Picture with(Protection newProtection) {
+        return new Picture(timeNs, ageNs, businessDay, equityMicros, feesMicros, depositedMicros, months, vitals, newProtection);
     }
 
     /**

@@ -18,6 +18,7 @@ import org.calx.maker.Picture.Quote;
  * <ul>
  *   <li>{@code m}, a month, and {@code o}, an option with its month's id before its own: their values in the order of the records; what is owed in an option only where something is;
  *   <li>{@code v}, the vitals;
+ *   <li>{@code g}, how much of the quotes' protection is used;
  *   <li>{@code x}, the id of what is no longer there;
  *   <li>{@code p}, the picture's own values and the ids of its months, ends it.
  * </ul>
@@ -28,6 +29,7 @@ final class PictureText {
 
     private final Map<Integer, Known> known = new TreeMap<>();
     private Vitals vitals = Vitals.NONE;
+    private Protection protection = Protection.UNUSED;
 
     /** The next picture's lines. */
     List<String> write(Picture picture) {
@@ -61,6 +63,10 @@ final class PictureText {
                     vitals.selfTrades(),
                     vitals.roundTripNs(),
                     vitals.waitedNs()));
+        }
+        if (!picture.protection().equals(protection)) {
+            protection = picture.protection();
+            lines.add("g " + protection.usedPercent());
         }
         lines.add(end.toString());
         return lines;
@@ -146,11 +152,12 @@ final class PictureText {
             }
             case "v" ->
                 vitals = new Vitals(fields.whole(), fields.whole(), fields.whole(), fields.whole(), fields.whole());
+            case "g" -> protection = new Protection(fields.id());
             case "x" -> known.remove(fields.id());
             case "p" -> {
                 return picture(fields);
             }
-            default -> throw new IllegalArgumentException("a line of a picture begins with m, o, v, x or p");
+            default -> throw new IllegalArgumentException("a line of a picture begins with m, o, v, g, x or p");
         }
         return null;
     }
@@ -206,7 +213,7 @@ final class PictureText {
                     .toList();
             months.add(month.month().with(options));
         }
-        return new Picture(timeNs, ageNs, businessDay, equityMicros, feesMicros, depositedMicros, months, vitals);
+        return new Picture(timeNs, ageNs, businessDay, equityMicros, feesMicros, depositedMicros, months, vitals, protection);
     }
 
     /** The words of a line, one after another. */

@@ -31,6 +31,7 @@ public final class Strategy {
     private Quoter quoter;
     private Hedger hedger;
     private Figures figures;
+    private boolean isFrozen;
     private QuotedMonth[] months = {};
 
     /** One that has seen nothing, without rules. */
@@ -69,6 +70,7 @@ public final class Strategy {
         limits.check(figures, quoted, decisions);
         rules.check(figures, quoted, decisions);
         events.apply(settings.tactics().events(), picture, quoted, decisions);
+        protect(picture.protection(), quoted, decisions);
         months = quoted.toArray(QuotedMonth[]::new);
         quotes.reserve(chain.months().stream().mapToInt(MonthValues::size).sum());
         quotes.clear();
@@ -88,6 +90,29 @@ public final class Strategy {
         conduct.count(quotes.orders() + hedges.size(), quotes.cancels());
         proposals.add(picture.timeNs(), chain, settings.tactics(), decisions);
         return decisions;
+    }
+
+    /** Frozen quotes are taken away where the venue has not done so, whatever is owed; hedging goes on. */
+    private void protect(Protection protection, List<QuotedMonth> quoted, List<Decision> told) {
+        if (protection.isFrozen() != isFrozen) {
+            isFrozen = protection.isFrozen();
+            told.add(new Decision.ProtectionChanged(isFrozen));
+        }
+        if (isFrozen) {
+            quoted.forEach(month -> month.restrain(Limit.Action.CANCEL));
+        }
+    }
+
+    /** Delta of a lot of an option by the last picture or tick, in lots of the future; NaN for what is none of its options. */
+    double delta(int instrumentId) {
+        for (QuotedMonth month : months) {
+            for (int i = 0; i < month.values.size(); i++) {
+                if (month.instrumentId(i) == instrumentId) {
+                    return month.values.values().delta(i);
+                }
+            }
+        }
+        return Double.NaN;
     }
 
     /** What its trader sees of the picture that was just decided, before the next tick. */

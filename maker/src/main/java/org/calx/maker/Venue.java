@@ -46,6 +46,9 @@ public interface Venue extends OrderPort, AutoCloseable {
         return List.of();
     }
 
+    /** What counts the fills of its quotes, always the same one. The port tells it the time and each own fill; it has no limits until they are set. */
+    ProtectionMirror protection();
+
     /** The best price of a future that has not expired, {@link Picture.Month#NO_PRICE} for none. */
     long bestTicks(int futureId, Side side);
 

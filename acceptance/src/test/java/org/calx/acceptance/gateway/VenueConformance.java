@@ -12,6 +12,7 @@ import org.calx.maker.Picture.Option;
 import org.calx.maker.QuoteChanges;
 import org.calx.maker.Venue;
 import org.calx.model.Quote;
+import org.calx.model.QuoteGroupLimits;
 import org.calx.model.Side;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -133,6 +134,20 @@ abstract class VenueConformance {
         await(() -> look() && call.bid().lots() == 4 && call.holding().equals(new Picture.Holding(3, 48)));
         bid(16, 0);
         assertThat(counter.taken()).isLessThanOrEqualTo(2);
+    }
+
+    /** Five lots may trade in an hour: three are 60 %, and two more are all. */
+    @Test
+    void fillsOfQuotesAreCountedForTheirProtection() {
+        long hourNs = QuoteGroupLimits.MAX_PERIOD_NS;
+        venue.protection().limit(new QuoteGroupLimits(hourNs, hourNs, 5, 0, 0, 0));
+        venue.protection().valueBy(id -> id == call.instrumentId() ? 0.5 : Double.NaN);
+        bid(16, 7);
+
+        counter.trade(call.instrumentId(), Side.SELL, 16, 3);
+        await(() -> venue.protection().state().usedPercent() == 60);
+        counter.trade(call.instrumentId(), Side.SELL, 16, 2);
+        await(() -> venue.protection().isFrozen());
     }
 
     @Test

@@ -27,7 +27,7 @@ import org.calx.model.QuoteGroupLimits;
  * @param ops where it answers {@code /livez}, {@code /readyz}, {@code /status} and {@code /metrics}
  * @param idle what its media driver does when there is nothing to do
  * @param pace of its decisions
- * @param protection what its quotes may trade before the exchange takes them away
+ * @param protection what its quotes may trade before they are taken away
  * @param standsBy whether it waits until no other process works as its sender
  * @param elsewhere another venue than this exchange, and the key to it; then members, host, sender and account are none
  * @param recordings folder of what it saw and decided, a file for each start
@@ -81,7 +81,7 @@ public record MakerFile(
             "record-flow",
             "page");
     private static final List<String> KEYS_HERE =
-            List.of("members", "host", "sender", "account", "standby", "protection", "emergency", "record-flow");
+            List.of("members", "host", "sender", "account", "standby", "emergency", "record-flow");
 
     private static final Set<String> PROTECTION_KEYS = Set.of("window", "freeze", "lots", "delta", "fills");
 

@@ -10,6 +10,7 @@ import org.calx.app.config.MakerFile;
 import org.calx.cluster.ClientDriver;
 import org.calx.maker.CalxVenue;
 import org.calx.maker.Venue;
+import org.calx.maker.VenueDoor;
 import org.calx.view.Detail;
 import org.calx.view.VenueMirror;
 
@@ -37,8 +38,14 @@ final class MakerVenues implements AutoCloseable {
     /** A connection that has sent nothing. @param standsBy whether it waits until no other process works as its sender */
     Connected connect(boolean standsBy) {
         return config.elsewhere()
-                .map(door -> new Connected(door.open(config.settings().products()), List::of))
+                .map(this::connectElsewhere)
                 .orElseGet(() -> connectHere(standsBy));
+    }
+
+    private Connected connectElsewhere(VenueDoor door) {
+        Venue venue = door.open(config.settings().products());
+        venue.protection().limit(config.protection());
+        return new Connected(venue, List::of);
     }
 
     /** A participant cannot ask for a state image, so it reads what is recorded from the beginning, where there is one. */

@@ -157,7 +157,8 @@ public final class FillReplay implements RecordingReader.Listener {
                 recorded.feesMicros(),
                 recorded.depositedMicros(),
                 months,
-                recorded.vitals());
+                recorded.vitals(),
+                recorded.protection());
         orders.send(strategy.decide(picture), nowNs);
     }
 

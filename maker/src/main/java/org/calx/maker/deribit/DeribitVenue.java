@@ -9,6 +9,7 @@ import java.util.concurrent.CompletionException;
 import org.calx.maker.Decision;
 import org.calx.maker.Limit;
 import org.calx.maker.Picture;
+import org.calx.maker.ProtectionMirror;
 import org.calx.maker.QuoteChanges;
 import org.calx.maker.Venue;
 import org.calx.maker.VenueDoor;
@@ -79,6 +80,7 @@ public final class DeribitVenue implements Venue {
     public int poll(long newNowNs) {
         nowNs = newNowNs;
         orders.setTime(nowNs);
+        market.protection.setTime(nowNs);
         int work = socket.poll(nowNs);
         if (refusal != null) {
             throw refusal;
@@ -184,6 +186,11 @@ public final class DeribitVenue implements Venue {
     @Override
     public Picture take(long ageNs) {
         return market.picture(ageNs).with(market.vitals(orders.replies()));
+    }
+
+    @Override
+    public ProtectionMirror protection() {
+        return market.protection;
     }
 
     @Override

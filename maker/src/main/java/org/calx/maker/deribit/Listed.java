@@ -5,6 +5,7 @@ import java.math.RoundingMode;
 import org.calx.maker.ListedInstrument;
 import org.calx.maker.Picture.Holding;
 import org.calx.maker.Picture.Month;
+import org.calx.maker.ProtectionMirror;
 import org.calx.maker.RecentIds;
 import org.calx.model.Side;
 import tools.jackson.databind.JsonNode;
@@ -87,12 +88,13 @@ final class Listed implements ListedInstrument {
     }
 
     /** Takes in an own trade, once. @return its fee in micros */
-    long addTrade(JsonNode trade) {
+    long addTrade(JsonNode trade, ProtectionMirror protection) {
         if (!seenTrades.add(trade.path("trade_id").asString())) {
             return 0;
         }
         long sign = "buy".equals(trade.path("direction").asString()) ? 1 : -1;
         paidTicks += sign * ticks(trade.path("price")) * trade.path("amount").asLong();
+        protection.fill(id, sign * trade.path("amount").asLong());
         return micros(trade.path("fee"));
     }
 

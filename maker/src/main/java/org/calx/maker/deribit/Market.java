@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.calx.maker.ListedMonths;
 import org.calx.maker.Picture;
+import org.calx.maker.ProtectionMirror;
 import org.calx.maker.ReplyTimes;
 import org.calx.maker.Vitals;
 import tools.jackson.databind.JsonNode;
@@ -22,6 +23,8 @@ final class Market {
     private static final String CLOCK = "calx.venue";
 
     private static final int MOST_TRADES = 1_000;
+
+    final ProtectionMirror protection = new ProtectionMirror();
 
     private final List<String> products;
     private final OwnOrders orders;
@@ -156,7 +159,7 @@ final class Market {
         Listed listed = byName.get(trade.path("instrument_name").asString(""));
         if (listed != null) {
             knownMs = Math.max(knownMs, trade.path("timestamp").asLong(0));
-            feesMicros += listed.addTrade(trade);
+            feesMicros += listed.addTrade(trade, protection);
         }
     }
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.calx.maker.Decision;
 import org.calx.maker.Picture;
+import org.calx.maker.ProtectionMirror;
 import org.calx.maker.QuoteChanges;
 import org.calx.maker.Venue;
 import org.calx.maker.VenueRefusal;
@@ -52,6 +53,7 @@ public final class FixVenue implements Venue {
         nowNs = newNowNs;
         startNs = startNs == 0 ? nowNs : startNs;
         orders.setTime(nowNs);
+        market.protection.setTime(nowNs);
         int work = session.poll(nowNs);
         if (refusal != null) {
             throw refusal;
@@ -113,6 +115,11 @@ public final class FixVenue implements Venue {
     @Override
     public Picture take(long ageNs) {
         return market.picture(ageNs).with(orders.replies().vitals(0, 0, 0));
+    }
+
+    @Override
+    public ProtectionMirror protection() {
+        return market.protection;
     }
 
     @Override

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.calx.maker.ListedMonths;
 import org.calx.maker.Picture;
+import org.calx.maker.ProtectionMirror;
 
 /** What the venue has told of the products: listings, books, and what own orders have traded. Makes pictures of it. */
 final class Market {
@@ -28,6 +29,8 @@ final class Market {
     private static final Set<String> CORRECTIONS = Set.of("G", "H");
     /** What a position is at the moment, before what it was at other times. */
     private static final List<String> POSITIONS = List.of("TQ", "TOT", "FIN");
+
+    final ProtectionMirror protection = new ProtectionMirror();
 
     private final List<String> products;
     private final Journal journal;
@@ -136,6 +139,9 @@ final class Market {
         }
         if (instrument != null) {
             instrument.addTrade(sign * (filled - known), ticks(instrument, report, filled - known));
+            if (filled > known) {
+                protection.fill(instrument.id(), sign * (filled - known));
+            }
             feesMicros += report.has(Tag.COMMISSION) ? report.micros(Tag.COMMISSION) : 0;
         }
         journal.setTraded(order, instrument == null ? Listed.name(report) : instrument.name(), sign * filled);
