@@ -21,6 +21,7 @@ import picocli.CommandLine.Command;
             PricingBench.class,
             MakerBench.class,
             MakerWeekBench.class,
+            MakerReplayBench.class,
             RiskArraysBench.class,
             IndexBench.class,
             GatewayBench.class,

@@ -1,7 +1,10 @@
 package org.calx.maker;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import org.agrona.collections.Long2LongHashMap;
 import org.calx.maker.Picture.Month;
 import org.calx.maker.Picture.Option;
 import org.calx.pricing.OptionType;
@@ -29,7 +32,16 @@ final class ChainSurface {
 
     private static final double USUAL_VOLATILITY = 0.6;
 
+    /** The bits of no volatility. */
+    private static final long UNTOLD = -1;
+
+    private static final int MOST_TOLD_TIMES = 64;
+    private static final int MOST_TOLD_STRIKES = 1 << 14;
+
     private final EssviFit fit = new EssviFit();
+
+    /** What the present surface has told, by years and by the bits of a strike: forwards come back to where they were, and calls and puts share strikes. */
+    private final Map<Double, Long2LongHashMap> told = new HashMap<>();
 
     private List<Long> fittedTo = List.of();
     private VolatilitySurface surface;
@@ -51,6 +63,7 @@ final class ChainSurface {
                     .toList();
             if (!expiries.isEmpty()) {
                 surface = fit.fit(expiries);
+                told.clear();
             }
         }
     }
@@ -78,7 +91,19 @@ final class ChainSurface {
 
     /** The volatility at a strike over the forward, before shifts; without a surface a usual one. */
     double fitted(double years, double strike) {
-        return isFitted() ? surface.volatility(Math.max(years, surface.expiryYears(0)), strike) : USUAL_VOLATILITY;
+        if (!isFitted()) {
+            return USUAL_VOLATILITY;
+        }
+        Long2LongHashMap smile = told.computeIfAbsent(years, _ -> new Long2LongHashMap(UNTOLD));
+        long bits = smile.get(Double.doubleToRawLongBits(strike));
+        if (bits == UNTOLD) {
+            bits = Double.doubleToRawLongBits(surface.volatility(Math.max(years, surface.expiryYears(0)), strike));
+            smile.put(Double.doubleToRawLongBits(strike), bits);
+            if (told.size() > MOST_TOLD_TIMES || smile.size() > MOST_TOLD_STRIKES) {
+                told.clear();
+            }
+        }
+        return Double.longBitsToDouble(bits);
     }
 
     /** The same with the trader's shifts. @param strikeShift of this strike alone */

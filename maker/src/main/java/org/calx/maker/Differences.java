@@ -1,8 +1,6 @@
 package org.calx.maker;
 
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,20 +65,32 @@ public final class Differences {
 
     /** The last whole picture of a recording, null if there is none. */
     private static Picture lastPicture(Path recording) throws IOException {
-        PictureText text = new PictureText();
-        Picture last = null;
-        try (BufferedReader file = Files.newBufferedReader(recording)) {
-            file.readLine();
-            for (String line = file.readLine(); line != null; line = file.readLine()) {
-                if (Recording.isOfPicture(line)) {
-                    Picture picture = text.read(line);
-                    last = picture == null ? last : picture;
-                }
-            }
+        LastPicture last = new LastPicture();
+        try {
+            new RecordingReader().read(recording, last);
         } catch (IllegalArgumentException _) {
-            // A torn last line; what came before counts.
+            // What came before the damage counts.
         }
-        return last;
+        return last.picture;
+    }
+
+    private static final class LastPicture implements RecordingReader.Listener {
+        private Picture picture;
+
+        @Override
+        public void begin(MakerSettings settings, List<Rule> rules) {
+            // They tell no position.
+        }
+
+        @Override
+        public void change(MakerSettings settings) {
+            // Nor do these.
+        }
+
+        @Override
+        public void picture(Picture next) {
+            picture = next;
+        }
     }
 
     private static SortedMap<String, String> ofPicture(Picture picture, VenueMirror mirror) {

@@ -1,5 +1,6 @@
 package org.calx.maker;
 
+import java.util.Arrays;
 import org.calx.model.Side;
 
 /**
@@ -12,6 +13,11 @@ import org.calx.model.Side;
 public record Flow(Kind kind, long timeNs, int instrumentId, long id, Side side, long priceTicks, long lots) {
     /** Begins its line in a recording. */
     static final String LINE = "f ";
+
+    private static final Kind[] KINDS = Kind.values();
+    private static final Side[] SIDES = Side.values();
+    private static final byte[][] KIND_WORDS = words(KINDS);
+    private static final byte[][] SIDE_WORDS = words(SIDES);
 
     /** What has happened. */
     public enum Kind {
@@ -41,19 +47,22 @@ public record Flow(Kind kind, long timeNs, int instrumentId, long id, Side side,
         return LINE + kind + " " + timeNs + " " + instrumentId + " " + id + " " + side + " " + priceTicks + " " + lots;
     }
 
-    /** @throws IllegalArgumentException if the line has none */
-    static Flow read(String line) {
-        String[] words = line.split(" ");
-        if (words.length != 8 || words[7].startsWith("-")) {
+    /** @param line behind its first word @throws IllegalArgumentException if it has none */
+    static Flow read(RecordingLine line) {
+        int kind = line.choice(KIND_WORDS);
+        long timeNs = line.whole();
+        int instrumentId = line.id();
+        long id = line.whole();
+        int side = line.choice(SIDE_WORDS);
+        long priceTicks = line.whole();
+        long lots = line.whole();
+        if (kind < 0 || side < 0 || lots < 0 || line.hasMore()) {
             throw new IllegalArgumentException("flow has a kind, time, instrument, id, side, price and lots from 0 on");
         }
-        return new Flow(
-                Kind.valueOf(words[1]),
-                Long.parseLong(words[2]),
-                Integer.parseInt(words[3]),
-                Long.parseLong(words[4]),
-                Side.valueOf(words[5]),
-                Long.parseLong(words[6]),
-                Long.parseLong(words[7]));
+        return new Flow(KINDS[kind], timeNs, instrumentId, id, SIDES[side], priceTicks, lots);
+    }
+
+    private static byte[][] words(Enum<?>... values) {
+        return Arrays.stream(values).map(value -> RecordingLine.bytes(value.name())).toArray(byte[][]::new);
     }
 }

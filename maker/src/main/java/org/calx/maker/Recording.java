@@ -45,15 +45,6 @@ public final class Recording implements DecisionLog, AutoCloseable {
         }
     }
 
-    /** Whether a line behind the first one tells something of a picture, not of parameters, flow, a rule, a tick or a decision. */
-    static boolean isOfPicture(String line) {
-        return !line.startsWith(DECISION)
-                && !line.startsWith(TICK + " ")
-                && !line.startsWith(SettingsText.RULE)
-                && !line.startsWith(SettingsText.PARAMETERS)
-                && !line.startsWith(Flow.LINE);
-    }
-
     @Override
     public void add(Picture picture, List<Decision> decisions) {
         write(text.write(picture));

@@ -1,12 +1,11 @@
 package org.calx.maker;
 
-import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /** Reads a {@link Recording} from its beginning to its end. A last line that was torn off tells nothing. */
 public final class RecordingReader {
@@ -34,26 +33,33 @@ public final class RecordingReader {
         }
     }
 
-    private final PictureText text = new PictureText();
-    private long line;
+    private static final byte[] FLOW = RecordingLine.bytes(Flow.LINE);
+    private static final byte[] DECISION = RecordingLine.bytes(Recording.DECISION);
+    private static final byte[] TICK = RecordingLine.bytes(Recording.TICK + " ");
+    private static final byte[] PARAMETERS = RecordingLine.bytes(SettingsText.PARAMETERS);
+    private static final byte[] RULE = RecordingLine.bytes(SettingsText.RULE);
+
+    private final PictureReader pictures = new PictureReader();
+    private RecordingLine line;
     private boolean tellsHedging;
 
     /** @throws IllegalArgumentException if the file is no recording; the message says at which line */
     public void read(Path recording, Listener listener) throws IOException {
-        try (BufferedReader file = Files.newBufferedReader(recording)) {
+        try (InputStream file = Files.newInputStream(recording)) {
+            line = new RecordingLine(file);
             try {
-                for (String next = begin(file, listener); next != null; next = nextLine(file)) {
-                    if (next.startsWith(Recording.DECISION)) {
-                        listener.decision(next);
+                for (boolean hasLine = begin(listener); hasLine; hasLine = line.next()) {
+                    if (line.startsWith(DECISION)) {
+                        listener.decision(line.text());
                     } else if (listener.goesOn()) {
-                        tell(next, listener);
+                        tell(listener);
                     } else {
                         return;
                     }
                 }
             } catch (IllegalArgumentException e) {
-                if (line == 1 || e instanceof WrongParameter || file.readLine() != null) {
-                    throw new IllegalArgumentException("line " + line + ": " + e.getMessage(), e);
+                if (line() == 1 || e instanceof WrongParameter || !line.isLast()) {
+                    throw new IllegalArgumentException("line " + line() + ": " + e.getMessage(), e);
                 }
             }
         }
@@ -61,7 +67,7 @@ public final class RecordingReader {
 
     /** Number of the line at hand, from 1 on. */
     long line() {
-        return line;
+        return line.number();
     }
 
     /** Whether a day's profit has hedging as a part; older recordings count it among the trades. */
@@ -69,42 +75,45 @@ public final class RecordingReader {
         return tellsHedging;
     }
 
-    /** @return the first line behind settings and rules */
-    private String begin(BufferedReader file, Listener listener) throws IOException {
-        String first = Objects.requireNonNullElse(nextLine(file), "");
-        tellsHedging = first.startsWith(SettingsText.PARAMETERS);
-        MakerSettings settings = SettingsText.read(first);
+    /** @return whether there is a line behind settings and rules, which is at hand then */
+    private boolean begin(Listener listener) throws IOException {
+        line.next();
+        tellsHedging = line.startsWith(PARAMETERS);
+        MakerSettings settings = SettingsText.read(line.text());
         List<Rule> rules = new ArrayList<>();
-        String next = nextLine(file);
-        while (next != null && next.startsWith(SettingsText.RULE)) {
-            rules.add(SettingsText.readRule(next));
-            next = nextLine(file);
+        boolean hasLine = line.next();
+        while (line.startsWith(RULE)) {
+            rules.add(SettingsText.readRule(line.text()));
+            hasLine = line.next();
         }
         listener.begin(settings, rules);
-        return next;
+        return hasLine;
     }
 
-    private String nextLine(BufferedReader file) throws IOException {
-        line++;
-        return file.readLine();
-    }
-
-    private void tell(String next, Listener listener) {
-        if (next.startsWith(Flow.LINE)) {
-            listener.flow(Flow.read(next));
-        } else if (next.startsWith(SettingsText.PARAMETERS)) {
-            listener.change(SettingsText.read(next));
-        } else if (next.startsWith(Recording.TICK + " ")) {
-            String[] words = next.split(" ");
-            if (words.length != 4) {
-                throw new IllegalArgumentException("a tick has a future and two prices");
-            }
-            listener.tick(Integer.parseInt(words[1]), Long.parseLong(words[2]), Long.parseLong(words[3]));
+    private void tell(Listener listener) {
+        if (line.startsWith(FLOW)) {
+            line.pass();
+            listener.flow(Flow.read(line));
+        } else if (line.startsWith(PARAMETERS)) {
+            listener.change(SettingsText.read(line.text()));
+        } else if (line.startsWith(TICK)) {
+            tick(listener);
         } else {
-            Picture picture = text.read(next);
+            Picture picture = pictures.read(line);
             if (picture != null) {
                 listener.picture(picture);
             }
         }
+    }
+
+    private void tick(Listener listener) {
+        line.pass();
+        int futureId = line.id();
+        long bidTicks = line.whole();
+        long askTicks = line.whole();
+        if (line.hasMore()) {
+            throw new IllegalArgumentException("a tick has a future and two prices");
+        }
+        listener.tick(futureId, bidTicks, askTicks);
     }
 }

@@ -3,11 +3,10 @@ package org.calx.lab.fills;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
+import org.agrona.collections.Int2ObjectHashMap;
 import org.calx.core.book.Orders;
 import org.calx.maker.Flow;
 import org.calx.maker.MakerSettings;
@@ -16,6 +15,7 @@ import org.calx.maker.Picture;
 import org.calx.maker.Picture.Holding;
 import org.calx.maker.Picture.Month;
 import org.calx.maker.Picture.Option;
+import org.calx.maker.ReadAhead;
 import org.calx.maker.RecordingReader;
 import org.calx.maker.Rule;
 import org.calx.maker.Strategy;
@@ -26,7 +26,7 @@ public final class FillReplay implements RecordingReader.Listener {
     private static final int MOST_ORDERS = 1 << 18;
 
     private final Orders pool = new Orders(MOST_ORDERS, ReplayBook.ACCOUNTS);
-    private final Map<Integer, ReplayBook> books = new HashMap<>();
+    private final Int2ObjectHashMap<ReplayBook> books = new Int2ObjectHashMap<>();
     private final Map<Integer, Month> lastSeen = new TreeMap<>();
 
     /** What live hedges took stays in the book until those of the replay have had their turn. */
@@ -36,6 +36,7 @@ public final class FillReplay implements RecordingReader.Listener {
     private final OrdersUnderWay orders;
     private Strategy strategy;
     private long nowNs;
+    private long flowRows;
 
     private FillReplay(Map<String, String> changes, long slowerNs) {
         this.changes = changes;
@@ -51,7 +52,7 @@ public final class FillReplay implements RecordingReader.Listener {
      */
     public static FillReport of(Path recording, Map<String, String> changes, long slowerNs) throws IOException {
         FillReplay replay = new FillReplay(changes, slowerNs);
-        new RecordingReader().read(recording, replay);
+        ReadAhead.read(recording, replay);
         long[] latenciesNs = replay.orders.latenciesNs();
         if (latenciesNs.length == 0) {
             throw new IllegalArgumentException(
@@ -66,7 +67,7 @@ public final class FillReplay implements RecordingReader.Listener {
             rows.add(replay.row(name + " future", month, month.instrumentId(), month.markMicros()));
         }
         return new FillReport(
-                rows, latenciesNs.length, latenciesNs[latenciesNs.length / 2], latenciesNs[latenciesNs.length - 1]);
+                rows, replay.flowRows, replay.orders.count(), latenciesNs.length, latenciesNs[latenciesNs.length / 2], latenciesNs[latenciesNs.length - 1]);
     }
 
     private FillReport.Row row(String name, Month month, int instrumentId, long markMicros) {
@@ -82,7 +83,12 @@ public final class FillReplay implements RecordingReader.Listener {
     }
 
     private ReplayBook book(int instrumentId) {
-        return books.computeIfAbsent(instrumentId, id -> new ReplayBook(pool, id));
+        ReplayBook book = books.get(instrumentId);
+        if (book == null) {
+            book = new ReplayBook(pool, instrumentId);
+            books.put(instrumentId, book);
+        }
+        return book;
     }
 
     @Override
@@ -98,6 +104,7 @@ public final class FillReplay implements RecordingReader.Listener {
     @Override
     public void flow(Flow flow) {
         nowNs = Math.max(nowNs, flow.timeNs());
+        flowRows++;
         switch (flow.kind()) {
             case SENT -> orders.sent(flow);
             case REFUSED -> orders.refused(flow);
@@ -113,11 +120,14 @@ public final class FillReplay implements RecordingReader.Listener {
 
     private void settleTaken() {
         if (!taken.isEmpty()) {
-            Set<Integer> busy = orders.busy();
-            taken.stream().filter(flow -> !busy.contains(flow.instrumentId())).forEach(flow -> book(flow.instrumentId())
+            taken.stream().filter(flow -> !isBusy(flow.instrumentId())).forEach(flow -> book(flow.instrumentId())
                     .apply(flow));
-            taken.removeIf(flow -> !busy.contains(flow.instrumentId()));
+            taken.removeIf(flow -> !isBusy(flow.instrumentId()));
         }
+    }
+
+    private boolean isBusy(int instrumentId) {
+        return book(instrumentId).coming > 0;
     }
 
     @Override
@@ -130,16 +140,15 @@ public final class FillReplay implements RecordingReader.Listener {
     public void picture(Picture recorded) {
         nowNs = Math.max(nowNs, recorded.timeNs());
         orders.deliver(nowNs);
-        Set<Integer> busy = orders.busy();
         List<Month> months = new ArrayList<>();
         for (Month month : recorded.months()) {
             int id = month.instrumentId();
             lastSeen.put(id, month);
             months.add(month.with(
                     holding(id, month.holding()),
-                    month.isBusy() || busy.contains(id),
+                    month.isBusy() || isBusy(id),
                     month.options().stream()
-                            .map(option -> replayed(option, busy.contains(option.instrumentId())))
+                            .map(option -> replayed(option, isBusy(option.instrumentId())))
                             .toList()));
         }
         long equityMicros = recorded.equityMicros();

@@ -9,10 +9,12 @@ import java.util.Locale;
 /**
  * Live against replayed fills of one recording.
  *
+ * @param flowRows what has happened in the books and to live commands, one by one
+ * @param orders bids, offers, cancels and hedges that the replay has sent
  * @param commands that were answered live
  * @param medianLatencyNs from the last event that a decision had seen to its command in the log
  */
-public record FillReport(List<Row> rows, int commands, long medianLatencyNs, long mostLatencyNs) {
+public record FillReport(List<Row> rows, long flowRows, long orders, int commands, long medianLatencyNs, long mostLatencyNs) {
     private static final String COLUMNS = "%-26s %10s %10s %10s %14s %14s";
     private static final double NS_PER_MS = 1e6;
 

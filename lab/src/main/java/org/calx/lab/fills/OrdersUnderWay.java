@@ -7,10 +7,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntFunction;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.calx.maker.Decision;
 import org.calx.maker.Flow;
@@ -48,8 +46,9 @@ final class OrdersUnderWay {
     private final Map<Long, Long> sentNs = new HashMap<>();
     private final List<Flow> refusals = new ArrayList<>();
     private final LongStream.Builder latenciesNs = LongStream.builder();
-    private List<Travelling> latest = List.of();
+    private final List<Travelling> latest = new ArrayList<>();
     private long latencyNs;
+    private long count;
 
     /** @param slowerNs added to each latency */
     OrdersUnderWay(IntFunction<ReplayBook> books, long slowerNs) {
@@ -59,12 +58,22 @@ final class OrdersUnderWay {
 
     /** Sends the orders among some decisions. @param seenNs time of what they were decided by */
     void send(List<Decision> decisions, long seenNs) {
-        latest = decisions.stream()
-                .map(OrdersUnderWay::order)
-                .filter(Objects::nonNull)
-                .toList();
-        latest.forEach(order -> order.dueNs = seenNs + latencyNs + slowerNs);
-        way.addAll(latest);
+        latest.clear();
+        for (Decision decision : decisions) {
+            Travelling order = order(decision);
+            if (order != null) {
+                order.dueNs = seenNs + latencyNs + slowerNs;
+                books.apply(order.instrumentId).coming++;
+                latest.add(order);
+                way.addLast(order);
+            }
+        }
+        count += latest.size();
+    }
+
+    /** How many were sent so far. */
+    long count() {
+        return count;
     }
 
     private static Travelling order(Decision decision) {
@@ -107,9 +116,11 @@ final class OrdersUnderWay {
         latencyNs = flow.timeNs() - leftNs;
         latenciesNs.add(latencyNs);
         for (Flow refusal : refusals) {
+            int before = way.size();
             way.removeIf(order -> order.command == flow.id()
                     && order.instrumentId == refusal.instrumentId()
                     && order.side == refusal.side());
+            books.apply(refusal.instrumentId()).coming -= before - way.size();
         }
         refusals.clear();
         way.stream()
@@ -123,17 +134,13 @@ final class OrdersUnderWay {
         while (!way.isEmpty() && way.getFirst().dueNs <= timeNs) {
             Travelling order = way.removeFirst();
             ReplayBook book = books.apply(order.instrumentId);
+            book.coming--;
             if (order.takes) {
                 book.take(order.dueNs, order.side, order.priceTicks, order.lots);
             } else {
                 book.quote(order.side, order.priceTicks, order.lots);
             }
         }
-    }
-
-    /** Instruments with an order under way. */
-    Set<Integer> busy() {
-        return way.stream().map(order -> order.instrumentId).collect(Collectors.toSet());
     }
 
     /** Of the live commands, the least first. Asked once, at the end. */

@@ -1,7 +1,6 @@
 package org.calx.lab.fills;
 
-import java.util.HashMap;
-import java.util.Map;
+import org.agrona.collections.Long2LongHashMap;
 import org.calx.core.book.BookSide;
 import org.calx.core.book.LadderOrderBook;
 import org.calx.core.book.OrderBook;
@@ -22,9 +21,12 @@ final class ReplayBook {
     final FillTally live = new FillTally();
     final FillTally replayed = new FillTally();
 
+    /** Orders of the maker that are under way to it. */
+    int coming;
+
     private final Orders orders;
     private final OrderBook book;
-    private final Map<Long, Integer> slots = new HashMap<>();
+    private final Long2LongHashMap slots = new Long2LongHashMap(Orders.NONE);
     private final int[] ownSlots = {Orders.NONE, Orders.NONE};
     private long sequence;
 
@@ -39,7 +41,7 @@ final class ReplayBook {
             case REST -> queue(flow, match(flow.timeNs(), flow.side(), flow.priceTicks(), flow.lots(), false));
             case QUEUE -> queue(flow, flow.lots());
             case HIT -> match(flow.timeNs(), flow.side(), flow.priceTicks(), flow.lots(), false);
-            case LEFT, TAKEN -> trim(slots.getOrDefault(flow.id(), Orders.NONE), flow.lots());
+            case LEFT, TAKEN -> trim((int) slots.get(flow.id()), flow.lots());
             case PULLED -> trim(ownSlots[index(flow.side())], 0);
             case FILL -> live.add(flow.timeNs(), flow.side(), flow.priceTicks(), flow.lots());
             case SENT, REFUSED, ARRIVED -> throw new IllegalStateException("not of a book: " + flow);
@@ -73,6 +75,10 @@ final class ReplayBook {
     }
 
     private long match(long timeNs, Side side, long limitTicks, long lots, boolean isMakers) {
+        long bestTicks = side == Side.BUY ? book.bestAskTicks() : book.bestBidTicks();
+        if (side == Side.BUY ? limitTicks < bestTicks : limitTicks > bestTicks) {
+            return lots;
+        }
         return book.match(
                 index(side),
                 limitTicks,
@@ -93,7 +99,7 @@ final class ReplayBook {
     }
 
     private void queue(Flow flow, long lots) {
-        trim(slots.getOrDefault(flow.id(), Orders.NONE), 0);
+        trim((int) slots.get(flow.id()), 0);
         if (lots > 0) {
             int slot = rest(OTHERS, flow.side(), flow.priceTicks(), lots);
             orders.setWord(slot, RECORDED_ID, flow.id());

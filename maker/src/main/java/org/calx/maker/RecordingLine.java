@@ -1,0 +1,180 @@
+package org.calx.maker;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+
+/**
+ * The line of a recording that is at hand, and its words one after another. They are read where they lie among the file's bytes: a day has a
+ * hundred million lines. Every mistake is an {@link IllegalArgumentException}.
+ */
+final class RecordingLine {
+    private static final int FIRST_BYTES = 1 << 16;
+    private static final int MOST_BYTES = 1 << 24;
+
+    /** So many digits always fit into a long. */
+    private static final int SAFE_DIGITS = 18;
+
+    private static final byte[] TRUE = bytes("true");
+
+    private final InputStream file;
+    private byte[] bytes = new byte[FIRST_BYTES];
+    private int filled;
+    private int start;
+    private int end;
+    private int following;
+    private int at;
+    private long number;
+
+    /** Before the first line. @param file UTF-8, with or without a return before each line feed; closed by the caller */
+    RecordingLine(InputStream file) {
+        this.file = file;
+    }
+
+    /** A word as {@link #choice} and {@link #startsWith} take it. */
+    static byte[] bytes(String word) {
+        return word.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Goes on to the next line. @return whether there is one; if not, the line at hand is empty */
+    boolean next() throws IOException {
+        number++;
+        start = following;
+        int feed = feedFrom(start);
+        while (feed == filled) {
+            int searched = feed - start;
+            boolean hasMore = fill();
+            feed = feedFrom(searched);
+            if (!hasMore) {
+                break;
+            }
+        }
+        following = Math.min(feed + 1, filled);
+        end = feed > start && bytes[feed - 1] == '\r' ? feed - 1 : feed;
+        at = start;
+        return start < filled;
+    }
+
+    private int feedFrom(int from) {
+        int feed = from;
+        while (feed < filled && bytes[feed] != '\n') {
+            feed++;
+        }
+        return feed;
+    }
+
+    /** Moves what is left to the front and reads more. @return false at the end of the file */
+    private boolean fill() throws IOException {
+        filled -= start;
+        System.arraycopy(bytes, start, bytes, 0, filled);
+        start = 0;
+        following = 0;
+        if (filled == MOST_BYTES) {
+            throw new IllegalArgumentException("a line has fewer than " + MOST_BYTES + " bytes");
+        }
+        if (filled == bytes.length) {
+            bytes = Arrays.copyOf(bytes, 2 * filled);
+        }
+        int read = file.read(bytes, filled, bytes.length - filled);
+        filled += Math.max(0, read);
+        return read >= 0;
+    }
+
+    /** Whether nothing follows this line in the file. Its words cannot be read afterwards. */
+    boolean isLast() throws IOException {
+        return following == filled && file.read() < 0;
+    }
+
+    /** From 1 on. */
+    long number() {
+        return number;
+    }
+
+    boolean startsWith(byte[] prefix) {
+        return isAt(start, prefix);
+    }
+
+    private boolean isAt(int from, byte[] word) {
+        int same = 0;
+        while (same < word.length && from + same < end && bytes[from + same] == word[same]) {
+            same++;
+        }
+        return same == word.length;
+    }
+
+    /** The whole line. */
+    String text() {
+        return new String(bytes, start, end - start, StandardCharsets.UTF_8);
+    }
+
+    /** Whether it has another word. */
+    boolean hasMore() {
+        return at < end;
+    }
+
+    /** The next word. */
+    String word() {
+        int from = at;
+        return new String(bytes, from, pass() - from, StandardCharsets.UTF_8);
+    }
+
+    /** Passes over a word. @return where it ends */
+    int pass() {
+        if (!hasMore()) {
+            throw new IllegalArgumentException("the line ends too early");
+        }
+        int to = at;
+        while (to < end && bytes[to] != ' ') {
+            to++;
+        }
+        at = to + 1;
+        return to;
+    }
+
+    /** Which of some words the next one is, -1 for none. */
+    int choice(byte[][] words) {
+        int from = at;
+        int length = pass() - from;
+        for (int i = 0; i < words.length; i++) {
+            if (words[i].length == length && isAt(from, words[i])) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    /** Whether the next word is {@code true}. */
+    boolean flag() {
+        int from = at;
+        return pass() - from == TRUE.length && isAt(from, TRUE);
+    }
+
+    /** The next word as a number with all 64 bits. */
+    long whole() {
+        boolean isNegative = at < end && bytes[at] == '-';
+        int from = isNegative ? at + 1 : at;
+        int to = from;
+        long value = 0;
+        while (to < end && bytes[to] >= '0' && bytes[to] <= '9') {
+            value = 10 * value + (bytes[to++] - '0');
+        }
+        // A sum that has overflowed has the wrong sign, unless it has more digits than any long.
+        long signed = isNegative ? -value : value;
+        boolean fits = to - from <= SAFE_DIGITS || to - from == SAFE_DIGITS + 1 && signed < 0 == isNegative;
+        if (to == from || !fits || to < end && bytes[to] != ' ') {
+            return Long.parseLong(word());
+        }
+        at = to + 1;
+        return signed;
+    }
+
+    /** The next word as a number of 32 bits. */
+    int id() {
+        long value = whole();
+        if (value != (int) value) {
+            throw new IllegalArgumentException(value + " is too large here");
+        }
+        return (int) value;
+    }
+}
