@@ -67,7 +67,8 @@ final class MonthValues {
         double move = (forward - seenForward) / seenForward;
         for (int i = 0; i < volatilities.length; i++) {
             columns.setForward(i, forward);
-            columns.setVolatility(i, Math.max(ChainSurface.LEAST_VOLATILITY, volatilities[i] - slopes[i] * move));
+            double moved = volatilities[i] - slopes[i] * move;
+            columns.setVolatility(i, moved < ChainSurface.LEAST_VOLATILITY ? ChainSurface.LEAST_VOLATILITY : moved);
         }
         kernel.value(VanillaModel.BLACK76, columns, values);
     }

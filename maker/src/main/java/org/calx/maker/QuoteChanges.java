@@ -4,32 +4,24 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.calx.api.client.QuoteBatch;
+import org.calx.model.MassQuote;
 import org.calx.model.Quote;
 
-/**
- * The quotes that are to change, a row for each option, in memory that is used again. What is furthest off goes first, as far as one decision
- * may go.
- */
+/** The quotes that are to change, in memory that is used again. What is furthest off goes first, as far as one decision may go. */
 public final class QuoteChanges {
     /** Rows that are fewer ticks off are put in order by counting. */
     private static final int FAR = 255;
 
+    /** The place of rows that stay, behind all others. */
+    private static final int STAYING = FAR - (int) QuotedSide.NOTHING;
+
     private static final int ROW_BITS = 20;
     private static final long MOST_DISTANCE = (1L << 62 - ROW_BITS) - 1;
 
-    private final int[] starts = new int[FAR + 2];
-    private QuotedMonth[] months = new QuotedMonth[0];
-    private int[] options = {};
-    private int[] instrumentIds = {};
-    private long[] distances = {};
-    private boolean[] askFirst = {};
-    private long[] bidTicks = {};
-    private long[] bidLots = {};
-    private long[] askTicks = {};
-    private long[] askLots = {};
+    private final int[] starts = new int[STAYING + 2];
+    private QuoteRows rows = new QuoteRows(0);
     private int[] order = {};
     private long[] keys = {};
-    private int rows;
     private int size;
     private int sides;
     private int cancels;
@@ -38,100 +30,114 @@ public final class QuoteChanges {
     public static QuoteChanges of(int instrumentId, long bidTicks, long bidLots, long askTicks, long askLots) {
         QuoteChanges changes = new QuoteChanges();
         changes.reserve(1);
-        changes.setBid(bidTicks, bidLots);
-        changes.setAsk(askTicks, askLots);
-        changes.instrumentIds[0] = instrumentId;
+        changes.rows.instrumentIds[0] = instrumentId;
+        changes.rows.bidTicks[0] = bidTicks;
+        changes.rows.bidLots[0] = bidLots;
+        changes.rows.askTicks[0] = askTicks;
+        changes.rows.askLots[0] = askLots;
         changes.size = 1;
         return changes;
     }
 
-    /** Makes room for as many options. */
-    void reserve(int most) {
-        if (most > options.length) {
-            months = new QuotedMonth[most];
-            options = new int[most];
-            instrumentIds = new int[most];
-            distances = new long[most];
-            askFirst = new boolean[most];
-            bidTicks = new long[most];
-            bidLots = new long[most];
-            askTicks = new long[most];
-            askLots = new long[most];
+    private void reserve(int most) {
+        if (most > order.length) {
+            rows = new QuoteRows(most);
             order = new int[most];
             keys = new long[most];
         }
     }
 
-    void clear() {
-        rows = 0;
+    /** Gives each option of a picture its row. @return how many there are */
+    int layOut(QuotedMonth... months) {
+        reserve(Arrays.stream(months).mapToInt(month -> month.values.size()).sum());
+        int row = 0;
+        for (QuotedMonth month : months) {
+            month.firstRow = row;
+            for (int i = 0; i < month.values.size(); i++) {
+                rows.months[row] = month;
+                rows.instrumentIds[row++] = month.instrumentId(i);
+            }
+        }
+        return row;
+    }
+
+    QuoteRows rows() {
+        return rows;
+    }
+
+    /**
+     * Chooses what goes of the rows of whole months, the furthest off first, and takes it for sent.
+     *
+     * @param to behind the last row
+     * @param mostSides bids and offers at most
+     */
+    void choose(int from, int to, int mostSides) {
+        size = sort(from, to);
+        count(from, to);
+        if (sides > mostSides) {
+            chooseFirst(mostSides);
+            return;
+        }
+        for (int row = from; row < to; row += rows.months[row].values.size()) {
+            rows.months[row].bids.setAll(row, rows.bidTicks, rows.bidLots);
+            rows.months[row].asks.setAll(row, rows.askTicks, rows.askLots);
+        }
+    }
+
+    private void count(int from, int to) {
+        int allSides = 0;
+        int allCancels = 0;
+        for (int row = from; row < to; row++) {
+            allSides += rows.sides(row);
+            allCancels += rows.cancels(row);
+        }
+        sides = allSides;
+        cancels = allCancels;
+    }
+
+    private void chooseFirst(int mostSides) {
+        int wanted = size;
         size = 0;
-    }
-
-    /** Adds an option. @param distance how many ticks it is off @param isAskFirst whether its offer has to move first */
-    void add(QuotedMonth month, int option, long distance, boolean isAskFirst) {
-        months[rows] = month;
-        options[rows] = option;
-        instrumentIds[rows] = month.instrumentId(option);
-        distances[rows] = distance;
-        askFirst[rows] = isAskFirst;
-        rows++;
-    }
-
-    /** Sets the bid of the option that is added next; lots as {@link Quote} has them. */
-    void setBid(long ticks, long lots) {
-        bidTicks[rows] = ticks;
-        bidLots[rows] = lots;
-    }
-
-    /** Sets the offer of the option that is added next. */
-    void setAsk(long ticks, long lots) {
-        askTicks[rows] = ticks;
-        askLots[rows] = lots;
-    }
-
-    /** Chooses what goes, the furthest off first, and takes it for sent. @param mostSides bids and offers at most */
-    void choose(int mostSides) {
-        sort();
         sides = 0;
         cancels = 0;
-        for (int i = 0; i < rows; i++) {
+        for (int i = 0; i < wanted && sides < mostSides; i++) {
             int row = order[i];
-            int needed = (bidLots[row] == Quote.UNCHANGED ? 0 : 1) + (askLots[row] == Quote.UNCHANGED ? 0 : 1);
-            if (sides + needed <= mostSides) {
-                sides += needed;
-                cancels += (bidLots[row] == 0 ? 1 : 0) + (askLots[row] == 0 ? 1 : 0);
+            if (sides + rows.sides(row) <= mostSides) {
+                sides += rows.sides(row);
+                cancels += rows.cancels(row);
                 order[size++] = row;
-                QuotedMonth month = months[row];
-                if (bidLots[row] != Quote.UNCHANGED) {
-                    month.bids.set(options[row], bidTicks[row], bidLots[row]);
-                }
-                if (askLots[row] != Quote.UNCHANGED) {
-                    month.asks.set(options[row], askTicks[row], askLots[row]);
-                }
+                QuotedMonth month = rows.months[row];
+                month.bids.set(row - month.firstRow, rows.bidTicks[row], rows.bidLots[row]);
+                month.asks.set(row - month.firstRow, rows.askTicks[row], rows.askLots[row]);
             }
         }
     }
 
-    /** Rows of the same distance keep their order. */
-    private void sort() {
+    /** Rows of the same distance keep their order. @return how many change */
+    private int sort(int from, int to) {
+        long[] distances = rows.distances;
         Arrays.fill(starts, 0);
-        for (int row = 0; row < rows; row++) {
+        for (int row = from; row < to; row++) {
             starts[place(distances[row]) + 1]++;
         }
-        for (int place = 1; place < starts.length; place++) {
-            starts[place] += starts[place - 1];
+        int sum = 0;
+        for (int place = 0; place < starts.length; place++) {
+            sum += starts[place];
+            starts[place] = sum;
         }
         int far = starts[1];
-        for (int row = 0; row < rows; row++) {
+        int changing = starts[STAYING];
+        for (int row = from; row < to; row++) {
             order[starts[place(distances[row])]++] = row;
         }
         sortFar(far);
+        return changing;
     }
 
     /** The first ones are as far off as the places count, or more. */
     private void sortFar(int count) {
         for (int i = 0; i < count; i++) {
-            keys[i] = MOST_DISTANCE - Math.min(distances[order[i]], MOST_DISTANCE) << ROW_BITS | order[i];
+            keys[i] = MOST_DISTANCE - Math.min(rows.distances[order[i]], MOST_DISTANCE) << ROW_BITS | order[i];
         }
         Arrays.sort(keys, 0, count);
         for (int i = 0; i < count; i++) {
@@ -160,12 +166,13 @@ public final class QuoteChanges {
 
     /** Adds changes to a command until it is full. @param from the first one, from 0 @return the next one after those that were added */
     public int fill(int from, QuoteBatch batch) {
-        int next = from;
-        while (next < size && !batch.isFull()) {
-            int row = order[next++];
-            batch.add(instrumentIds[row], bidTicks[row], bidLots[row], askTicks[row], askLots[row]);
+        int to = Math.min(size, from + MassQuote.MAX_QUOTES - batch.size());
+        QuoteRows all = rows;
+        for (int next = from; next < to; next++) {
+            int row = order[next];
+            batch.add(all.instrumentIds[row], all.bidTicks[row], all.bidLots[row], all.askTicks[row], all.askLots[row]);
         }
-        return next;
+        return to;
     }
 
     /** The changes in words, for people and recordings. */
@@ -173,16 +180,17 @@ public final class QuoteChanges {
         List<Decision> decisions = new ArrayList<>(2 * size);
         for (int i = 0; i < size; i++) {
             int row = order[i];
-            QuotedMonth month = months[row];
-            Picture.Option option = month.values.option(options[row]);
-            if (askFirst[row] && askLots[row] != Quote.UNCHANGED) {
-                decisions.add(month.asks.decision(option, askTicks[row], askLots[row]));
+            QuotedMonth month = rows.months[row];
+            Picture.Option option = month.values.option(row - month.firstRow);
+            boolean hasAsk = rows.askLots[row] != Quote.UNCHANGED;
+            if (hasAsk && rows.askFirst[row]) {
+                decisions.add(month.asks.decision(option, rows.askTicks[row], rows.askLots[row]));
             }
-            if (bidLots[row] != Quote.UNCHANGED) {
-                decisions.add(month.bids.decision(option, bidTicks[row], bidLots[row]));
+            if (rows.bidLots[row] != Quote.UNCHANGED) {
+                decisions.add(month.bids.decision(option, rows.bidTicks[row], rows.bidLots[row]));
             }
-            if (!askFirst[row] && askLots[row] != Quote.UNCHANGED) {
-                decisions.add(month.asks.decision(option, askTicks[row], askLots[row]));
+            if (hasAsk && !rows.askFirst[row]) {
+                decisions.add(month.asks.decision(option, rows.askTicks[row], rows.askLots[row]));
             }
         }
         return decisions;

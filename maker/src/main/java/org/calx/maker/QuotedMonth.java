@@ -1,5 +1,6 @@
 package org.calx.maker;
 
+import java.util.stream.IntStream;
 import org.calx.maker.Picture.Owed;
 import org.calx.model.Side;
 
@@ -9,14 +10,23 @@ final class QuotedMonth {
     final QuotedSide bids;
     final QuotedSide asks;
 
-    /** What is held of the options' vega, as {@link MonthValues#heldQuotes} counts it. */
-    final double heldQuotes;
+    /** Distance of each option's bid from its value, for a vega of 1. */
+    final double[] bidTicksPerVega;
+
+    /** And that of its offer. */
+    final double[] askTicksPerVega;
+
+    /** Numbers of the options in which quotes are owed, no further apart than {@link #mostTicks}. */
+    final int[] owedOptions;
 
     /** Added to the distance of bids for adverse selection. */
     final double bidAdverseTicks;
 
     /** And to that of offers. */
     final double askAdverseTicks;
+
+    /** Of its first option among the {@link QuoteRows}. */
+    int firstRow;
 
     private final int[] instrumentIds;
     private final Owed[] owed;
@@ -38,7 +48,8 @@ final class QuotedMonth {
         instrumentIds = new int[values.size()];
         owed = new Owed[instrumentIds.length];
         owedLots = new long[instrumentIds.length];
-        heldQuotes = values.heldQuotes(quoteLots);
+        bidTicksPerVega = new double[instrumentIds.length];
+        askTicksPerVega = new double[instrumentIds.length];
         for (int i = 0; i < instrumentIds.length; i++) {
             instrumentIds[i] = values.option(i).instrumentId();
             owed[i] = values.option(i).owed();
@@ -47,6 +58,29 @@ final class QuotedMonth {
                     owedLots[i],
                     settings.tactics().ladder().lots(values.values().delta(i), quoteLots));
         }
+        owedOptions = IntStream.range(0, owedLots.length).filter(i -> owedLots[i] != 0).toArray();
+    }
+
+    /** Sets how far an option's quotes stand from its value, volatility points before {@link #widening}, which must be known by now. */
+    void setPoints(int i, double bidPoints, double askPoints) {
+        bidTicksPerVega[i] = widening * bidPoints / 100 / values.tickSize();
+        askTicksPerVega[i] = widening * askPoints / 100 / values.tickSize();
+    }
+
+    /** Sets the same distances for all options, by the month's vega alone. */
+    void leanAlone(MakerSettings settings) {
+        double heldQuotes = values.heldQuotes(settings.lots());
+        double bidPoints = settings.inventory().bid(heldQuotes);
+        double askPoints = settings.inventory().ask(heldQuotes);
+        for (int i = 0; i < lots.length; i++) {
+            setPoints(i, bidPoints, askPoints);
+        }
+    }
+
+    /** Settles the lots of all quotes, after the last restraint. */
+    void size() {
+        bids.size(lots);
+        asks.size(lots);
     }
 
     /** Makes quotes wider and smaller by factors, as far as duties allow. */
@@ -99,11 +133,6 @@ final class QuotedMonth {
     /** Lots that are owed on both sides, 0 for none. */
     long owedLots(int i) {
         return owedLots[i];
-    }
-
-    /** Whether quotes are owed, no further apart than {@link #mostTicks}. */
-    boolean isOwed(int i) {
-        return owedLots[i] != 0;
     }
 
     long mostTicks(int i, long bidTicks) {

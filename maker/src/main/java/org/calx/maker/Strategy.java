@@ -72,12 +72,13 @@ public final class Strategy {
         events.apply(settings.tactics().events(), picture, quoted, decisions);
         protect(picture.protection(), quoted, decisions);
         months = quoted.toArray(QuotedMonth[]::new);
-        quotes.reserve(chain.months().stream().mapToInt(MonthValues::size).sum());
-        quotes.clear();
+        int rows = quotes.layOut(months);
+        quoted.forEach(month -> month.leanAlone(settings));
         for (QuotedMonth month : months) {
-            quoter.quote(month, quotes);
+            month.size();
+            quoter.quote(month, quotes.rows());
         }
-        quotes.choose(settings.mostCommands());
+        quotes.choose(0, rows, settings.mostCommands());
         decisions.addAll(quotes.decisions());
         List<Decision> hedges = hedger.hedge(
                 chain,
@@ -137,14 +138,17 @@ public final class Strategy {
      * @param askTicks best offer, likewise
      */
     public void tick(int futureId, long bidTicks, long askTicks) {
-        quotes.clear();
+        int from = 0;
+        int to = 0;
         for (QuotedMonth month : months) {
             if (month.values.month().instrumentId() == futureId) {
                 month.values.tick(bidTicks, askTicks);
-                quoter.quote(month, quotes);
+                quoter.quote(month, quotes.rows());
+                from = month.firstRow;
+                to = from + month.values.size();
             }
         }
-        quotes.choose(settings.mostCommands());
+        quotes.choose(from, to, settings.mostCommands());
         conduct.count(quotes.orders(), quotes.cancels());
     }
 
