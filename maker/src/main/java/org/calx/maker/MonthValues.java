@@ -111,6 +111,11 @@ final class MonthValues {
         return month.options().get(i);
     }
 
+    /** Of trading in an option, days since 1970-01-01. */
+    int lastDay(int i) {
+        return month.expiry().lastDay();
+    }
+
     /** The volatility of an option in the last picture. */
     double volatility(int i) {
         return volatilities[i];

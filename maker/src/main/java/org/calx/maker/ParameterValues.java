@@ -51,6 +51,14 @@ final class ParameterValues {
         return (int) number(key, text(key), least, MOST, true);
     }
 
+    boolean flag(String key) {
+        String text = text(key);
+        if (!text.matches("true|false")) {
+            throw new WrongParameter(key, "must be true or false, not " + text);
+        }
+        return Boolean.parseBoolean(text);
+    }
+
     /** Numbers between commas. */
     List<Double> numbers(String key, double least, double most, boolean isWhole) {
         String[] words = text(key).isEmpty() ? new String[0] : text(key).split(",", -1);

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.calx.maker.Picture.Month;
 import org.calx.pricing.vanilla.Kernels;
 import org.calx.pricing.vanilla.VanillaKernel;
@@ -73,7 +74,7 @@ public final class Strategy {
         protect(picture.protection(), quoted, decisions);
         months = quoted.toArray(QuotedMonth[]::new);
         int rows = quotes.layOut(months);
-        quoted.forEach(month -> month.leanAlone(settings));
+        lean(quoted);
         for (QuotedMonth month : months) {
             month.size();
             quoter.quote(month, quotes.rows());
@@ -91,6 +92,18 @@ public final class Strategy {
         conduct.count(quotes.orders() + hedges.size(), quotes.cancels());
         proposals.add(picture.timeNs(), chain, settings.tactics(), decisions);
         return decisions;
+    }
+
+    private void lean(List<QuotedMonth> quoted) {
+        VegaBuckets buckets = settings.tactics().buckets();
+        if (buckets.isOn()) {
+            quoted.stream()
+                    .collect(Collectors.groupingBy(month -> month.values.month().productId()))
+                    .values()
+                    .forEach(product -> buckets.lean(product, settings));
+        } else {
+            quoted.forEach(month -> month.leanAlone(settings));
+        }
     }
 
     /** Frozen quotes are taken away where the venue has not done so, whatever is owed; hedging goes on. */

@@ -29,6 +29,10 @@ final class TacticsParameters {
         put.accept("adverse.half-life", tactics.adverse().halfLife());
         put.accept("ladder.deltas", tactics.ladder().deltas());
         put.accept("ladder.lots", tactics.ladder().lots());
+        put.accept("buckets.on", tactics.buckets().isOn());
+        put.accept("buckets.month-correlation", tactics.buckets().monthCorrelation());
+        put.accept("buckets.deltas", tactics.buckets().deltas());
+        put.accept("buckets.delta-correlation", tactics.buckets().deltaCorrelation());
         put.accept("grid.prices", tactics.grid().prices());
         put.accept("grid.volatilities", tactics.grid().volatilities());
         put.accept("grid.days", tactics.grid().days());
@@ -68,6 +72,11 @@ final class TacticsParameters {
                         values.duration("adverse.horizon", 1),
                         values.duration("adverse.half-life", 1)),
                 ladder(values),
+                new VegaBuckets(
+                        values.flag("buckets.on"),
+                        values.number("buckets.month-correlation", 0, 1),
+                        deltas(values, "buckets.deltas"),
+                        values.number("buckets.delta-correlation", 0, 1)),
                 values.names("events").stream()
                         .map(name -> event(values, name, products))
                         .toList(),
@@ -89,12 +98,17 @@ final class TacticsParameters {
         return steps.stream().distinct().toList();
     }
 
-    private static Tactics.Ladder ladder(ParameterValues values) {
-        List<Double> deltas = values.numbers("ladder.deltas", 0, 1, false);
-        List<Double> lots = values.numbers("ladder.lots", 0, MOST, true);
+    private static List<Double> deltas(ParameterValues values, String key) {
+        List<Double> deltas = values.numbers(key, 0, 1, false);
         if (!deltas.equals(deltas.stream().sorted().distinct().toList())) {
-            throw new WrongParameter("ladder.deltas", "must rise");
+            throw new WrongParameter(key, "must rise");
         }
+        return deltas;
+    }
+
+    private static Tactics.Ladder ladder(ParameterValues values) {
+        List<Double> deltas = deltas(values, "ladder.deltas");
+        List<Double> lots = values.numbers("ladder.lots", 0, MOST, true);
         if (lots.size() != deltas.size()) {
             throw new WrongParameter("ladder.lots", "must have a number for each of ladder.deltas");
         }

@@ -148,7 +148,7 @@ public final class FillReplay implements RecordingReader.Listener {
                     holding(id, month.holding()),
                     month.isBusy() || isBusy(id),
                     month.options().stream()
-                            .map(option -> replayed(option, isBusy(option.instrumentId())))
+                            .map(this::replayed)
                             .toList()));
         }
         long equityMicros = recorded.equityMicros();
@@ -181,8 +181,10 @@ public final class FillReplay implements RecordingReader.Listener {
         return book.replayed.instead(book.live, recorded);
     }
 
-    private Option replayed(Option option, boolean isBusy) {
+    private Option replayed(Option option) {
         int id = option.instrumentId();
+        ReplayBook book = book(id);
+        boolean isBusy = book.coming > 0;
         return new Option(
                 id,
                 option.isCall(),
@@ -190,9 +192,9 @@ public final class FillReplay implements RecordingReader.Listener {
                 option.markMicros(),
                 option.bidTicks(),
                 option.askTicks(),
-                holding(id, option.holding()),
-                book(id).quoted(Side.BUY, isBusy || option.bid().isBusy()),
-                book(id).quoted(Side.SELL, isBusy || option.ask().isBusy()),
+                book.replayed.instead(book.live, option.holding()),
+                book.quoted(Side.BUY, isBusy || option.bid().isBusy()),
+                book.quoted(Side.SELL, isBusy || option.ask().isBusy()),
                 option.owed());
     }
 }
