@@ -11,12 +11,21 @@ import { useDesks } from './useDesks';
 import { useTexts } from './useTexts';
 
 const STORED_AS = 'calx.maker.token';
+const TOKEN = /^[!-~]+$/;
 const STALE_MS = 3_000;
+
+/** A link may bring the token behind `#token=`; it is taken out of the address, and so out of the history. */
+function knownToken(): string | null {
+  const linked = new URLSearchParams(location.hash.slice(1)).get('token');
+  if (linked !== null) history.replaceState(null, '', location.pathname);
+  if (linked && TOKEN.test(linked)) sessionStorage.setItem(STORED_AS, linked);
+  return sessionStorage.getItem(STORED_AS);
+}
 
 /** Asks for the token, which stays in this tab, and then shows the maker. */
 export function MakerPage() {
   const { texts } = useTexts();
-  const [token, setToken] = useState(() => sessionStorage.getItem(STORED_AS));
+  const [token, setToken] = useState(knownToken);
   const [wrong, setWrong] = useState(false);
   const leave = useCallback((refused = true) => {
     sessionStorage.removeItem(STORED_AS);
@@ -25,7 +34,7 @@ export function MakerPage() {
   }, []);
   const enter = (form: FormData) => {
     const typed = (form.get('token') as string).trim();
-    if (!/^[!-~]+$/.test(typed)) return setWrong(true);
+    if (!TOKEN.test(typed)) return setWrong(true);
     sessionStorage.setItem(STORED_AS, typed);
     setToken(typed);
   };

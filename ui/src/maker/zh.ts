@@ -3,7 +3,7 @@ import type { en } from './en';
 export const zh: typeof en = {
   title: '做市商',
   token: '令牌',
-  tokenHint: '做市程序配置文件中的 page.token。',
+  tokenHint: '做市程序配置文件中的 page.token。演示中的做市商请打开演示程序打印的链接。',
   wrongToken: '令牌不正确。',
   signIn: '进入',
   signOut: '退出',

@@ -3,6 +3,7 @@ import { expect, test, vi } from 'vitest';
 import type { Month, Series } from '../../src/maker/desk';
 import { DutiesPanel } from '../../src/maker/DutiesPanel';
 import { GridPanel } from '../../src/maker/GridPanel';
+import { MakerPage } from '../../src/maker/MakerPage';
 import { ParametersPanel } from '../../src/maker/ParametersPanel';
 import { SmilePanel } from '../../src/maker/SmilePanel';
 import { Refusal } from '../../src/maker/useDesks';
@@ -25,6 +26,16 @@ test('only edits are sent; they outlast new figures and a refusal', async () => 
   await submit();
   expect(screen.queryByRole('alert')).toBeNull();
   expect(lots.value).toBe('10');
+});
+
+test('a link signs in, and its token leaves the address', async () => {
+  const fetched = vi.spyOn(globalThis, 'fetch').mockResolvedValue(new Response('[]'));
+  location.hash = '#token=a%2Bb';
+  const { unmount } = await act(() => Promise.resolve(render(<MakerPage />)));
+  expect(fetched.mock.calls[0]![1]!.headers).toEqual({ Authorization: 'Bearer a+b' });
+  expect(location.hash).toBe('');
+  unmount();
+  fetched.mockRestore();
 });
 
 test('moves and duties are shares, shown in per cent', () => {

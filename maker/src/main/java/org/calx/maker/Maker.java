@@ -17,6 +17,7 @@ public final class Maker {
     private final Consumer<Decision> told;
     private boolean hasBegun;
     private boolean isFrozen;
+    private MakerSettings settings;
     private MakerSettings changed;
     private Consumer<Desk> viewer;
     private List<Month> months = List.of();
@@ -39,6 +40,7 @@ public final class Maker {
             Pace pace,
             DecisionLog log,
             Consumer<Decision> told) {
+        this.settings = settings;
         this.venue = venue;
         this.pace = pace;
         this.log = log;
@@ -53,8 +55,14 @@ public final class Maker {
     }
 
     /** Takes other settings with the next picture, which is taken at once. They are recorded. */
-    public void change(MakerSettings settings) {
-        changed = settings;
+    public void change(MakerSettings newSettings) {
+        settings = newSettings;
+        changed = newSettings;
+    }
+
+    /** Those that it was given last. */
+    public MakerSettings settings() {
+        return settings;
     }
 
     /** Shows the next picture, once, after its quotes have left. */

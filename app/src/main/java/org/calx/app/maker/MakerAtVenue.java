@@ -13,6 +13,8 @@ import org.calx.app.config.MakerFile;
 import org.calx.maker.Maker;
 import org.calx.maker.MakerSettings;
 import org.calx.maker.Venue;
+import org.calx.maker.page.DutyState;
+import org.calx.maker.page.TraderDesk;
 
 /** A maker at one venue, until it is told to end; then it takes its quotes away. Others may ask how it does meanwhile. */
 final class MakerAtVenue {
@@ -44,7 +46,7 @@ final class MakerAtVenue {
         this.name = name;
         this.config = config;
         this.end = end;
-        desk = new TraderDesk(config, this::print);
+        desk = new TraderDesk(config.settings(), config.rules(), config.elsewhere(), this::status, this::print);
     }
 
     TraderDesk desk() {
@@ -93,13 +95,7 @@ final class MakerAtVenue {
                     toldNs = System.nanoTime();
                     desk.setDuties(connected.duties().get());
                 }
-                if (desk.settings() != settings) {
-                    settings = desk.settings();
-                    maker.change(settings);
-                }
-                if (desk.isAsked()) {
-                    maker.show(desk::show);
-                }
+                desk.attend(maker);
                 int decided = maker.doWork(System.nanoTime());
                 decisions.addAndGet(decided);
                 int work = venue.poll(System.nanoTime()) + decided;

@@ -1,5 +1,6 @@
 package org.calx.app.maker;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,8 @@ import org.calx.app.config.MakerFile;
 import org.calx.app.ops.Metrics;
 import org.calx.app.ops.OpsServer;
 import org.calx.maker.VenueRefusal;
+import org.calx.maker.page.TraderDesk;
+import org.calx.maker.page.TraderPage;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -49,9 +52,7 @@ public final class MakerCommand implements Callable<Integer> {
         Metrics metrics =
                 new Metrics().flag("calx.maker.deciding", "Whether this maker is the one at work", this::isAtWork);
         try (OpsServer ops = OpsServer.start(config.ops(), this::isAtWork, this::status);
-                TraderPage page = config.page()
-                        .map(at -> TraderPage.start(at, TraderPage.builtFiles(), makers))
-                        .orElse(null)) {
+                TraderPage page = config.page().map(this::startPage).orElse(null)) {
             ops.page("/metrics", OpsServer.METRICS, metrics::scrape);
             ops.page("/duties", "text/plain", this::duties);
             System.out.println("maker of " + String.join(", ", config.settings().products()) + ", ops http://"
@@ -68,6 +69,17 @@ public final class MakerCommand implements Callable<Integer> {
             return ExitCode.FAILED;
         } finally {
             ending.close();
+        }
+    }
+
+    private TraderPage startPage(MakerFile.Page page) {
+        Map<String, TraderDesk> desks = new TreeMap<>();
+        makers.forEach((name, maker) -> desks.put(name, maker.desk()));
+        Path webPage = Path.of(System.getProperty("calx.ui", "ui/dist"));
+        try {
+            return TraderPage.start(page.address().host(), page.address().port(), page.token(), webPage, desks);
+        } catch (IOException e) {
+            throw new UserError(ExitCode.CONFLICT, "page: cannot listen on " + page + ": " + e.getMessage(), e);
         }
     }
 

@@ -11,6 +11,7 @@ import org.calx.cluster.ClientDriver;
 import org.calx.maker.CalxVenue;
 import org.calx.maker.Venue;
 import org.calx.maker.VenueDoor;
+import org.calx.maker.page.DutyState;
 import org.calx.view.Detail;
 import org.calx.view.VenueMirror;
 

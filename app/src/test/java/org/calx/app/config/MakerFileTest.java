@@ -34,6 +34,17 @@ class MakerFileTest {
     }
 
     @Test
+    void theTokenOfThePageIsNeverPrinted(@TempDir Path place) throws IOException {
+        MakerFile file = MakerFile.read(Files.writeString(place.resolve("maker.conf"), """
+                members = ["127.0.0.1:9000"], host = 127.0.0.1, ops = "127.0.0.1:0", sender = 3, account = 3
+                recordings = seen, products = [H100], page { address = "127.0.0.1:0", token = a-token-of-this-test }
+                buckets { on = true, deltas = [0.5] }
+                """));
+        assertThat(file.toString()).doesNotContain("a-token-of-this-test");
+        assertThat(file.settings().tactics().buckets().deltas()).containsExactly(0.5);
+    }
+
+    @Test
     void whatIsNotGivenIsUsual() throws IOException {
         MakerFile file = read("products = [H100, B200]\n");
 

@@ -3,6 +3,8 @@ package org.calx.lab.demo;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -16,6 +18,8 @@ import org.calx.maker.Maker;
 import org.calx.maker.MakerSettings;
 import org.calx.maker.Pace;
 import org.calx.maker.QuoteProtection;
+import org.calx.maker.page.DutyState;
+import org.calx.maker.page.TraderDesk;
 import org.calx.model.Side;
 import org.calx.view.Detail;
 import org.calx.view.VenueMirror;
@@ -31,12 +35,14 @@ public final class DemoMarket implements AutoCloseable {
     private static final long IDLE_NS = 1_000_000;
     private static final long MAKER_PACE_NS = 500_000_000;
     private static final Pace MAKER_PACE = new Pace(MAKER_PACE_NS, MAKER_PACE_NS);
+    private static final Map<String, Object> MAKER_STATUS = Map.of("state", "quotes");
     /** Turns of a hundred that go to each program, in the order of {@link DemoRoster#BOTS}. */
     private static final int[] TURN_PERCENT = {24, 24, 12, 10, 8, 4, 4, 7, 7};
 
     private final List<ExchangeClient> clients = new ArrayList<>();
     private final List<Bot> bots = new ArrayList<>();
     private final Maker optionMaker;
+    private final TraderDesk makerDesk;
     private final VenueMirror venue = new VenueMirror(Detail.ORDERS);
     private final DemoStatistics statistics = new DemoStatistics();
     private final ExchangeClient operator;
@@ -115,7 +121,8 @@ public final class DemoMarket implements AutoCloseable {
         SplittableRandom random = new SplittableRandom(config.seed());
         turns = random.split();
         addBots(connector, random);
-        optionMaker = optionMaker(connector, makerSettings, makerTells);
+        makerDesk = new TraderDesk(makerSettings, List.of(), Optional.empty(), () -> MAKER_STATUS, line -> {});
+        optionMaker = optionMaker(connector, makerSettings, makerTells.andThen(makerDesk::tell));
     }
 
     private Maker optionMaker(Connector connector, MakerSettings settings, Consumer<Decision> told) {
@@ -210,9 +217,23 @@ public final class DemoMarket implements AutoCloseable {
                 nextBot().act();
                 work++;
             }
-            work += optionMaker.doWork(nowNs);
+            work += makeOptions(nowNs);
         }
         return work;
+    }
+
+    private int makeOptions(long nowNs) {
+        makerDesk.attend(optionMaker);
+        int work = optionMaker.doWork(nowNs);
+        if (work > 0) {
+            makerDesk.setDuties(DutyState.of(venue, DemoRoster.OPTIONS.accountId()));
+        }
+        return work;
+    }
+
+    /** What the trader of the maker of options sees and sets, from any thread. */
+    public TraderDesk makerDesk() {
+        return makerDesk;
     }
 
     /** Programs ask the operator's picture of the venue: it must know what they were answered. */

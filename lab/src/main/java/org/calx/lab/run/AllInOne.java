@@ -26,6 +26,7 @@ import org.calx.lab.demo.DemoKeys;
 import org.calx.lab.demo.DemoMarket;
 import org.calx.lab.demo.DemoPace;
 import org.calx.lab.demo.DemoRoster;
+import org.calx.maker.page.TraderDesk;
 
 /**
  * The exchange node, its gateway and the demo market in this process: started in this order, ended in the other.
@@ -144,6 +145,11 @@ final class AllInOne implements DemoVenue {
     @Override
     public String url() {
         return "http://127.0.0.1:" + gateway.port();
+    }
+
+    @Override
+    public TraderDesk makerDesk() {
+        return market.makerDesk();
     }
 
     @Override

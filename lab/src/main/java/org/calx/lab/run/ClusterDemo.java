@@ -14,6 +14,7 @@ import org.calx.lab.local.ClusterPlan;
 import org.calx.lab.local.LocalCluster;
 import org.calx.lab.local.LocalProcess;
 import org.calx.lab.local.Network;
+import org.calx.maker.page.TraderDesk;
 
 /** A demo whose members and gateways are processes of their own; the market runs in this one. */
 final class ClusterDemo implements DemoVenue {
@@ -116,6 +117,11 @@ final class ClusterDemo implements DemoVenue {
     @Override
     public String url() {
         return cluster.gateways().getFirst().url();
+    }
+
+    @Override
+    public TraderDesk makerDesk() {
+        return market.makerDesk();
     }
 
     @Override

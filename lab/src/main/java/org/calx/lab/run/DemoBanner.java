@@ -15,9 +15,10 @@ import org.calx.lab.demo.DemoGuests;
  * @param settings what it was started with
  * @param serviceKey file of the key by which people take a hand in the day
  * @param symbol an instrument that can be traded, if one is known
+ * @param makerLink opens the page of the maker of options, if it has one
  */
 record DemoBanner(
-        String url, Map<String, String> secrets, DemoSettings settings, Path serviceKey, Optional<String> symbol) {
+        String url, Map<String, String> secrets, DemoSettings settings, Path serviceKey, Optional<String> symbol, Optional<String> makerLink) {
 
     void print(PrintStream out) {
         out.println("listening " + url);
@@ -35,6 +36,7 @@ record DemoBanner(
             out.println();
             out.println("    " + serviceKey.toAbsolutePath());
             out.println();
+            makerLink.ifPresent(link -> out.printf("To watch and steer the market maker of options, open%n%n    %s%n%n", link));
         } else {
             out.println("The web page is not built: it needs Node 20.19 or newer. The API is there.");
         }

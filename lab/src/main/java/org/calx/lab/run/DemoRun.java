@@ -1,6 +1,8 @@
 package org.calx.lab.run;
 
+import java.io.IOException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Map;
@@ -14,6 +16,7 @@ import org.calx.cluster.NodeState;
 import org.calx.lab.LabException;
 import org.calx.lab.demo.DemoKeys;
 import org.calx.lab.local.ClusterFolder;
+import org.calx.maker.page.TraderPage;
 
 /** One run of the demo, from its start to its report, on the calling thread. */
 public final class DemoRun {
@@ -22,6 +25,7 @@ public final class DemoRun {
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final int EVENTS_AT_ONCE = 512;
+    private static final int TOKEN_BYTES = 16;
 
     private final DemoSettings settings;
     private final int nodes;
@@ -49,11 +53,13 @@ public final class DemoRun {
      */
     public void run(Optional<Duration> length, Path json) {
         try (DemoVenue all = start(notice -> System.err.println("calx: " + notice));
-                EventFeed events = all.events()) {
+                EventFeed events = all.events();
+                TraderPage makerPage = makerPage(all)) {
             String url = all.url();
             awaitReady(all, events);
             if (stop.getCount() > 0) {
-                new DemoBanner(url, secrets, settings, serviceKey(), tally.tradable()).print(System.out);
+                Optional<String> makerLink = Optional.ofNullable(makerPage).map(TraderPage::link);
+                new DemoBanner(url, secrets, settings, serviceKey(), tally.tradable(), makerLink).print(System.out);
                 trade(all, events, length);
             }
             all.endTrading();
@@ -65,6 +71,22 @@ public final class DemoRun {
                 report.writeTo(json);
             }
             System.out.println(report.summary());
+        }
+    }
+
+    /** On any free port of this machine, with a token for this run. Null without a web page, or where it cannot listen: the market does without. */
+    private TraderPage makerPage(DemoVenue all) {
+        if (settings.webPage().isEmpty()) {
+            return null;
+        }
+        byte[] token = new byte[TOKEN_BYTES];
+        new SecureRandom().nextBytes(token);
+        try {
+            return TraderPage.start(
+                    "127.0.0.1", 0, HexFormat.of().formatHex(token), settings.webPage().get(), Map.of("", all.makerDesk()));
+        } catch (IOException e) {
+            System.err.println("calx: the market maker has no page: " + e.getMessage());
+            return null;
         }
     }
 

@@ -3,6 +3,7 @@ package org.calx.lab.run;
 import java.util.concurrent.CompletableFuture;
 import org.calx.api.client.EventFeed;
 import org.calx.cluster.NodeState;
+import org.calx.maker.page.TraderDesk;
 
 /** What a demo runs on: an exchange with a gateway and the demo market, in one process or in several. */
 interface DemoVenue extends AutoCloseable {
@@ -14,6 +15,9 @@ interface DemoVenue extends AutoCloseable {
 
     /** Where web page and API are. */
     String url();
+
+    /** Of the demo's maker of options. */
+    TraderDesk makerDesk();
 
     /** The events of this run, from its first. */
     EventFeed events();

@@ -17,6 +17,7 @@ import org.calx.lab.demo.DemoGuests;
 import org.calx.lab.demo.DemoKeys;
 import org.calx.lab.demo.DemoMarket;
 import org.calx.lab.demo.DemoRoster;
+import org.calx.maker.page.TraderDesk;
 
 /** The demo market with a media driver and a connection of its own, on a cluster elsewhere. */
 public final class MarketOnCluster implements AutoCloseable {
@@ -76,6 +77,10 @@ public final class MarketOnCluster implements AutoCloseable {
     /** The events of this run, from its first. */
     EventFeed events() {
         return AeronExchangeClient.feed(endpoint, firstSequence);
+    }
+
+    TraderDesk makerDesk() {
+        return market.makerDesk();
     }
 
     /** Trades until {@link #stop}. */

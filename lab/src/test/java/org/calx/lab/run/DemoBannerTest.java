@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 class DemoBannerTest {
     private static final String URL = "http://127.0.0.1:8080";
     private static final String LINK = URL + "/#key=trader-1:3d0c…";
+    private static final String MAKER_LINK = "http://127.0.0.1:40123/#token=5e1f…";
     private static final Map<String, String> SECRETS =
             Map.of("trader-1", "3d0c…", "trader-2", "91ab…", "trader-3", "77fe…");
 
@@ -37,7 +38,7 @@ class DemoBannerTest {
         List<String> forPeople = forPeople(lines(Optional.of(Path.of("dist"))));
         assertThat(forPeople.getFirst()).contains("Open this link").contains("signs you in");
         assertThat(forPeople.subList(1, 4)).containsExactly("", "    " + LINK, "");
-        assertThat(forPeople).contains("    " + Path.of("data", "service.pem").toAbsolutePath());
+        assertThat(forPeople).contains("    " + Path.of("data", "service.pem").toAbsolutePath(), "    " + MAKER_LINK);
     }
 
     @Test
@@ -61,7 +62,7 @@ class DemoBannerTest {
         DemoSettings settings =
                 new DemoSettings(Path.of("data"), 8080, webPage, ReferencePrices::builtIn, DemoConfig.DEFAULT);
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
-        new DemoBanner(URL, SECRETS, settings, Path.of("data", "service.pem"), Optional.empty())
+        new DemoBanner(URL, SECRETS, settings, Path.of("data", "service.pem"), Optional.empty(), webPage.map(_ -> MAKER_LINK))
                 .print(new PrintStream(printed, true, StandardCharsets.UTF_8));
         return printed.toString(StandardCharsets.UTF_8).lines().toList();
     }

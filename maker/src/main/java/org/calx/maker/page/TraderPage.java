@@ -1,9 +1,10 @@
-package org.calx.app.maker;
+package org.calx.maker.page;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,10 +17,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.calx.app.ExitCode;
-import org.calx.app.UserError;
-import org.calx.app.config.HostPort;
-import org.calx.app.config.MakerFile;
 import org.calx.maker.Parameters;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -27,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
  * The door of a maker's trader, by HTTP: the page's files for anybody, {@code /api/desk} and {@code /api/parameters} for who has the token. The
  * token is a header, never a cookie, so no other site can use it.
  */
-final class TraderPage implements AutoCloseable {
+public final class TraderPage implements AutoCloseable {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final int BACKLOG = 16;
     private static final int MOST_BODY_BYTES = 16_384;
@@ -54,42 +51,50 @@ final class TraderPage implements AutoCloseable {
 
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final HttpServer server;
-    private final MakerFile.Page config;
+    private final String host;
+    private final String token;
     private final Path files;
-    private final Map<String, MakerAtVenue> makers;
+    private final Map<String, TraderDesk> desks;
 
-    private TraderPage(HttpServer server, MakerFile.Page config, Path files, Map<String, MakerAtVenue> makers) {
+    private TraderPage(HttpServer server, String host, String token, Path files, Map<String, TraderDesk> desks) {
         this.server = server;
-        this.config = config;
+        this.host = host;
+        this.token = token;
         this.files = files;
-        this.makers = makers;
+        this.desks = desks;
     }
 
-    /** Where the launcher has the page. */
-    static Path builtFiles() {
-        return Path.of(System.getProperty("calx.ui", "ui/dist"), "maker");
+    /**
+     * Starts to answer.
+     *
+     * @param port 0 for any
+     * @param token the secret that it asks for
+     * @param webPage folder of the built web page, of which this one is a part
+     * @param desks by the names of their venues; one alone has an empty name
+     * @throws IOException if it cannot listen there
+     */
+    public static TraderPage start(String host, int port, String token, Path webPage, Map<String, TraderDesk> desks)
+            throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(host, port), BACKLOG);
+        TraderPage page = new TraderPage(server, host, token, webPage.resolve("maker"), desks);
+        server.setExecutor(page.threads);
+        server.createContext("/", page::answer);
+        server.start();
+        return page;
     }
 
-    /** Starts to answer. @param makers by the names of their venues */
-    static TraderPage start(MakerFile.Page config, Path files, Map<String, MakerAtVenue> makers) {
-        HostPort address = config.address();
-        try {
-            HttpServer server = HttpServer.create(new InetSocketAddress(address.host(), address.port()), BACKLOG);
-            TraderPage page = new TraderPage(server, config, files, makers);
-            server.setExecutor(page.threads);
-            server.createContext("/", page::answer);
-            server.start();
-            return page;
-        } catch (IOException e) {
-            throw new UserError(ExitCode.CONFLICT, "page: cannot listen on " + address + ": " + e.getMessage(), e);
-        }
+    /** Where it answers. */
+    public String url() {
+        return "http://" + host + ":" + server.getAddress().getPort();
     }
 
-    String url() {
-        return "http://" + config.address().host() + ":" + server.getAddress().getPort();
+    /** A link that opens it with the token, which browsers send to no server from there. */
+    public String link() {
+        return url() + "/#token=" + URLEncoder.encode(token, StandardCharsets.UTF_8);
     }
 
-    String banner() {
+    /** A line for people that says where it is, without the token. */
+    public String banner() {
         return "page " + url() + (Files.isRegularFile(files.resolve(ENTRY)) ? "" : ", but " + NOT_BUILT);
     }
 
@@ -119,7 +124,7 @@ final class TraderPage implements AutoCloseable {
         String given = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
         if (!MessageDigest.isEqual(
                 given.getBytes(StandardCharsets.UTF_8),
-                ("Bearer " + config.token()).getBytes(StandardCharsets.UTF_8))) {
+                ("Bearer " + token).getBytes(StandardCharsets.UTF_8))) {
             return Reply.text(401, "the header Authorization must be Bearer and the page.token of the maker's file");
         }
         return isChange ? change(exchange) : desks();
@@ -135,10 +140,9 @@ final class TraderPage implements AutoCloseable {
 
     private Reply desks() {
         List<Map<String, Object>> views = new ArrayList<>();
-        makers.forEach((name, maker) -> {
+        desks.forEach((name, desk) -> {
             Map<String, Object> view = new LinkedHashMap<>(Map.of("venue", name));
-            view.putAll(maker.status());
-            view.putAll(maker.desk().view());
+            view.putAll(desk.view());
             views.add(view);
         });
         return new Reply(200, "application/json", JSON.writeValueAsBytes(views));
@@ -146,20 +150,20 @@ final class TraderPage implements AutoCloseable {
 
     private Reply change(HttpExchange exchange) throws IOException {
         String query = exchange.getRequestURI().getQuery();
-        MakerAtVenue maker = makers.get(query == null ? "" : query.replaceFirst("^venue=", ""));
-        if (maker == null) {
+        TraderDesk desk = desks.get(query == null ? "" : query.replaceFirst("^venue=", ""));
+        if (desk == null) {
             return Reply.text(
                     404,
-                    makers.containsKey("")
+                    desks.containsKey("")
                             ? "the only venue has no name"
-                            : "?venue= must be one of " + makers.keySet());
+                            : "?venue= must be one of " + desks.keySet());
         }
         byte[] body = exchange.getRequestBody().readNBytes(MOST_BODY_BYTES + 1);
         if (body.length > MOST_BODY_BYTES) {
             return Reply.text(413, "a change has at most " + MOST_BODY_BYTES + " bytes");
         }
         try {
-            maker.desk().change(Parameters.ofJson(new String(body, StandardCharsets.UTF_8)));
+            desk.change(Parameters.ofJson(new String(body, StandardCharsets.UTF_8)));
             return desks();
         } catch (IllegalArgumentException e) {
             return Reply.text(400, e.getMessage());

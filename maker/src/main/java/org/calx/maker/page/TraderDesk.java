@@ -1,29 +1,35 @@
-package org.calx.app.maker;
+package org.calx.maker.page;
 
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import org.calx.app.config.MakerFile;
+import java.util.function.Supplier;
 import org.calx.maker.DayProfit;
 import org.calx.maker.Decision;
 import org.calx.maker.Desk;
 import org.calx.maker.Limit;
+import org.calx.maker.Maker;
 import org.calx.maker.MakerSettings;
 import org.calx.maker.Parameters;
+import org.calx.maker.Rule;
+import org.calx.maker.VenueDoor;
 
 /** Between the thread of a maker at one venue and those of its trader's page: what is shown, and what is set. The maker's thread never waits here. */
-final class TraderDesk {
+public final class TraderDesk {
     private static final int MOST_DAYS = 30;
     private static final int MOST_NOTICES = 100;
 
     private record Notice(long timeMs, String text) {}
 
-    private final MakerFile config;
+    private final Optional<VenueDoor> elsewhere;
+    private final List<Rule> rules;
+    private final Supplier<Map<String, Object>> status;
     private final Consumer<String> printer;
     private final AtomicBoolean isAsked = new AtomicBoolean();
     private final Deque<DayProfit> days = new ConcurrentLinkedDeque<>();
@@ -33,47 +39,72 @@ final class TraderDesk {
     private volatile Desk desk;
     private volatile long shownNs = System.nanoTime();
 
-    /** @param printer takes each line that is for people */
-    TraderDesk(MakerFile config, Consumer<String> printer) {
-        this.config = config;
+    /**
+     * One at which nothing was changed.
+     *
+     * @param elsewhere the venue, if it is not this exchange
+     * @param status tells, to any thread, the maker's {@code state} in words and whatever else is to be shown of it
+     * @param printer takes each line that is for people
+     */
+    public TraderDesk(
+            MakerSettings settings,
+            List<Rule> rules,
+            Optional<VenueDoor> elsewhere,
+            Supplier<Map<String, Object>> status,
+            Consumer<String> printer) {
+        this.settings = settings;
+        this.rules = List.copyOf(rules);
+        this.elsewhere = elsewhere;
+        this.status = status;
         this.printer = printer;
-        settings = config.settings();
     }
 
     /** As the trader wants them now: another object after each change. */
-    MakerSettings settings() {
+    public MakerSettings settings() {
         return settings;
     }
 
     /** Changes all of these parameters or none. @throws org.calx.maker.WrongParameter at a mistake */
     synchronized void change(Map<String, String> changes) {
         MakerSettings changed = Parameters.change(settings, changes);
-        config.elsewhere().ifPresent(door -> door.refuseUntold(changed, config.rules()));
+        elsewhere.ifPresent(door -> door.refuseUntold(changed, rules));
         settings = changed;
         changes.forEach((key, text) ->
                 note(text.isBlank() ? "unset " + key : "set " + key + " = " + text.replaceAll("\\s+", " ")));
     }
 
-    /** Whether somebody has looked since the last call: nothing is computed for a page that nobody has open. */
-    boolean isAsked() {
-        return isAsked.get() && isAsked.getAndSet(false);
+    /**
+     * Hands a maker what was set, and asks for its next picture if somebody has looked since the last call: nothing is computed for a page that nobody
+     * has open. On the maker's thread, before it works.
+     */
+    public void attend(Maker maker) {
+        MakerSettings wanted = settings;
+        if (wanted != maker.settings()) {
+            maker.change(wanted);
+        }
+        if (isAsked.get() && isAsked.getAndSet(false)) {
+            maker.show(this::show);
+        }
     }
 
     /** @param newDesk null when the maker has ceased to quote */
-    void show(Desk newDesk) {
+    public void show(Desk newDesk) {
         desk = newDesk;
         shownNs = System.nanoTime();
     }
 
-    List<DutyState> duties() {
+    /** As they were set last. */
+    public List<DutyState> duties() {
         return duties;
     }
 
-    void setDuties(List<DutyState> newDuties) {
+    /** Takes what is owed today. */
+    public void setDuties(List<DutyState> newDuties) {
         duties = newDuties;
     }
 
-    void tell(Decision told) {
+    /** Takes a decision that is for people. */
+    public void tell(Decision told) {
         if (told instanceof Decision.DayEnded ended) {
             keep(days, ended.profit(), MOST_DAYS);
             printer.accept(told.text());
@@ -97,12 +128,12 @@ final class TraderDesk {
     /** What the page shows, by name. Asks the maker for its next picture. */
     Map<String, Object> view() {
         isAsked.set(true);
-        Map<String, Object> view = new LinkedHashMap<>();
+        Map<String, Object> view = new LinkedHashMap<>(status.get());
         view.put("ageMs", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - shownNs));
         view.put("desk", desk);
         view.put(
                 "untold",
-                config.elsewhere().stream()
+                elsewhere.stream()
                         .flatMap(door -> door.untold().stream())
                         .map(Limit.Kind::word)
                         .toList());

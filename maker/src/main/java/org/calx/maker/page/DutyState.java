@@ -1,4 +1,4 @@
-package org.calx.app.maker;
+package org.calx.maker.page;
 
 import java.time.Duration;
 import java.util.List;
@@ -14,7 +14,7 @@ import org.calx.view.duty.DutyDay;
  * @param leftSeconds of quotes without a break until that is reached; -1 if it cannot be any more
  * @param leftAnswers requests to answer in a row
  */
-record DutyState(
+public record DutyState(
         String product,
         boolean options,
         boolean kept,
@@ -25,7 +25,8 @@ record DutyState(
         long leftSeconds,
         long leftAnswers) {
 
-    static List<DutyState> of(VenueMirror mirror, int accountId) {
+    /** All duties of an account; none while the mirror knows nothing. */
+    public static List<DutyState> of(VenueMirror mirror, int accountId) {
         return mirror.isReady()
                 ? mirror.duties().of(accountId).stream().map(DutyState::of).toList()
                 : List.of();
@@ -45,7 +46,7 @@ record DutyState(
     }
 
     /** What is left to do, in words. */
-    String line() {
+    public String line() {
         String name = product + (options ? " options: " : " futures: ");
         if (kept) {
             return name + "kept by now";

@@ -1,4 +1,4 @@
-package org.calx.app.maker;
+package org.calx.maker.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,8 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
-import org.calx.app.config.MakerFile;
+import java.util.Optional;
+import org.calx.maker.MakerSettings;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,19 +25,13 @@ class TraderPageTest {
     Path folder;
 
     private final HttpClient client = HttpClient.newHttpClient();
-    private MakerAtVenue maker;
+    private final TraderDesk desk = new TraderDesk(MakerSettings.usual(List.of("H100")), List.of(), Optional.empty(), Map::of, _ -> {});
     private TraderPage page;
 
     @BeforeEach
     void start() throws IOException {
-        MakerFile config = MakerFile.read(Files.writeString(folder.resolve("maker.conf"), """
-                members = ["127.0.0.1:9000"], host = 127.0.0.1, ops = "127.0.0.1:0", sender = 3, account = 3
-                recordings = seen, products = [H100], page { address = "127.0.0.1:0", token = %s }
-                """.formatted(TOKEN)));
-        assertThat(config.toString()).doesNotContain(TOKEN);
-        maker = new MakerAtVenue("", config, new CountDownLatch(1));
-        page = TraderPage.start(
-                config.page().orElseThrow(), Files.createDirectories(folder.resolve("page")), Map.of("", maker));
+        Files.createDirectories(folder.resolve("maker"));
+        page = TraderPage.start("127.0.0.1", 0, TOKEN, folder, Map.of("", desk));
     }
 
     @AfterEach
@@ -66,18 +60,18 @@ class TraderPageTest {
             assertThat(ask("/api/parameters", TOKEN, body)).startsWith("400 parameters are one JSON object");
         }
         assertThat(ask("/api/parameters?venue=other", TOKEN, "{\"lots\": 5}")).startsWith("404");
-        assertThat(maker.desk().settings().lots()).isEqualTo(10);
+        assertThat(desk.settings().lots()).isEqualTo(10);
 
         assertThat(ask("/api/parameters", TOKEN, "{\"lots\": 5}"))
                 .startsWith("200")
                 .contains("set lots = 5");
-        assertThat(maker.desk().settings().lots()).isEqualTo(5);
+        assertThat(desk.settings().lots()).isEqualTo(5);
     }
 
     @Test
     void onlyThePagesFilesAreServed() throws IOException, InterruptedException {
         assertThat(ask("/", "none", null)).startsWith("404 the web page is not built");
-        Files.writeString(folder.resolve("page/maker.html"), "page");
+        Files.writeString(folder.resolve("maker/maker.html"), "page");
         Files.writeString(folder.resolve("beside.html"), "other");
         assertThat(ask("/", "none", null)).isEqualTo("200 page");
         assertThat(ask("/%2e%2e/beside.html", "none", null)).startsWith("404");
