@@ -49,9 +49,9 @@ run_exchange() {
     demo | gateway | node | publisher | maker | market) at_the_end_of_memory=-XX:+ExitOnOutOfMemoryError ;;
     *) at_the_end_of_memory= ;;
   esac
-  # The market maker at work values its options in vectors, which takes a tenth of a second more to start.
-  case "$1 ${2:-}" in
-    "maker --config"*) vectors=--add-modules=jdk.incubator.vector ;;
+  # The market maker at work, or trading a day again, values its options in vectors, which takes a tenth of a second more to start.
+  case "$*" in
+    "maker --config"* | "maker replay "*--fills*) vectors=--add-modules=jdk.incubator.vector ;;
     *) vectors= ;;
   esac
   exec "$jdk/bin/java" -Xmx768m -XX:+UseCompactObjectHeaders -XX:-UsePerfData $at_the_end_of_memory $vectors \

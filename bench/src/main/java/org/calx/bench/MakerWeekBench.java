@@ -1,13 +1,22 @@
 package org.calx.bench;
 
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.ToDoubleFunction;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 import org.calx.bench.maker.MakerWeek;
 import org.calx.lab.demo.DemoMarket;
+import org.calx.maker.DayProfit;
 import org.calx.maker.InventoryQuotes;
 import org.calx.maker.MakerSettings;
+import org.calx.maker.Parameters;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -19,12 +28,23 @@ import picocli.CommandLine.Option;
                 "What the market maker earns in a week of the demo's market, beside one with quotes of a fixed width.")
 final class MakerWeekBench implements Callable<Integer> {
     private static final double NS = 1e9;
+    private static final double MICROS = 1e6;
+    private static final Set<String> HEDGER_KEYS = Set.of("hedge-band-lots", "hedge-slip-ticks", "month-band-lots");
 
     /** Quotes that know neither vega nor what is held. */
     private static final InventoryQuotes NO_INVENTORY = new InventoryQuotes(1e-6, 0, 1, 1e6);
 
-    @Option(names = "--seeds", description = "Markets, from seed 1 on (default ${DEFAULT-VALUE}).")
+    @Option(names = "--seeds", description = "Markets (default ${DEFAULT-VALUE}).")
     private int seeds = 10;
+
+    @Option(names = "--first-seed", description = "Of the first market (default ${DEFAULT-VALUE}).")
+    private int firstSeed = 1;
+
+    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "A parameter of the market maker; those of its hedger hold for both.")
+    private Map<String, String> parameters = new HashMap<>();
+
+    @Option(names = "--no-peer", description = "Leave the quotes of a fixed width out.")
+    private boolean alone;
 
     @Option(names = "--days", description = "Whole business dates of each, 2 or more (default ${DEFAULT-VALUE}).")
     private int days = 5;
@@ -48,16 +68,27 @@ final class MakerWeekBench implements Callable<Integer> {
         List<MakerWeek> ours = new ArrayList<>();
         List<MakerWeek> fixed = new ArrayList<>();
         MakerSettings usual = DemoMarket.usualMaker();
-        MakerSettings tried = usual.withDistance(
-                usual.inventory(),
-                leastHalfTicks == null ? usual.leastHalfTicks() : leastHalfTicks,
-                hedgeCost == null ? usual.hedgeCost() : hedgeCost);
-        for (int seed = 1; seed <= seeds; seed++) {
+        MakerSettings tried = Parameters.change(
+                usual.withDistance(
+                        usual.inventory(),
+                        leastHalfTicks == null ? usual.leastHalfTicks() : leastHalfTicks,
+                        hedgeCost == null ? usual.hedgeCost() : hedgeCost),
+                parameters);
+        Map<String, String> hedger = Parameters.of(tried);
+        hedger.keySet().retainAll(HEDGER_KEYS);
+        MakerSettings plain = Parameters.change(MakerSettings.usual(usual.products()), hedger).withDistance(NO_INVENTORY, halfTicks, 0);
+        for (int seed = firstSeed; seed < firstSeed + seeds; seed++) {
             ours.add(week("ours", seed, tried));
-            fixed.add(week("fixed-width", seed, usual.withDistance(NO_INVENTORY, halfTicks, 0)));
+            if (!alone) {
+                fixed.add(week("fixed-width", seed, plain));
+            }
         }
         summary("ours", ours);
-        summary("fixed-width", fixed);
+        if (!alone) {
+            summary("fixed-width", fixed);
+            long better = IntStream.range(0, seeds).filter(i -> ours.get(i).perRisk() > fixed.get(i).perRisk()).count();
+            System.out.println(line("both").put("seeds", seeds).put("oursBetterPerRisk", better));
+        }
         return 0;
     }
 
@@ -81,6 +112,7 @@ final class MakerWeekBench implements Callable<Integer> {
                 .put("profitOfDay", spread(weeks, MakerWeek::mean))
                 .put("perRisk", spread(weeks, MakerWeek::perRisk))
                 .put("drawdown", spread(weeks, MakerWeek::drawdown))
+                .put("parts", parts(weeks))
                 .put("lostWeeks", weeks.stream().filter(week -> week.mean() < 0).count())
                 .put("duties", weeks.stream().mapToInt(MakerWeek::duties).sum())
                 .put(
@@ -89,6 +121,27 @@ final class MakerWeekBench implements Callable<Integer> {
                 .put(
                         "brokenLimits",
                         weeks.stream().mapToInt(MakerWeek::brokenLimits).sum()));
+    }
+
+    /** Mean and standard deviation of each part of the profit, over all dates of all seeds. */
+    private static JsonLine parts(List<MakerWeek> weeks) {
+        Map<String, ToLongFunction<DayProfit>> parts = new LinkedHashMap<>();
+        parts.put("total", DayProfit::totalMicros);
+        parts.put("trades", DayProfit::tradesMicros);
+        parts.put("hedging", DayProfit::hedgingMicros);
+        parts.put("fees", DayProfit::feesMicros);
+        parts.put("delta", DayProfit::deltaMicros);
+        parts.put("gammaAndTheta", day -> day.gammaMicros() + day.thetaMicros());
+        parts.put("vega", DayProfit::vegaMicros);
+        parts.put("rest", DayProfit::restMicros);
+        JsonLine line = new JsonLine();
+        parts.forEach((name, part) -> {
+            double[] money = weeks.stream().flatMap(week -> week.days().stream()).mapToDouble(day -> part.applyAsLong(day) / MICROS).toArray();
+            double mean = Arrays.stream(money).average().orElse(0);
+            double squares = Arrays.stream(money).map(each -> (each - mean) * (each - mean)).sum();
+            line.put(name, new double[] {Math.rint(mean), Math.rint(Math.sqrt(squares / (money.length - 1)))});
+        });
+        return line;
     }
 
     private static JsonLine line(String name) {

@@ -46,18 +46,21 @@ final class ChainSurface {
     private List<Long> fittedTo = List.of();
     private VolatilitySurface surface;
 
-    /** Takes in the marks of a product's months. */
-    void update(List<Month> months) {
+    /** Options on one future that end together. @param years of variance that are left to them */
+    record Smile(Month month, double years, List<Option> options) {}
+
+    /** Takes in the marks of all its smiles. */
+    void update(List<Smile> smiles) {
         List<Long> marks = new ArrayList<>();
-        for (Month month : months) {
-            marks.add((long) month.instrumentId());
-            marks.add(month.markMicros());
-            month.options().forEach(option -> marks.add(option.markMicros()));
+        for (Smile smile : smiles) {
+            marks.add((long) smile.month().instrumentId());
+            marks.add(smile.month().markMicros());
+            smile.options().forEach(option -> marks.add(option.markMicros()));
         }
         if (!marks.equals(fittedTo)) {
             fittedTo = marks;
-            List<ExpiryQuotes> expiries = months.stream()
-                    .filter(month -> month.years() >= LEAST_YEARS && month.markMicros() > 0)
+            List<ExpiryQuotes> expiries = smiles.stream()
+                    .filter(smile -> smile.years() >= LEAST_YEARS && smile.month().markMicros() > 0)
                     .map(ChainSurface::quotes)
                     .filter(quotes -> quotes != null)
                     .toList();
@@ -74,9 +77,10 @@ final class ChainSurface {
     }
 
     /** Null if no option has time value. */
-    private static ExpiryQuotes quotes(Month month) {
+    private static ExpiryQuotes quotes(Smile smile) {
+        Month month = smile.month();
         List<ChainQuote> quotes = new ArrayList<>();
-        for (Option option : month.options()) {
+        for (Option option : smile.options()) {
             double strike = (double) option.strikeMicros() / month.markMicros();
             double price = (double) option.markMicros() / month.markMicros();
             double payoff = Math.max(0, option.isCall() ? 1 - strike : strike - 1);
@@ -86,7 +90,7 @@ final class ChainSurface {
                 quotes.add(new ChainQuote(type, strike, price - MARK_WIDTH / 2, price + MARK_WIDTH / 2));
             }
         }
-        return quotes.isEmpty() ? null : new ExpiryQuotes(month.years(), 1, quotes);
+        return quotes.isEmpty() ? null : new ExpiryQuotes(smile.years(), 1, quotes);
     }
 
     /** The volatility at a strike over the forward, before shifts; without a surface a usual one. */

@@ -3,7 +3,6 @@ package org.calx.maker;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.calx.maker.Picture.Month;
@@ -12,12 +11,12 @@ import org.calx.pricing.vanilla.VanillaKernel;
 /** What all options of a picture are worth, month by month. */
 record ChainValues(List<MonthValues> months) {
 
-    /** Values a picture. @param surfaces by product, of every one in it */
+    /** Values a picture. @param surfaces that have taken it in */
     static ChainValues of(
-            Picture picture, Map<Integer, ChainSurface> surfaces, MakerSettings settings, VanillaKernel kernel) {
+            Picture picture, Surfaces surfaces, MakerSettings settings, VanillaKernel kernel) {
         List<MonthValues> months = new ArrayList<>();
         for (Month month : picture.months()) {
-            months.add(new MonthValues(month, surfaces.get(month.productId()), settings, kernel));
+            months.add(new MonthValues(month, surfaces, settings, kernel));
         }
         return new ChainValues(months);
     }

@@ -5,14 +5,19 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.calx.maker.Picture.Month;
 import org.calx.maker.Picture.Option;
 import org.calx.maker.Picture.Quote;
 import org.calx.pricing.implied.ImpliedVolatility;
 
 /**
- * A month as its trader sees it. Prices are per unit, for the eye alone.
+ * The options of a month that end on one day, as their trader sees them. Prices are per unit, for the eye alone.
  *
  * @param lots held of the future
  * @param greeks of all that is held, by name, the user's own last
@@ -51,22 +56,39 @@ public record DeskMonth(
     /** A quote. @param volatility null if its price tells none */
     public record Shown(double price, long lots, Double volatility) {}
 
-    static DeskMonth of(QuotedMonth quoted, Map<String, OwnGreek> ownGreeks) {
-        MonthValues values = quoted.values;
+    /** One for each day on which options of a month end, the last one first; that has the future too. */
+    static Stream<DeskMonth> of(MonthValues values, Map<String, OwnGreek> ownGreeks) {
+        NavigableMap<Integer, List<Integer>> byDay = IntStream.range(0, values.size())
+                .boxed()
+                .collect(Collectors.groupingBy(values::lastDay, TreeMap::new, Collectors.toList()));
+        return byDay.descendingMap().entrySet().stream()
+                .map(day -> of(values, day.getValue(), day.getKey().equals(byDay.lastKey()), ownGreeks));
+    }
+
+    private static DeskMonth of(MonthValues values, List<Integer> numbers, boolean hasFuture, Map<String, OwnGreek> ownGreeks) {
+        Month month = values.month();
+        long futureLots = hasFuture ? month.holding().lots() : 0;
         Map<String, Double> greeks = new LinkedHashMap<>();
-        Arrays.stream(Greek.values()).forEach(greek -> greeks.put(greek.word(), greek.held(values)));
-        ownGreeks.forEach((name, greek) -> greeks.put(name, greek.held(values)));
-        List<Series> options = IntStream.range(0, values.size())
-                .mapToObj(i -> series(values, i))
+        BiConsumer<String, Sensitivity> put = (name, greek) -> {
+            double sum = futureLots == 0 ? 0 : futureLots * greek.ofFuture(values);
+            for (int i : numbers) {
+                long lots = values.option(i).holding().lots();
+                sum += lots == 0 ? 0 : lots * greek.ofOption(values, i);
+            }
+            greeks.put(name, sum);
+        };
+        Arrays.stream(Greek.values()).forEach(greek -> put.accept(greek.word(), greek));
+        ownGreeks.forEach(put);
+        List<Series> options = numbers.stream()
+                .map(i -> series(values, i))
                 .sorted(Comparator.comparingDouble(Series::strike))
                 .toList();
-        Month month = values.month();
         return new DeskMonth(
-                month.expiry().name(),
+                month.name(values.option(numbers.getFirst())),
                 month.isOpen(),
                 values.forward(),
                 values.tickSize(),
-                month.holding().lots(),
+                futureLots,
                 greeks,
                 options);
     }
@@ -92,7 +114,7 @@ public record DeskMonth(
 
     private static Double implied(MonthValues month, int i, double forward, double price) {
         double volatility = ImpliedVolatility.black76(
-                        month.type(i), forward, month.strike(i), month.month().years(), price, 0)
+                        month.type(i), forward, month.strike(i), month.years(i), price, 0)
                 .volatility();
         return volatility > 0 && Double.isFinite(volatility) ? volatility : null;
     }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.calx.maker.Picture.Month;
 import org.calx.maker.Picture.Option;
-import org.calx.maker.Picture.Owed;
 import org.calx.maker.Picture.Quote;
 import org.calx.model.Side;
 
@@ -70,8 +69,7 @@ public final class ListedMonths {
                 bestOfOthers(option, Side.SELL, ask),
                 option.holding(),
                 bid,
-                ask,
-                Owed.NOTHING);
+                ask);
     }
 
     /** None where all that stands at the best is an own order. */

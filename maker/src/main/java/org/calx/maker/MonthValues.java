@@ -22,7 +22,7 @@ final class MonthValues {
 
     private final Month month;
     private final boolean isFitted;
-    private final ChainSurface surface;
+    private final ChainSurface[] surfaces;
     private final double atTheMoney;
     private final long widestSpreadTicks;
     private final VanillaKernel kernel;
@@ -34,17 +34,17 @@ final class MonthValues {
     private double forward;
     private double halfSpreadTicks;
 
-    MonthValues(Month month, ChainSurface surface, MakerSettings settings, VanillaKernel kernel) {
+    MonthValues(Month month, Surfaces all, MakerSettings settings, VanillaKernel kernel) {
         this.month = month;
-        this.surface = surface;
         widestSpreadTicks = settings.widestSpreadTicks();
         this.kernel = kernel;
-        isFitted = surface.isFitted();
+        isFitted = all.of(month).isFitted();
         forward = forward(month.bidTicks(), month.askTicks());
         seenForward = forward;
-        atTheMoney = surface.volatility(month.years(), 1, settings, 0);
+        atTheMoney = all.of(month).volatility(month.years(), 1, settings, 0);
         int size = month.options().size();
         volatilities = new double[size];
+        surfaces = new ChainSurface[size];
         slopes = new double[size];
         columns = new OptionColumns(size);
         values = new ValueColumns(size);
@@ -52,11 +52,13 @@ final class MonthValues {
             Option option = month.options().get(i);
             double strike = option.strikeMicros() / MICROS;
             double shift = settings.tactics().shift(month.expiry(), option.strikeMicros());
-            volatilities[i] = surface.volatility(month.years(), strike / forward, settings, shift);
-            double further = surface.volatility(month.years(), FURTHER * strike / forward, settings, shift);
+            double years = month.years(option);
+            surfaces[i] = all.of(month, option);
+            volatilities[i] = surfaces[i].volatility(years, strike / forward, settings, shift);
+            double further = surfaces[i].volatility(years, FURTHER * strike / forward, settings, shift);
             slopes[i] = (further - volatilities[i]) / LOG_FURTHER;
             OptionType type = option.isCall() ? OptionType.CALL : OptionType.PUT;
-            columns.set(i, type, forward, strike, month.years(), volatilities[i], 0);
+            columns.set(i, type, forward, strike, years, volatilities[i], 0);
         }
         kernel.valueAll(VanillaModel.BLACK76, columns, values);
     }
@@ -92,6 +94,11 @@ final class MonthValues {
         return isFitted;
     }
 
+    /** Whether they tell that of an option. */
+    boolean isFitted(int i) {
+        return surfaces[i].isFitted();
+    }
+
     /** What the book says that the month is worth, per unit. */
     double forward() {
         return forward;
@@ -113,7 +120,12 @@ final class MonthValues {
 
     /** Of trading in an option, days since 1970-01-01. */
     int lastDay(int i) {
-        return month.expiry().lastDay();
+        return month.expiry(option(i)).lastDay();
+    }
+
+    /** Of variance that are left to an option. */
+    double years(int i) {
+        return columns.expiryYears(i);
     }
 
     /** The volatility of an option in the last picture. */
@@ -123,7 +135,7 @@ final class MonthValues {
 
     /** The same before the trader's shifts. */
     double fittedVolatility(int i) {
-        return surface.fitted(month.years(), strike(i) / seenForward);
+        return surfaces[i].fitted(years(i), strike(i) / seenForward);
     }
 
     /** The volatility at the forward in the last picture. */

@@ -73,23 +73,23 @@ public final class OwnGreek implements Sensitivity {
         return of(
                 month,
                 month.strike(i),
-                month.volatility(i),
+                month.volatility(i), month.years(i),
                 month.option(i).isCall() ? 1 : -1,
                 greek -> greek.ofOption(month, i));
     }
 
     @Override
     public double ofFuture(MonthValues month) {
-        return of(month, month.forward(), month.atTheMoney(), 0, greek -> greek.ofFuture(month));
+        return of(month, month.forward(), month.atTheMoney(), month.month().years(), 0, greek -> greek.ofFuture(month));
     }
 
     private double of(
-            MonthValues month, double strike, double volatility, double sign, ToDoubleFunction<Greek> greeks) {
+            MonthValues month, double strike, double volatility, double leftYears, double sign, ToDoubleFunction<Greek> greeks) {
         Map<String, Object> terms = new HashMap<>();
         terms.put("forward", month.forward());
         terms.put("strike", strike);
         terms.put("log_moneyness", StrictMath.log(strike / month.forward()));
-        double years = Math.max(LEAST_YEARS, month.month().years());
+        double years = Math.max(LEAST_YEARS, leftYears);
         terms.put("years", years);
         terms.put("root_years", Math.sqrt(years));
         terms.put("volatility", volatility);

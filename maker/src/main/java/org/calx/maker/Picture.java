@@ -1,5 +1,6 @@
 package org.calx.maker;
 
+import java.time.LocalDate;
 import java.util.List;
 
 /**
@@ -101,6 +102,21 @@ public record Picture(
             return with(holding, isBusy, newOptions);
         }
 
+        /** Of the price's variance that are left to one of its options. */
+        double years(Option option) {
+            return option.exercise().isNone() ? years : option.exercise().years();
+        }
+
+        /** When one of its options ends. */
+        Expiry expiry(Option option) {
+            return option.exercise().isNone() ? expiry : new Expiry(expiry.product(), option.exercise().lastDay());
+        }
+
+        /** Its name for options that end with it, and for others such as {@code H100-2027-02-26/2027-01-29}: with their own last day. */
+        String name(Option option) {
+            return expiry.name() + (option.exercise().isNone() ? "" : "/" + LocalDate.ofEpochDay(option.exercise().lastDay()));
+        }
+
         /** The same market with other positions and orders. */
         public Month with(Holding newHolding, boolean isBusyNow, List<Option> newOptions) {
             return new Month(
@@ -128,6 +144,7 @@ public record Picture(
      * @param bidTicks best bid of others, {@link Month#NO_PRICE} for none
      * @param askTicks best offer of others, likewise
      * @param owed what a duty, or a request for quotes, asks for
+     * @param exercise when it ends, if it is exercised into the future; else {@link Exercise#NONE}
      */
     public record Option(
             int instrumentId,
@@ -139,8 +156,9 @@ public record Picture(
             Holding holding,
             Quote bid,
             Quote ask,
-            Owed owed) {
-        /** One in which nothing is owed. */
+            Owed owed,
+            Exercise exercise) {
+        /** One that ends with its month, and in which nothing is owed. */
         public Option(
                 int instrumentId,
                 boolean isCall,
@@ -151,7 +169,23 @@ public record Picture(
                 Holding holding,
                 Quote bid,
                 Quote ask) {
-            this(instrumentId, isCall, strikeMicros, markMicros, bidTicks, askTicks, holding, bid, ask, Owed.NOTHING);
+            this(instrumentId, isCall, strikeMicros, markMicros, bidTicks, askTicks, holding, bid, ask, Owed.NOTHING, Exercise.NONE);
+        }
+    }
+
+    /**
+     * The end of an option that is exercised into its future. Without interest nobody gains by exercising early, so an American one is worth
+     * what a European one is.
+     *
+     * @param lastDay of trading, days since 1970-01-01
+     * @param years until then, above 0
+     */
+    public record Exercise(int lastDay, double years) {
+        /** Of an option that ends with its month. */
+        public static final Exercise NONE = new Exercise(0, 0);
+
+        boolean isNone() {
+            return years == 0;
         }
     }
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.calx.maker.Picture.Exercise;
 import org.calx.maker.Picture.Holding;
 import org.calx.maker.Picture.Month;
 import org.calx.maker.Picture.Option;
@@ -90,7 +91,8 @@ final class PictureReader {
                 new Holding(line.whole(), line.whole()),
                 new Quote(line.whole(), line.whole(), line.whole(), line.flag()),
                 new Quote(line.whole(), line.whole(), line.whole(), line.flag()),
-                line.hasMore() ? new Owed(line.whole(), line.whole(), line.whole()) : Owed.NOTHING);
+                line.hasMore() ? new Owed(line.whole(), line.whole(), line.whole()) : Owed.NOTHING,
+                line.hasMore() ? new Exercise(line.id(), Double.parseDouble(line.word())) : Exercise.NONE);
     }
 
     private Picture picture(RecordingLine line) {

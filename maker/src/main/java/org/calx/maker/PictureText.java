@@ -14,7 +14,7 @@ import org.calx.maker.Picture.Owed;
  * Pictures as lines of text, exact to the last bit, which a {@link PictureReader} reads. A picture has the lines of what is another than in the picture before:
  *
  * <ul>
- *   <li>{@code m}, a month, and {@code o}, an option with its month's id before its own: their values in the order of the records; what is owed in an option only where something is;
+ *   <li>{@code m}, a month, and {@code o}, an option with its month's id before its own: their values in the order of the records; what is owed in an option and its own end only as far as it has them;
  *   <li>{@code v}, the vitals;
  *   <li>{@code g}, how much of the quotes' protection is used;
  *   <li>{@code x}, the id of what is no longer there;
@@ -116,7 +116,10 @@ final class PictureText {
                 option.ask().priceTicks(),
                 option.ask().lots(),
                 option.ask().isBusy());
-        return owed.lots() == 0 ? line : line + " " + owed.lots() + " " + owed.spreadTicks() + " " + owed.spreadBps();
+        if (!option.exercise().isNone()) {
+            return join(line, owed.lots(), owed.spreadTicks(), owed.spreadBps(), option.exercise().lastDay(), option.exercise().years());
+        }
+        return owed.lots() == 0 ? line : join(line, owed.lots(), owed.spreadTicks(), owed.spreadBps());
     }
 
     private static String join(Object... values) {

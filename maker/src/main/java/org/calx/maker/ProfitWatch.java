@@ -66,7 +66,7 @@ final class ProfitWatch {
         return new Seen(
                 month.forward(),
                 month.volatility(i),
-                month.month().years(),
+                month.years(i),
                 month.values().price(i),
                 month.values().delta(i),
                 month.values().gamma(i),

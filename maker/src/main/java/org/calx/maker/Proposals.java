@@ -40,7 +40,7 @@ final class Proposals {
         Proposed of(Greek greek, double excess) {
             long ticks = bestTicks() == Month.NO_PRICE ? Math.round(valueTicks()) : bestTicks();
             Option option = month.option(i);
-            String name = month.month().expiry().name() + "-" + Decimals.format(option.strikeMicros(), 6, 2)
+            String name = month.month().name(option) + "-" + Decimals.format(option.strikeMicros(), 6, 2)
                     + (option.isCall() ? "-C" : "-P");
             return new Proposed(
                     greek.word(),

@@ -54,6 +54,10 @@ final class QuotedMonth {
             instrumentIds[i] = values.option(i).instrumentId();
             owed[i] = values.option(i).owed();
             owedLots[i] = owed[i].lots();
+            if (!values.isFitted(i)) {
+                bids.stop(i);
+                asks.stop(i);
+            }
             lots[i] = Math.max(
                     owedLots[i],
                     settings.tactics().ladder().lots(values.values().delta(i), quoteLots));

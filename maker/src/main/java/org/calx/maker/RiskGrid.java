@@ -36,11 +36,11 @@ public record RiskGrid(List<Double> prices, List<Double> volatilities, List<Doub
 
     private static double gain(MonthValues month, double price, double volatility, double days) {
         double forward = month.forward() * (1 + price);
-        double years = Math.max(0, month.month().years() - days / Greek.DAYS_A_YEAR);
         double gain = month.month().holding().lots() * (forward - month.forward());
         for (int i = 0; i < month.size(); i++) {
             long lots = month.option(i).holding().lots();
             if (lots != 0) {
+                double years = Math.max(0, month.years(i) - days / Greek.DAYS_A_YEAR);
                 double moved = Math.max(ChainSurface.LEAST_VOLATILITY, month.volatility(i) + volatility);
                 gain += lots
                         * (Black76.price(month.type(i), forward, month.strike(i), years, moved, 0)

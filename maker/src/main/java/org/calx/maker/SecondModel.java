@@ -16,7 +16,7 @@ final class SecondModel {
     static double gapTicks(MonthValues month) {
         double most = 0;
         for (int i = 0; i < month.size(); i++) {
-            if (month.isFitted() && month.option(i).markMicros() > 0) {
+            if (month.isFitted(i) && month.option(i).markMicros() > 0) {
                 most = Math.max(most, Math.abs(month.values().price(i) - value(month, i)));
             }
         }

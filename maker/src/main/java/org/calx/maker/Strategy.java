@@ -2,10 +2,7 @@ package org.calx.maker;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.calx.maker.Picture.Month;
 import org.calx.pricing.vanilla.Kernels;
@@ -17,7 +14,7 @@ import org.calx.pricing.vanilla.VanillaKernel;
  */
 public final class Strategy {
 
-    private final Map<Integer, ChainSurface> surfaces = new HashMap<>();
+    private final Surfaces surfaces = new Surfaces();
     private final VanillaKernel kernel = Kernels.fastest();
     private final LimitWatch limits = new LimitWatch();
     private final RuleWatch rules;
@@ -56,7 +53,7 @@ public final class Strategy {
 
     /** What to do next, in this order. The quotes among it are those of {@link #quotes}. */
     public List<Decision> decide(Picture picture) {
-        updateSurfaces(picture);
+        surfaces.update(picture);
         ChainValues chain = ChainValues.of(picture, surfaces, settings, kernel);
         List<Decision> decisions = new ArrayList<>();
         profit.add(picture, chain).ifPresent(day -> decisions.add(new Decision.DayEnded(day)));
@@ -133,7 +130,7 @@ public final class Strategy {
     public Desk desk() {
         return new Desk(
                 Arrays.stream(months)
-                        .map(month -> DeskMonth.of(month, settings.tactics().greeks()))
+                        .flatMap(month -> DeskMonth.of(month.values, settings.tactics().greeks()))
                         .toList(),
                 Desk.gauges(settings, limits, figures),
                 figures.cells(),
@@ -168,14 +165,5 @@ public final class Strategy {
     /** What the last picture or tick changes in the quotes, until the next one. */
     public QuoteChanges quotes() {
         return quotes;
-    }
-
-    private void updateSurfaces(Picture picture) {
-        Map<Integer, List<Month>> byProduct = new TreeMap<>();
-        for (Month month : picture.months()) {
-            byProduct.computeIfAbsent(month.productId(), _ -> new ArrayList<>()).add(month);
-        }
-        byProduct.forEach((product, months) ->
-                surfaces.computeIfAbsent(product, _ -> new ChainSurface()).update(months));
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.calx.api.event.EventReader;
 import org.calx.api.event.ExchangeEvent;
+import org.calx.maker.Picture.Exercise;
 import org.calx.maker.Picture.Holding;
 import org.calx.maker.Picture.Month;
 import org.calx.maker.Picture.Option;
@@ -55,6 +56,7 @@ final class VenuePictures implements EventReader {
             }
             case ExchangeEvent.OrderCancelled ended
             when ended.accountId() == accountId && ended.reason() == CancelReason.SELF_MATCH -> selfTrades++;
+            case ExchangeEvent.PositionMoved moved when moved.accountId() == accountId -> addMove(moved);
             case ExchangeEvent.Posted posted -> {
                 long received = posted.creditAccountId() == accountId ? posted.amountMicros() : 0;
                 long paid = posted.debitAccountId() == accountId ? posted.amountMicros() : 0;
@@ -68,6 +70,14 @@ final class VenuePictures implements EventReader {
 
     private void addTrade(ExchangeEvent.Trade trade, Side side) {
         paidTicks.merge(trade.instrumentId(), side.sign() * trade.priceTicks() * trade.quantityLots(), Math::addExact);
+    }
+
+    /** Lots that come or go without a trade, as by exercise, count at their mark: they are no good or bad trade. */
+    private void addMove(ExchangeEvent.PositionMoved moved) {
+        mirror.listings().byId(moved.instrumentId()).ifPresent(instrument -> {
+            long micros = Math.multiplyExact(moved.changeLots(), instrument.markMicros());
+            paidTicks.merge(moved.instrumentId(), micros / instrument.product.spec.tickMicros(), Math::addExact);
+        });
     }
 
     private void add(JournalKind kind, long micros) {
@@ -95,8 +105,7 @@ final class VenuePictures implements EventReader {
         for (InstrumentView future : futures()) {
             List<Option> options = new ArrayList<>();
             for (InstrumentView option : mirror.listings().optionsOn(future.spec.instrumentId())) {
-                // Those that are exercised into the future end before the month's mean has a variance to value them by.
-                if (!option.isExpired() && option.exerciseStyle() == null) {
+                if (!option.isExpired()) {
                     OrderView[] own = working.getOrDefault(option.spec.instrumentId(), new OrderView[2]);
                     options.add(option(option, account, own, orders, owed));
                 }
@@ -153,6 +162,8 @@ final class VenuePictures implements EventReader {
     private Option option(
             InstrumentView option, AccountView account, OrderView[] own, OrderPort orders, Map<Integer, Owed> owed) {
         int id = option.spec.instrumentId();
+        // One that waits for its exercise takes no orders, while its month trades on.
+        boolean isOver = option.exerciseStyle() != null && !option.isOpen();
         return new Option(
                 id,
                 option.spec.option().type() == OptionType.CALL,
@@ -161,9 +172,17 @@ final class VenuePictures implements EventReader {
                 best(option, Side.BUY, own[Side.BUY.ordinal()]),
                 best(option, Side.SELL, own[Side.SELL.ordinal()]),
                 holding(option, account),
-                quote(own[Side.BUY.ordinal()], orders.isBusy(id, Side.BUY)),
-                quote(own[Side.SELL.ordinal()], orders.isBusy(id, Side.SELL)),
-                owed.getOrDefault(id, Owed.NOTHING));
+                quote(own[Side.BUY.ordinal()], isOver || orders.isBusy(id, Side.BUY)),
+                quote(own[Side.SELL.ordinal()], isOver || orders.isBusy(id, Side.SELL)),
+                owed.getOrDefault(id, Owed.NOTHING),
+                exercise(option));
+    }
+
+    /** On its last day the future still moves until it is settled: half a day is left. */
+    private static Exercise exercise(InstrumentView option) {
+        int lastDay = option.spec.lastTradingDay();
+        double days = Math.max(0.5, lastDay - option.product.market.businessDay());
+        return option.exerciseStyle() == null ? Exercise.NONE : new Exercise(lastDay, days / Greek.DAYS_A_YEAR);
     }
 
     private Holding holding(InstrumentView instrument, AccountView account) {

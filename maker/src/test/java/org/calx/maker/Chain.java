@@ -57,7 +57,8 @@ final class Chain {
                         isHeld ? new Holding(callLots, callPaidTicks) : new Holding(0, 0),
                         isHeld ? callBid : none,
                         isHeld ? callAsk : none,
-                        isHeld ? callOwed : Picture.Owed.NOTHING));
+                        isHeld ? callOwed : Picture.Owed.NOTHING,
+                        Picture.Exercise.NONE));
             }
         }
         Month month = new Month(

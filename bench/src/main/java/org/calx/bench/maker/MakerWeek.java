@@ -12,6 +12,7 @@ import org.calx.lab.demo.DemoKeys;
 import org.calx.lab.demo.DemoMarket;
 import org.calx.lab.demo.DemoPace;
 import org.calx.lab.demo.DemoRoster;
+import org.calx.maker.DayProfit;
 import org.calx.maker.Decision;
 import org.calx.maker.MakerSettings;
 import org.calx.view.duty.DutyDay;
@@ -19,12 +20,12 @@ import org.calx.view.duty.DutyDay;
 /**
  * Some business dates of the demo's market in one process under a clock of their own, as fast as they can be computed, with a maker of options.
  *
- * @param profits money of each whole date
+ * @param days what each whole date has brought
  * @param duties one for each product and whole date
  * @param keptDuties of them those that were kept
  * @param brokenLimits how often a limit was broken
  */
-public record MakerWeek(List<Double> profits, int duties, int keptDuties, int brokenLimits) {
+public record MakerWeek(List<DayProfit> days, int duties, int keptDuties, int brokenLimits) {
     private static final long STEP_NS = 4_000_000;
     private static final long START_NS = 1_785_000_000_000_000_000L;
     private static final double MICROS = 1e6;
@@ -32,10 +33,9 @@ public record MakerWeek(List<Double> profits, int duties, int keptDuties, int br
     /** Runs so many whole dates. @param dayNs length of one */
     public static MakerWeek run(long seed, int days, long dayNs, MakerSettings settings) {
         long[] nowNs = {0};
-        List<Double> profits = new ArrayList<>();
+        List<DayProfit> profits = new ArrayList<>();
         int[] broken = {0};
         Map<Integer, Map<String, Boolean>> keptByDay = new HashMap<>();
-        List<Integer> endedDays = new ArrayList<>();
         InProcessExchange exchange = new InProcessExchange(() -> START_NS + nowNs[0]);
         DemoMarket market = new DemoMarket(
                 (senderId, key) -> new SequencedClient(senderId, 1, key, exchange, exchange.feed(0)),
@@ -47,8 +47,7 @@ public record MakerWeek(List<Double> profits, int duties, int keptDuties, int br
                 settings,
                 told -> {
                     if (told instanceof Decision.DayEnded ended) {
-                        endedDays.add(ended.profit().businessDay());
-                        profits.add(ended.profit().totalMicros() / MICROS);
+                        profits.add(ended.profit());
                     } else if (told instanceof Decision.LimitChanged changed && changed.action() != null) {
                         broken[0]++;
                     }
@@ -67,26 +66,31 @@ public record MakerWeek(List<Double> profits, int duties, int keptDuties, int br
         }
         market.close();
         // Nor does the date that has just begun.
-        List<Boolean> kept = endedDays.stream()
+        List<Boolean> kept = profits.stream()
                 .skip(1)
-                .flatMap(day -> keptByDay.getOrDefault(day, Map.of()).values().stream())
+                .flatMap(day -> keptByDay.getOrDefault(day.businessDay(), Map.of()).values().stream())
                 .toList();
         int keptDuties = (int) kept.stream().filter(each -> each).count();
         return new MakerWeek(profits.subList(1, profits.size()), kept.size(), keptDuties, broken[0]);
     }
 
+    /** Money of each whole date. */
+    public List<Double> profits() {
+        return days.stream().map(day -> day.totalMicros() / MICROS).toList();
+    }
+
     /** Mean of a date. */
     public double mean() {
-        return profits.stream().mapToDouble(Double::doubleValue).average().orElse(0);
+        return profits().stream().mapToDouble(Double::doubleValue).average().orElse(0);
     }
 
     /** Mean over the standard deviation between dates. */
     public double perRisk() {
         double mean = mean();
-        double squares = profits.stream()
+        double squares = profits().stream()
                 .mapToDouble(each -> (each - mean) * (each - mean))
                 .sum();
-        return mean / Math.sqrt(squares / (profits.size() - 1));
+        return mean / Math.sqrt(squares / (days.size() - 1));
     }
 
     /** The greatest fall from what had been made before. */
@@ -94,7 +98,7 @@ public record MakerWeek(List<Double> profits, int duties, int keptDuties, int br
         double sum = 0;
         double most = 0;
         double fall = 0;
-        for (double profit : profits) {
+        for (double profit : profits()) {
             sum += profit;
             most = Math.max(most, sum);
             fall = Math.max(fall, most - sum);

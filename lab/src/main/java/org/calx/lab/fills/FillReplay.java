@@ -195,6 +195,7 @@ public final class FillReplay implements RecordingReader.Listener {
                 book.replayed.instead(book.live, option.holding()),
                 book.quoted(Side.BUY, isBusy || option.bid().isBusy()),
                 book.quoted(Side.SELL, isBusy || option.ask().isBusy()),
-                option.owed());
+                option.owed(),
+                option.exercise());
     }
 }
