@@ -1,7 +1,8 @@
 export const en = {
   title: 'Market maker',
   token: 'Token',
-  tokenHint: 'The page.token of the maker’s configuration file. For the demo’s maker, open the link that the demo has printed.',
+  tokenHint:
+    'The page.token of the maker’s configuration file. For the demo’s maker, open the link that the demo has printed.',
   wrongToken: 'The maker does not know this token.',
   signIn: 'Open',
   signOut: 'Sign out',

@@ -1,6 +1,5 @@
 package org.calx.bench;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -65,8 +64,6 @@ final class MakerWeekBench implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        List<MakerWeek> ours = new ArrayList<>();
-        List<MakerWeek> fixed = new ArrayList<>();
         MakerSettings usual = DemoMarket.usualMaker();
         MakerSettings tried = Parameters.change(
                 usual.withDistance(
@@ -77,19 +74,20 @@ final class MakerWeekBench implements Callable<Integer> {
         Map<String, String> hedger = Parameters.of(tried);
         hedger.keySet().retainAll(HEDGER_KEYS);
         MakerSettings plain = Parameters.change(MakerSettings.usual(usual.products()), hedger).withDistance(NO_INVENTORY, halfTicks, 0);
-        for (int seed = firstSeed; seed < firstSeed + seeds; seed++) {
-            ours.add(week("ours", seed, tried));
-            if (!alone) {
-                fixed.add(week("fixed-width", seed, plain));
-            }
-        }
+        List<MakerWeek> ours = weeks("ours", tried);
         summary("ours", ours);
         if (!alone) {
+            List<MakerWeek> fixed = weeks("fixed-width", plain);
             summary("fixed-width", fixed);
             long better = IntStream.range(0, seeds).filter(i -> ours.get(i).perRisk() > fixed.get(i).perRisk()).count();
             System.out.println(line("both").put("seeds", seeds).put("oursBetterPerRisk", better));
         }
         return 0;
+    }
+
+    /** Markets share nothing and have clocks of their own, so they run side by side. */
+    private List<MakerWeek> weeks(String name, MakerSettings settings) {
+        return IntStream.range(firstSeed, firstSeed + seeds).parallel().mapToObj(seed -> week(name, seed, settings)).toList();
     }
 
     private MakerWeek week(String name, int seed, MakerSettings settings) {

@@ -66,7 +66,7 @@ final class ChainSurface {
                     .toList();
             if (!expiries.isEmpty()) {
                 surface = fit.fit(expiries);
-                told.clear();
+                told.values().forEach(Long2LongHashMap::clear);
             }
         }
     }

@@ -44,12 +44,12 @@ public final class Differences {
     /**
      * One line for each thing that differs.
      *
+     * @param last of {@link #lastPicture}
      * @param venue of {@link #ofVenue}
      * @param mirror knows the instruments' names
      */
-    public static List<String> between(Path recording, SortedMap<String, String> venue, VenueMirror mirror)
-            throws IOException {
-        SortedMap<String, String> recorded = ofPicture(lastPicture(recording), mirror);
+    public static List<String> between(Picture last, SortedMap<String, String> venue, VenueMirror mirror) {
+        SortedMap<String, String> recorded = ofPicture(last, mirror);
         TreeSet<String> all = new TreeSet<>(venue.keySet());
         all.addAll(recorded.keySet());
         List<String> differences = new ArrayList<>();
@@ -64,7 +64,7 @@ public final class Differences {
     }
 
     /** The last whole picture of a recording, null if there is none. */
-    private static Picture lastPicture(Path recording) throws IOException {
+    public static Picture lastPicture(Path recording) throws IOException {
         LastPicture last = new LastPicture();
         try {
             new RecordingReader().read(recording, last);
@@ -119,7 +119,7 @@ public final class Differences {
         }
     }
 
-    private static String symbol(VenueMirror mirror, int instrumentId) {
+    static String symbol(VenueMirror mirror, int instrumentId) {
         return mirror.listings()
                 .byId(instrumentId)
                 .map((InstrumentView instrument) -> instrument.spec.symbol())

@@ -50,7 +50,7 @@ final class Markouts {
     }
 
     private void noteFills(long timeNs, ChainValues chain) {
-        Map<Integer, Seen> now = new HashMap<>();
+        Map<Integer, Seen> now = HashMap.newHashMap(seen.size());
         for (MonthValues month : chain.months()) {
             for (int i = 0; i < month.size(); i++) {
                 int id = month.option(i).instrumentId();

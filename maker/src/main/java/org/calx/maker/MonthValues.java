@@ -51,12 +51,18 @@ final class MonthValues {
         for (int i = 0; i < size; i++) {
             Option option = month.options().get(i);
             double strike = option.strikeMicros() / MICROS;
-            double shift = settings.tactics().shift(month.expiry(), option.strikeMicros());
             double years = month.years(option);
             surfaces[i] = all.of(month, option);
-            volatilities[i] = surfaces[i].volatility(years, strike / forward, settings, shift);
-            double further = surfaces[i].volatility(years, FURTHER * strike / forward, settings, shift);
-            slopes[i] = (further - volatilities[i]) / LOG_FURTHER;
+            if (i > 0 && strike == strike(i - 1) && years == years(i - 1) && surfaces[i] == surfaces[i - 1]) {
+                // A call and its put are listed one after the other.
+                volatilities[i] = volatilities[i - 1];
+                slopes[i] = slopes[i - 1];
+            } else {
+                double shift = settings.tactics().shift(month.expiry(), option.strikeMicros());
+                volatilities[i] = surfaces[i].volatility(years, strike / forward, settings, shift);
+                double further = surfaces[i].volatility(years, FURTHER * strike / forward, settings, shift);
+                slopes[i] = (further - volatilities[i]) / LOG_FURTHER;
+            }
             OptionType type = option.isCall() ? OptionType.CALL : OptionType.PUT;
             columns.set(i, type, forward, strike, years, volatilities[i], 0);
         }

@@ -44,7 +44,7 @@ final class ProfitWatch {
         if (opening == null) {
             begin(picture);
         }
-        Map<Integer, Seen> now = new HashMap<>();
+        Map<Integer, Seen> now = HashMap.newHashMap(seen.size());
         for (MonthValues month : chain.months()) {
             double price = month.forward();
             Seen future = new Seen(price, 0, 0, price, 1, 0, 0, 0, month.month().holding());

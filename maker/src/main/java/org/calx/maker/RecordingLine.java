@@ -16,6 +16,9 @@ final class RecordingLine {
     /** So many digits always fit into a long. */
     private static final int SAFE_DIGITS = 18;
 
+    /** What Java makes of bytes that are no UTF-8. */
+    private static final char UNREADABLE = 0xFFFD;
+
     private static final byte[] TRUE = bytes("true");
 
     private final InputStream file;
@@ -105,7 +108,11 @@ final class RecordingLine {
 
     /** The whole line. */
     String text() {
-        return new String(bytes, start, end - start, StandardCharsets.UTF_8);
+        String text = new String(bytes, start, end - start, StandardCharsets.UTF_8);
+        if (text.indexOf(UNREADABLE) >= 0 && bytes(text).length != end - start) {
+            throw new IllegalArgumentException("a recording is text in UTF-8");
+        }
+        return text;
     }
 
     /** Whether it has another word. */

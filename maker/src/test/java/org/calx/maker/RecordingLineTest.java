@@ -63,6 +63,13 @@ class RecordingLineTest {
     }
 
     @Test
+    void anotherEncodingIsRefused() throws IOException {
+        RecordingLine line = new RecordingLine(new ByteArrayInputStream("rule".getBytes(StandardCharsets.UTF_16)));
+        line.next();
+        assertThatIllegalArgumentException().isThrownBy(line::text).withMessage("a recording is text in UTF-8");
+    }
+
+    @Test
     void aLineWithoutAnEndIsRefusedBeforeMemoryIsFull() {
         RecordingLine line = new RecordingLine(new ByteArrayInputStream(new byte[17 << 20]));
         assertThatIllegalArgumentException().isThrownBy(line::next).withMessageStartingWith("a line has fewer than");

@@ -11,9 +11,12 @@ import org.calx.maker.CalxVenue;
 import org.calx.maker.DecisionLog;
 import org.calx.maker.Desk;
 import org.calx.maker.DeskMonth;
+import org.calx.maker.Differences;
+import org.calx.maker.LaterFills;
 import org.calx.maker.Maker;
 import org.calx.maker.MakerSettings;
 import org.calx.maker.Pace;
+import org.calx.maker.Picture;
 import org.calx.maker.Picture.Month;
 import org.calx.model.ExerciseStyle;
 import org.calx.model.OptionType;
@@ -97,6 +100,22 @@ class MakerExerciseTest {
         // Six futures were bought a tick above the middle.
         assertThat(desk.today().hedgingMicros()).isEqualTo(-6 * 730 * 10_000L);
         assertThat(Math.abs(desk.today().tradesMicros() - tradesMicros)).isLessThan(1_000_000);
+    }
+
+    @Test
+    void whatTradesAfterTheLastPictureIsToldAsPositionOrderAndFill() {
+        buy(1);
+        Picture last = venue.take(0);
+        exchange.done(exchange.operator.submitOrder(OrderRequest.limit(OTHER, CALL, Side.BUY, 12, 2)));
+        VenueMirror later = new VenueMirror(Detail.ORDERS);
+        exchange.tell(later);
+        LaterFills fills = new LaterFills(later, GatewayVenue.TRADER_ACCOUNT, last.timeNs());
+        exchange.tell(fills);
+
+        assertThat(fills.lines()).singleElement().asString().startsWith("CALL fill: nothing in the recording, SELL 2 at 9 ticks");
+        assertThat(Differences.between(last, Differences.ofVenue(later, GatewayVenue.TRADER_ACCOUNT), later))
+                .hasSize(2)
+                .contains("CALL position: -1 in the recording, -3 at the venue");
     }
 
     @Test

@@ -2,6 +2,7 @@ package org.calx.app.maker;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -9,17 +10,24 @@ import java.util.SortedMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.calx.api.client.AeronEndpoint;
+import org.calx.api.client.AeronExchangeClient;
+import org.calx.api.client.EventFeed;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.config.MakerFile;
 import org.calx.app.operate.VenueAccess;
 import org.calx.app.operate.VenueConnection;
+import org.calx.cluster.ClientDriver;
 import org.calx.maker.Differences;
+import org.calx.maker.LaterFills;
+import org.calx.maker.Picture;
 import org.calx.maker.Venue;
 import org.calx.maker.VenueDoor;
 import org.calx.maker.VenueRefusal;
 import org.calx.operations.manual.OperatorClient;
 import org.calx.view.Detail;
+import org.calx.view.VenueMirror;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -31,6 +39,7 @@ public final class PanicMakerCommand implements Callable<Integer> {
 
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final int EVENTS_AT_ONCE = 512;
 
     @Option(names = "--config", required = true, paramLabel = "FILE", description = "The maker's configuration file.")
     private Path file;
@@ -53,11 +62,36 @@ public final class PanicMakerCommand implements Callable<Integer> {
             operator.finish();
             System.out.println("all orders of account " + config.account() + " are cancelled");
             Path last = ReplayMakerCommand.recordings(config.recordings()).getLast();
-            List<String> differences = Differences.between(last, venue, operator.venue());
+            Picture picture = Differences.lastPicture(last);
+            List<String> differences = Differences.between(picture, venue, operator.venue());
             differences.forEach(System.out::println);
-            System.out.println(differences.size() + " differences between " + last.getFileName() + " and the venue");
+            List<String> fills = picture == null ? List.of() : laterFills(config, operator.venue(), picture.timeNs());
+            fills.forEach(System.out::println);
+            System.out.println(differences.size() + fills.size() + " differences between " + last.getFileName() + " and the venue");
             return ExitCode.OK;
         }
+    }
+
+    /** Reads what the venue has recorded, up to what the mirror knows. */
+    private static List<String> laterFills(MakerFile config, VenueMirror mirror, long afterNs) {
+        LaterFills fills = new LaterFills(mirror, config.account(), afterNs);
+        try (ClientDriver driver = ClientDriver.start(config.idle())) {
+            AeronEndpoint endpoint = driver.endpoint(config.members(), config.host());
+            long first = AeronExchangeClient.firstRecordedEvent(endpoint, Duration.ofNanos(PATIENCE_NS));
+            try (EventFeed feed = AeronExchangeClient.feed(endpoint, first - 1)) {
+                long heardNs = System.nanoTime();
+                while (fills.lastSequence() < mirror.lastSequence()) {
+                    if (feed.poll(fills, EVENTS_AT_ONCE) > 0) {
+                        heardNs = System.nanoTime();
+                    } else if (System.nanoTime() - heardNs > PATIENCE_NS) {
+                        throw new UserError(ExitCode.FAILED, "fills are not compared: the venue's recording does not answer");
+                    } else {
+                        LockSupport.parkNanos(IDLE_NS);
+                    }
+                }
+            }
+        }
+        return fills.lines();
     }
 
     /** One that does not answer keeps nobody from cancelling at the others. */

@@ -1,7 +1,6 @@
 package org.calx.app.maker;
 
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -128,8 +127,6 @@ public final class ReplayMakerCommand implements Callable<Integer> {
     private <T> T read(Path recording, Reading<T> reading) throws IOException {
         try {
             return reading.of(recording);
-        } catch (CharacterCodingException e) {
-            throw new UserError(ExitCode.FAILED, recording + ": a recording is text in UTF-8", e);
         } catch (IllegalArgumentException e) {
             if (!changes.isEmpty() && e.getCause() instanceof WrongParameter wrong) {
                 throw new UserError(ExitCode.USAGE, "--set: " + wrong.getMessage(), e);
