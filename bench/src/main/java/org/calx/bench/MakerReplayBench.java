@@ -23,7 +23,9 @@ final class MakerReplayBench implements Callable<Integer> {
     /** The peer's exit code where its libraries are missing. */
     private static final int NOT_INSTALLED = 5;
 
-    @Option(names = "--rows", description = "Of others' orders in a made-up day, 53 bytes each on disk (default ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--rows",
+            description = "Of others' orders in a made-up day, 53 bytes each on disk (default ${DEFAULT-VALUE}).")
     private long rows = 100_000_000;
 
     @Option(names = "--seed", description = "Of that day (default ${DEFAULT-VALUE}).")
@@ -34,7 +36,10 @@ final class MakerReplayBench implements Callable<Integer> {
             description = "A recording with flow; if there is none, the made-up day is written here and kept.")
     private Path file;
 
-    @Option(names = "--python", paramLabel = "PROGRAM", description = "One that has hftbacktest (default ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--python",
+            paramLabel = "PROGRAM",
+            description = "One that has hftbacktest (default ${DEFAULT-VALUE}).")
     private String python = "python3";
 
     @Option(names = "--no-peer", description = "Leave hftbacktest out.")
@@ -83,7 +88,8 @@ final class MakerReplayBench implements Callable<Integer> {
                 .start();
         System.out.print(new String(peer.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
         if (peer.waitFor() == NOT_INSTALLED) {
-            System.err.println("bench: without hftbacktest; " + python + " -m pip install -r " + home.resolve("requirements.txt") + " brings it");
+            System.err.println("bench: without hftbacktest; " + python + " -m pip install -r "
+                    + home.resolve("requirements.txt") + " brings it");
             return 0;
         }
         return peer.exitValue() == 0 ? 0 : 1;

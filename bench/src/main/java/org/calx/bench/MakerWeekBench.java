@@ -39,7 +39,10 @@ final class MakerWeekBench implements Callable<Integer> {
     @Option(names = "--first-seed", description = "Of the first market (default ${DEFAULT-VALUE}).")
     private int firstSeed = 1;
 
-    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "A parameter of the market maker; those of its hedger hold for both.")
+    @Option(
+            names = "--set",
+            paramLabel = "KEY=VALUE",
+            description = "A parameter of the market maker; those of its hedger hold for both.")
     private Map<String, String> parameters = new HashMap<>();
 
     @Option(names = "--no-peer", description = "Leave the quotes of a fixed width out.")
@@ -73,13 +76,16 @@ final class MakerWeekBench implements Callable<Integer> {
                 parameters);
         Map<String, String> hedger = Parameters.of(tried);
         hedger.keySet().retainAll(HEDGER_KEYS);
-        MakerSettings plain = Parameters.change(MakerSettings.usual(usual.products()), hedger).withDistance(NO_INVENTORY, halfTicks, 0);
+        MakerSettings plain = Parameters.change(MakerSettings.usual(usual.products()), hedger)
+                .withDistance(NO_INVENTORY, halfTicks, 0);
         List<MakerWeek> ours = weeks("ours", tried);
         summary("ours", ours);
         if (!alone) {
             List<MakerWeek> fixed = weeks("fixed-width", plain);
             summary("fixed-width", fixed);
-            long better = IntStream.range(0, seeds).filter(i -> ours.get(i).perRisk() > fixed.get(i).perRisk()).count();
+            long better = IntStream.range(0, seeds)
+                    .filter(i -> ours.get(i).perRisk() > fixed.get(i).perRisk())
+                    .count();
             System.out.println(line("both").put("seeds", seeds).put("oursBetterPerRisk", better));
         }
         return 0;
@@ -87,7 +93,10 @@ final class MakerWeekBench implements Callable<Integer> {
 
     /** Markets share nothing and have clocks of their own, so they run side by side. */
     private List<MakerWeek> weeks(String name, MakerSettings settings) {
-        return IntStream.range(firstSeed, firstSeed + seeds).parallel().mapToObj(seed -> week(name, seed, settings)).toList();
+        return IntStream.range(firstSeed, firstSeed + seeds)
+                .parallel()
+                .mapToObj(seed -> week(name, seed, settings))
+                .toList();
     }
 
     private MakerWeek week(String name, int seed, MakerSettings settings) {
@@ -134,9 +143,14 @@ final class MakerWeekBench implements Callable<Integer> {
         parts.put("rest", DayProfit::restMicros);
         JsonLine line = new JsonLine();
         parts.forEach((name, part) -> {
-            double[] money = weeks.stream().flatMap(week -> week.days().stream()).mapToDouble(day -> part.applyAsLong(day) / MICROS).toArray();
+            double[] money = weeks.stream()
+                    .flatMap(week -> week.days().stream())
+                    .mapToDouble(day -> part.applyAsLong(day) / MICROS)
+                    .toArray();
             double mean = Arrays.stream(money).average().orElse(0);
-            double squares = Arrays.stream(money).map(each -> (each - mean) * (each - mean)).sum();
+            double squares = Arrays.stream(money)
+                    .map(each -> (each - mean) * (each - mean))
+                    .sum();
             line.put(name, new double[] {Math.rint(mean), Math.rint(Math.sqrt(squares / (money.length - 1)))});
         });
         return line;

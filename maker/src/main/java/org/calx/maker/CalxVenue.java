@@ -62,7 +62,8 @@ public final class CalxVenue implements Venue {
             mirrored.fill(trade.instrumentId(), -trade.aggressorSide().sign() * trade.quantityLots());
         } else if (event instanceof ExchangeEvent.QuoteGroupFrozen frozen
                 && frozen.accountId() == accountId
-                && ExchangeOrders.isOwn(mirror.accounts().get(accountId).quoteGroups().get(frozen.quoteGroup()))) {
+                && ExchangeOrders.isOwn(
+                        mirror.accounts().get(accountId).quoteGroups().get(frozen.quoteGroup()))) {
             mirrored.freezeUntil(frozen.untilNs());
         }
     }

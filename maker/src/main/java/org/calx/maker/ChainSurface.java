@@ -60,7 +60,8 @@ final class ChainSurface {
         if (!marks.equals(fittedTo)) {
             fittedTo = marks;
             List<ExpiryQuotes> expiries = smiles.stream()
-                    .filter(smile -> smile.years() >= LEAST_YEARS && smile.month().markMicros() > 0)
+                    .filter(smile ->
+                            smile.years() >= LEAST_YEARS && smile.month().markMicros() > 0)
                     .map(ChainSurface::quotes)
                     .filter(quotes -> quotes != null)
                     .toList();

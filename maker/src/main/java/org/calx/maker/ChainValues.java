@@ -12,8 +12,7 @@ import org.calx.pricing.vanilla.VanillaKernel;
 record ChainValues(List<MonthValues> months) {
 
     /** Values a picture. @param surfaces that have taken it in */
-    static ChainValues of(
-            Picture picture, Surfaces surfaces, MakerSettings settings, VanillaKernel kernel) {
+    static ChainValues of(Picture picture, Surfaces surfaces, MakerSettings settings, VanillaKernel kernel) {
         List<MonthValues> months = new ArrayList<>();
         for (Month month : picture.months()) {
             months.add(new MonthValues(month, surfaces, settings, kernel));

@@ -65,7 +65,8 @@ public record DeskMonth(
                 .map(day -> of(values, day.getValue(), day.getKey().equals(byDay.lastKey()), ownGreeks));
     }
 
-    private static DeskMonth of(MonthValues values, List<Integer> numbers, boolean hasFuture, Map<String, OwnGreek> ownGreeks) {
+    private static DeskMonth of(
+            MonthValues values, List<Integer> numbers, boolean hasFuture, Map<String, OwnGreek> ownGreeks) {
         Month month = values.month();
         long futureLots = hasFuture ? month.holding().lots() : 0;
         Map<String, Double> greeks = new LinkedHashMap<>();
@@ -113,8 +114,7 @@ public record DeskMonth(
     }
 
     private static Double implied(MonthValues month, int i, double forward, double price) {
-        double volatility = ImpliedVolatility.black76(
-                        month.type(i), forward, month.strike(i), month.years(i), price, 0)
+        double volatility = ImpliedVolatility.black76(month.type(i), forward, month.strike(i), month.years(i), price, 0)
                 .volatility();
         return volatility > 0 && Double.isFinite(volatility) ? volatility : null;
     }

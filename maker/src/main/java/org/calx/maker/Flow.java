@@ -63,6 +63,8 @@ public record Flow(Kind kind, long timeNs, int instrumentId, long id, Side side,
     }
 
     private static byte[][] words(Enum<?>... values) {
-        return Arrays.stream(values).map(value -> RecordingLine.bytes(value.name())).toArray(byte[][]::new);
+        return Arrays.stream(values)
+                .map(value -> RecordingLine.bytes(value.name()))
+                .toArray(byte[][]::new);
     }
 }

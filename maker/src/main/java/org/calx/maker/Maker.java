@@ -97,7 +97,8 @@ public final class Maker {
     }
 
     private int look(long nowNs) {
-        Picture picture = venue.take(nowNs - venue.heardNs()).with(venue.protection().state());
+        Picture picture =
+                venue.take(nowNs - venue.heardNs()).with(venue.protection().state());
         isFrozen = picture.protection().isFrozen();
         months = picture.months();
         seenTicks = new long[2 * months.size()];

@@ -73,7 +73,8 @@ public final class OwnGreek implements Sensitivity {
         return of(
                 month,
                 month.strike(i),
-                month.volatility(i), month.years(i),
+                month.volatility(i),
+                month.years(i),
                 month.option(i).isCall() ? 1 : -1,
                 greek -> greek.ofOption(month, i));
     }
@@ -84,7 +85,12 @@ public final class OwnGreek implements Sensitivity {
     }
 
     private double of(
-            MonthValues month, double strike, double volatility, double leftYears, double sign, ToDoubleFunction<Greek> greeks) {
+            MonthValues month,
+            double strike,
+            double volatility,
+            double leftYears,
+            double sign,
+            ToDoubleFunction<Greek> greeks) {
         Map<String, Object> terms = new HashMap<>();
         terms.put("forward", month.forward());
         terms.put("strike", strike);

@@ -55,12 +55,14 @@ public record Picture(
 
     /** The same with other vitals. */
     public Picture with(Vitals newVitals) {
-        return new Picture(timeNs, ageNs, businessDay, equityMicros, feesMicros, depositedMicros, months, newVitals, protection);
+        return new Picture(
+                timeNs, ageNs, businessDay, equityMicros, feesMicros, depositedMicros, months, newVitals, protection);
     }
 
     /** The same with another state of the protection. */
     public Picture with(Protection newProtection) {
-        return new Picture(timeNs, ageNs, businessDay, equityMicros, feesMicros, depositedMicros, months, vitals, newProtection);
+        return new Picture(
+                timeNs, ageNs, businessDay, equityMicros, feesMicros, depositedMicros, months, vitals, newProtection);
     }
 
     /**
@@ -109,12 +111,17 @@ public record Picture(
 
         /** When one of its options ends. */
         Expiry expiry(Option option) {
-            return option.exercise().isNone() ? expiry : new Expiry(expiry.product(), option.exercise().lastDay());
+            return option.exercise().isNone()
+                    ? expiry
+                    : new Expiry(expiry.product(), option.exercise().lastDay());
         }
 
         /** Its name for options that end with it, and for others such as {@code H100-2027-02-26/2027-01-29}: with their own last day. */
         String name(Option option) {
-            return expiry.name() + (option.exercise().isNone() ? "" : "/" + LocalDate.ofEpochDay(option.exercise().lastDay()));
+            return expiry.name()
+                    + (option.exercise().isNone()
+                            ? ""
+                            : "/" + LocalDate.ofEpochDay(option.exercise().lastDay()));
         }
 
         /** The same market with other positions and orders. */
@@ -169,7 +176,18 @@ public record Picture(
                 Holding holding,
                 Quote bid,
                 Quote ask) {
-            this(instrumentId, isCall, strikeMicros, markMicros, bidTicks, askTicks, holding, bid, ask, Owed.NOTHING, Exercise.NONE);
+            this(
+                    instrumentId,
+                    isCall,
+                    strikeMicros,
+                    markMicros,
+                    bidTicks,
+                    askTicks,
+                    holding,
+                    bid,
+                    ask,
+                    Owed.NOTHING,
+                    Exercise.NONE);
         }
     }
 

@@ -117,7 +117,13 @@ final class PictureText {
                 option.ask().lots(),
                 option.ask().isBusy());
         if (!option.exercise().isNone()) {
-            return join(line, owed.lots(), owed.spreadTicks(), owed.spreadBps(), option.exercise().lastDay(), option.exercise().years());
+            return join(
+                    line,
+                    owed.lots(),
+                    owed.spreadTicks(),
+                    owed.spreadBps(),
+                    option.exercise().lastDay(),
+                    option.exercise().years());
         }
         return owed.lots() == 0 ? line : join(line, owed.lots(), owed.spreadTicks(), owed.spreadBps());
     }

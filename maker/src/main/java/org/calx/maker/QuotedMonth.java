@@ -62,7 +62,9 @@ final class QuotedMonth {
                     owedLots[i],
                     settings.tactics().ladder().lots(values.values().delta(i), quoteLots));
         }
-        owedOptions = IntStream.range(0, owedLots.length).filter(i -> owedLots[i] != 0).toArray();
+        owedOptions = IntStream.range(0, owedLots.length)
+                .filter(i -> owedLots[i] != 0)
+                .toArray();
     }
 
     /** Sets how far an option's quotes stand from its value, volatility points before {@link #widening}, which must be known by now. */

@@ -92,7 +92,8 @@ final class QuotedSide {
             long quoteLots = allowedLots[i];
             long distance = Math.abs(tooFar);
             // Most rows of a tick that are not left alone have a quote at another price.
-            boolean hasMoved = (quoteLots - 1 | lots[i] - 1 | priceTicks - 1) >= 0 && (tooFar | slackTicks - tooFar) < 0;
+            boolean hasMoved =
+                    (quoteLots - 1 | lots[i] - 1 | priceTicks - 1) >= 0 && (tooFar | slackTicks - tooFar) < 0;
             if (!hasMoved) {
                 distance = distance(i, priceTicks, 0, slackTicks);
                 quoteLots = lots(i, priceTicks, distance);

@@ -130,7 +130,8 @@ public final class Strategy {
     public Desk desk() {
         return new Desk(
                 Arrays.stream(months)
-                        .flatMap(month -> DeskMonth.of(month.values, settings.tactics().greeks()))
+                        .flatMap(month ->
+                                DeskMonth.of(month.values, settings.tactics().greeks()))
                         .toList(),
                 Desk.gauges(settings, limits, figures),
                 figures.cells(),

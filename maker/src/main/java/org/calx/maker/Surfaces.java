@@ -26,7 +26,9 @@ final class Surfaces {
             List<Option> withMonth = new ArrayList<>();
             List<Option> exercised = new ArrayList<>();
             month.options().forEach(option -> (option.exercise().isNone() ? withMonth : exercised).add(option));
-            ofProducts.computeIfAbsent(month.productId(), _ -> new ArrayList<>()).add(new Smile(month, month.years(), withMonth));
+            ofProducts
+                    .computeIfAbsent(month.productId(), _ -> new ArrayList<>())
+                    .add(new Smile(month, month.years(), withMonth));
             if (!exercised.isEmpty()) {
                 ChainSurface known = byFuture.get(month.instrumentId());
                 ChainSurface surface = known == null ? new ChainSurface() : known;
@@ -34,7 +36,8 @@ final class Surfaces {
                 ofFutures.put(month.instrumentId(), surface);
             }
         }
-        ofProducts.forEach((product, smiles) -> byProduct.computeIfAbsent(product, _ -> new ChainSurface()).update(smiles));
+        ofProducts.forEach((product, smiles) ->
+                byProduct.computeIfAbsent(product, _ -> new ChainSurface()).update(smiles));
         byFuture = ofFutures;
     }
 

@@ -46,7 +46,9 @@ public record VegaBuckets(boolean isOn, double monthCorrelation, List<Double> de
         double[] held = new double[numbers.size()];
         for (Member member : members) {
             int number = numbers.get(member.bucket());
-            turnover[number] += member.quotedVega() / unit / optionsOfDay.get(member.bucket().lastDay());
+            turnover[number] += member.quotedVega()
+                    / unit
+                    / optionsOfDay.get(member.bucket().lastDay());
             held[number] += member.month().values.option(member.i()).holding().lots() * (member.vega() / unit);
         }
         VegaSkew skew = new VegaSkew(settings.inventory(), correlation(List.copyOf(numbers.keySet())), turnover, held);

@@ -30,7 +30,17 @@ class ExerciseTest {
         List<Option> options = new ArrayList<>(isAlone ? List.of() : month.options());
         Quote none = new Quote(0, 0, 0, false);
         options.add(new Option(
-                CALL, true, 2_500_000, 159_407, Month.NO_PRICE, Month.NO_PRICE, new Holding(heldLots, 0), none, none, Owed.NOTHING, new Exercise(Chain.DAY + 15, 0.04)));
+                CALL,
+                true,
+                2_500_000,
+                159_407,
+                Month.NO_PRICE,
+                Month.NO_PRICE,
+                new Holding(heldLots, 0),
+                none,
+                none,
+                Owed.NOTHING,
+                new Exercise(Chain.DAY + 15, 0.04)));
         return new Picture(0, 0, Chain.DAY, 0, 0, 0, List.of(month.with(options)));
     }
 
@@ -40,7 +50,8 @@ class ExerciseTest {
 
         assertThat(Chain.quotes(decisions, CALL)).containsExactly("BUY 10 at 14", "SELL 10 at 18");
         assertThat(decisions).containsAll(new Strategy(SETTINGS).decide(new Chain().picture()));
-        assertThat(Chain.quotes(new Strategy(SETTINGS).decide(picture(0, true)), CALL)).containsExactly("BUY 10 at 14", "SELL 10 at 18");
+        assertThat(Chain.quotes(new Strategy(SETTINGS).decide(picture(0, true)), CALL))
+                .containsExactly("BUY 10 at 14", "SELL 10 at 18");
     }
 
     /** 100 lots are 53.19 of delta, of which half the band of 3 may stay. */

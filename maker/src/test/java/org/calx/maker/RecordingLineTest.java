@@ -40,7 +40,9 @@ class RecordingLineTest {
             while (line.next()) {
                 lines.add(line.text());
             }
-            assertThat(lines).as("seed %d", seed).isEqualTo(text.toString().lines().toList());
+            assertThat(lines)
+                    .as("seed %d", seed)
+                    .isEqualTo(text.toString().lines().toList());
         }
     }
 
@@ -56,7 +58,9 @@ class RecordingLineTest {
             RecordingLine line = open(number + tail + " 7");
             line.next();
             if (number.bitLength() < Long.SIZE && tail.isEmpty()) {
-                assertThat(List.of(line.whole(), line.whole())).as("seed %d", seed).containsExactly(number.longValueExact(), 7L);
+                assertThat(List.of(line.whole(), line.whole()))
+                        .as("seed %d", seed)
+                        .containsExactly(number.longValueExact(), 7L);
             }
             assertThatIllegalArgumentException().as("seed %d", seed).isThrownBy(line::whole);
         }

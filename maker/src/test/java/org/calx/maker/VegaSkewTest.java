@@ -40,8 +40,12 @@ class VegaSkewTest {
                     int x = mostFirst + first;
                     int y = mostSecond + second;
                     double[] exact = {distance(value, x, y, option, 1), distance(value, x, y, option, -1)};
-                    double[] closed = {skew.bid(option.bucket(), option.vega()), skew.ask(option.bucket(), option.vega())};
-                    assertThat(closed).as("%s with %d and %d held", option, first, second).containsExactly(exact, within(0.01));
+                    double[] closed = {
+                        skew.bid(option.bucket(), option.vega()), skew.ask(option.bucket(), option.vega())
+                    };
+                    assertThat(closed)
+                            .as("%s with %d and %d held", option, first, second)
+                            .containsExactly(exact, within(0.01));
                 }
             }
         }
@@ -64,7 +68,8 @@ class VegaSkewTest {
                 for (int y = 0; y < value[0].length; y++) {
                     double first = x - mostFirst;
                     double second = y - mostSecond;
-                    double variance = MODEL.deviation() * MODEL.deviation()
+                    double variance = MODEL.deviation()
+                            * MODEL.deviation()
                             * (first * first + 2 * correlation * first * second + second * second);
                     double rate = gains(value, x, y, options) - MODEL.riskAversion() / 2 * variance;
                     before[x][y] = value[x][y] + stepSeconds * rate;
@@ -80,7 +85,9 @@ class VegaSkewTest {
         double sum = 0;
         for (Traded option : options) {
             for (int sign = -1; sign <= 1; sign += 2) {
-                double trades = option.share() * MODEL.intensity() * Math.exp(-MODEL.decay() * distance(value, x, y, option, sign));
+                double trades = option.share()
+                        * MODEL.intensity()
+                        * Math.exp(-MODEL.decay() * distance(value, x, y, option, sign));
                 sum += Double.isNaN(trades) ? 0 : trades * option.vega() / MODEL.decay();
             }
         }
@@ -103,10 +110,13 @@ class VegaSkewTest {
                 "buckets.deltas=0.5",
                 "buckets.delta-correlation=" + correlation,
                 "inventory.volatility-deviation=1");
-        return new Strategy(settings).decide(chain.picture()).stream()
-                .filter(decision -> decision instanceof Decision.Place place && place.instrumentId() == 6 && place.side().sign() > 0)
-                .mapToLong(decision -> ((Decision.Place) decision).priceTicks())
-                .findFirst()
-                .orElseThrow();
+        return new Strategy(settings)
+                .decide(chain.picture()).stream()
+                        .filter(decision -> decision instanceof Decision.Place place
+                                && place.instrumentId() == 6
+                                && place.side().sign() > 0)
+                        .mapToLong(decision -> ((Decision.Place) decision).priceTicks())
+                        .findFirst()
+                        .orElseThrow();
     }
 }

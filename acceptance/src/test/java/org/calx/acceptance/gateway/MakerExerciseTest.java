@@ -46,13 +46,31 @@ class MakerExerciseTest {
     void begin() {
         exchange.listOptions();
         exchange.done(exchange.operator.listFutureOption(
-                CALL, 1, OptionType.CALL, 2_500_000, ExerciseStyle.AMERICAN, GatewayVenue.FIRST_DAY + 4, 60_000, "CALL"));
+                CALL,
+                1,
+                OptionType.CALL,
+                2_500_000,
+                ExerciseStyle.AMERICAN,
+                GatewayVenue.FIRST_DAY + 4,
+                60_000,
+                "CALL"));
         exchange.done(exchange.operator.setRiskArray(CALL, 1, new long[16]));
         ExchangeClient client = exchange.participant(UnaryOperator.identity(), UnaryOperator.identity());
         client.addReader(mirror);
         List<String> products = List.of("H100");
-        venue = new CalxVenue(client, mirror, GatewayVenue.TRADER_ACCOUNT, products, new QuoteGroupLimits(HOUR_NS, HOUR_NS, 8, 0, 0, 0));
-        maker = new Maker(MakerSettings.usual(products), List.of(), venue, new Pace(1, 0), DecisionLog.NONE, each -> told.add(each.text()));
+        venue = new CalxVenue(
+                client,
+                mirror,
+                GatewayVenue.TRADER_ACCOUNT,
+                products,
+                new QuoteGroupLimits(HOUR_NS, HOUR_NS, 8, 0, 0, 0));
+        maker = new Maker(
+                MakerSettings.usual(products),
+                List.of(),
+                venue,
+                new Pace(1, 0),
+                DecisionLog.NONE,
+                each -> told.add(each.text()));
         work();
     }
 
@@ -112,7 +130,10 @@ class MakerExerciseTest {
         LaterFills fills = new LaterFills(later, GatewayVenue.TRADER_ACCOUNT, last.timeNs());
         exchange.tell(fills);
 
-        assertThat(fills.lines()).singleElement().asString().startsWith("CALL fill: nothing in the recording, SELL 2 at 9 ticks");
+        assertThat(fills.lines())
+                .singleElement()
+                .asString()
+                .startsWith("CALL fill: nothing in the recording, SELL 2 at 9 ticks");
         assertThat(Differences.between(last, Differences.ofVenue(later, GatewayVenue.TRADER_ACCOUNT), later))
                 .hasSize(2)
                 .contains("CALL position: -1 in the recording, -3 at the venue");
@@ -128,7 +149,12 @@ class MakerExerciseTest {
         assertThat(quotes()).isZero();
         assertThat(told).containsExactly("protection freezes the quotes");
 
-        int group = mirror.accounts().get(GatewayVenue.TRADER_ACCOUNT).quoteGroups().keySet().iterator().next();
+        int group = mirror.accounts()
+                .get(GatewayVenue.TRADER_ACCOUNT)
+                .quoteGroups()
+                .keySet()
+                .iterator()
+                .next();
         exchange.done(exchange.operator.resetQuoteGroup(GatewayVenue.TRADER_ACCOUNT, group));
         work();
         assertThat(quotes()).isEqualTo(6);

@@ -17,7 +17,8 @@ import org.calx.maker.WrongParameter;
 /** The part of a maker's file that its trader may change while it works: handed to {@link Parameters} as texts by keys. */
 final class MakerParameters {
     private static final Set<String> NAMED = Set.of("limits", "shifts", "events");
-    private static final Set<String> SECTIONS = Set.of("inventory", "adverse", "ladder", "buckets", "grid", "proposals", "greeks");
+    private static final Set<String> SECTIONS =
+            Set.of("inventory", "adverse", "ladder", "buckets", "grid", "proposals", "greeks");
 
     /** Those at the top of the file. */
     static final Set<String> KEYS = Stream.of(

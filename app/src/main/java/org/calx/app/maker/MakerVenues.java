@@ -38,9 +38,7 @@ final class MakerVenues implements AutoCloseable {
 
     /** A connection that has sent nothing. @param standsBy whether it waits until no other process works as its sender */
     Connected connect(boolean standsBy) {
-        return config.elsewhere()
-                .map(this::connectElsewhere)
-                .orElseGet(() -> connectHere(standsBy));
+        return config.elsewhere().map(this::connectElsewhere).orElseGet(() -> connectHere(standsBy));
     }
 
     private Connected connectElsewhere(VenueDoor door) {

@@ -67,7 +67,8 @@ public final class PanicMakerCommand implements Callable<Integer> {
             differences.forEach(System.out::println);
             List<String> fills = picture == null ? List.of() : laterFills(config, operator.venue(), picture.timeNs());
             fills.forEach(System.out::println);
-            System.out.println(differences.size() + fills.size() + " differences between " + last.getFileName() + " and the venue");
+            System.out.println(differences.size() + fills.size() + " differences between " + last.getFileName()
+                    + " and the venue");
             return ExitCode.OK;
         }
     }
@@ -84,7 +85,8 @@ public final class PanicMakerCommand implements Callable<Integer> {
                     if (feed.poll(fills, EVENTS_AT_ONCE) > 0) {
                         heardNs = System.nanoTime();
                     } else if (System.nanoTime() - heardNs > PATIENCE_NS) {
-                        throw new UserError(ExitCode.FAILED, "fills are not compared: the venue's recording does not answer");
+                        throw new UserError(
+                                ExitCode.FAILED, "fills are not compared: the venue's recording does not answer");
                     } else {
                         LockSupport.parkNanos(IDLE_NS);
                     }

@@ -94,7 +94,15 @@ public final class MadeUpDay {
         months.forEach(month -> month.walk(LOOK_YEARS, looks % LOOKS_A_MARK == 0, random));
         writeFlow();
         recording.add(
-                new Picture(timeNs, 0, 0, 0, 0, 0, months.stream().map(OthersMonth::seen).toList()), List.of());
+                new Picture(
+                        timeNs,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        months.stream().map(OthersMonth::seen).toList()),
+                List.of());
         flow.add(new Flow(Kind.SENT, timeNs, 0, ++looks, Side.BUY, 0, 0));
         arrivalNs = timeNs + random.nextLong(LEAST_LATENCY_NS, MOST_LATENCY_NS);
     }

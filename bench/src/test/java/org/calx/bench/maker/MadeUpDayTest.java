@@ -17,11 +17,14 @@ class MadeUpDayTest {
         Path file = folder.resolve("day.txt");
         MadeUpDay.write(file, 30_000, 1);
 
-        FillReport report = FillReplay.of(file, Map.of("least-half-ticks", "1", "inventory.decay", "100", "hedge-cost", "0"), 0);
+        FillReport report =
+                FillReplay.of(file, Map.of("least-half-ticks", "1", "inventory.decay", "100", "hedge-cost", "0"), 0);
 
         assertThat(report.flowRows())
                 .isGreaterThan(30_000)
-                .isEqualTo(Files.readAllLines(file).stream().filter(line -> line.startsWith("f ")).count());
+                .isEqualTo(Files.readAllLines(file).stream()
+                        .filter(line -> line.startsWith("f "))
+                        .count());
         assertThat(report.medianLatencyNs()).isBetween(200_000L, 2_000_000L);
         assertThat(report.total().replayedLots()).isPositive();
     }

@@ -67,7 +67,12 @@ public final class FillReplay implements RecordingReader.Listener {
             rows.add(replay.row(name + " future", month, month.instrumentId(), month.markMicros()));
         }
         return new FillReport(
-                rows, replay.flowRows, replay.orders.count(), latenciesNs.length, latenciesNs[latenciesNs.length / 2], latenciesNs[latenciesNs.length - 1]);
+                rows,
+                replay.flowRows,
+                replay.orders.count(),
+                latenciesNs.length,
+                latenciesNs[latenciesNs.length / 2],
+                latenciesNs[latenciesNs.length - 1]);
     }
 
     private FillReport.Row row(String name, Month month, int instrumentId, long markMicros) {
@@ -147,9 +152,7 @@ public final class FillReplay implements RecordingReader.Listener {
             months.add(month.with(
                     holding(id, month.holding()),
                     month.isBusy() || isBusy(id),
-                    month.options().stream()
-                            .map(this::replayed)
-                            .toList()));
+                    month.options().stream().map(this::replayed).toList()));
         }
         long equityMicros = recorded.equityMicros();
         for (Month month : lastSeen.values()) {

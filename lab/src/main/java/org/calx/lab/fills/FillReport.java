@@ -14,7 +14,8 @@ import java.util.Locale;
  * @param commands that were answered live
  * @param medianLatencyNs from the last event that a decision had seen to its command in the log
  */
-public record FillReport(List<Row> rows, long flowRows, long orders, int commands, long medianLatencyNs, long mostLatencyNs) {
+public record FillReport(
+        List<Row> rows, long flowRows, long orders, int commands, long medianLatencyNs, long mostLatencyNs) {
     private static final String COLUMNS = "%-26s %10s %10s %10s %14s %14s";
     private static final double NS_PER_MS = 1e6;
 

@@ -18,7 +18,12 @@ import org.calx.lab.demo.DemoGuests;
  * @param makerLink opens the page of the maker of options, if it has one
  */
 record DemoBanner(
-        String url, Map<String, String> secrets, DemoSettings settings, Path serviceKey, Optional<String> symbol, Optional<String> makerLink) {
+        String url,
+        Map<String, String> secrets,
+        DemoSettings settings,
+        Path serviceKey,
+        Optional<String> symbol,
+        Optional<String> makerLink) {
 
     void print(PrintStream out) {
         out.println("listening " + url);
@@ -36,7 +41,8 @@ record DemoBanner(
             out.println();
             out.println("    " + serviceKey.toAbsolutePath());
             out.println();
-            makerLink.ifPresent(link -> out.printf("To watch and steer the market maker of options, open%n%n    %s%n%n", link));
+            makerLink.ifPresent(
+                    link -> out.printf("To watch and steer the market maker of options, open%n%n    %s%n%n", link));
         } else {
             out.println("The web page is not built: it needs Node 20.19 or newer. The API is there.");
         }

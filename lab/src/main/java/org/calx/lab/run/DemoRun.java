@@ -83,7 +83,11 @@ public final class DemoRun {
         new SecureRandom().nextBytes(token);
         try {
             return TraderPage.start(
-                    "127.0.0.1", 0, HexFormat.of().formatHex(token), settings.webPage().get(), Map.of("", all.makerDesk()));
+                    "127.0.0.1",
+                    0,
+                    HexFormat.of().formatHex(token),
+                    settings.webPage().get(),
+                    Map.of("", all.makerDesk()));
         } catch (IOException e) {
             System.err.println("calx: the market maker has no page: " + e.getMessage());
             return null;

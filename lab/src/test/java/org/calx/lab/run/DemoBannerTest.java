@@ -62,7 +62,13 @@ class DemoBannerTest {
         DemoSettings settings =
                 new DemoSettings(Path.of("data"), 8080, webPage, ReferencePrices::builtIn, DemoConfig.DEFAULT);
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
-        new DemoBanner(URL, SECRETS, settings, Path.of("data", "service.pem"), Optional.empty(), webPage.map(_ -> MAKER_LINK))
+        new DemoBanner(
+                        URL,
+                        SECRETS,
+                        settings,
+                        Path.of("data", "service.pem"),
+                        Optional.empty(),
+                        webPage.map(_ -> MAKER_LINK))
                 .print(new PrintStream(printed, true, StandardCharsets.UTF_8));
         return printed.toString(StandardCharsets.UTF_8).lines().toList();
     }

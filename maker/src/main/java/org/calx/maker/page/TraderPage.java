@@ -123,8 +123,7 @@ public final class TraderPage implements AutoCloseable {
         }
         String given = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
         if (!MessageDigest.isEqual(
-                given.getBytes(StandardCharsets.UTF_8),
-                ("Bearer " + token).getBytes(StandardCharsets.UTF_8))) {
+                given.getBytes(StandardCharsets.UTF_8), ("Bearer " + token).getBytes(StandardCharsets.UTF_8))) {
             return Reply.text(401, "the header Authorization must be Bearer and the page.token of the maker's file");
         }
         return isChange ? change(exchange) : desks();
@@ -154,9 +153,7 @@ public final class TraderPage implements AutoCloseable {
         if (desk == null) {
             return Reply.text(
                     404,
-                    desks.containsKey("")
-                            ? "the only venue has no name"
-                            : "?venue= must be one of " + desks.keySet());
+                    desks.containsKey("") ? "the only venue has no name" : "?venue= must be one of " + desks.keySet());
         }
         byte[] body = exchange.getRequestBody().readNBytes(MOST_BODY_BYTES + 1);
         if (body.length > MOST_BODY_BYTES) {

@@ -25,7 +25,8 @@ class TraderPageTest {
     Path folder;
 
     private final HttpClient client = HttpClient.newHttpClient();
-    private final TraderDesk desk = new TraderDesk(MakerSettings.usual(List.of("H100")), List.of(), Optional.empty(), Map::of, _ -> {});
+    private final TraderDesk desk =
+            new TraderDesk(MakerSettings.usual(List.of("H100")), List.of(), Optional.empty(), Map::of, _ -> {});
     private TraderPage page;
 
     @BeforeEach
