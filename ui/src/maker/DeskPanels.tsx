@@ -14,7 +14,11 @@ import { useTexts } from './useTexts';
 export function DeskPanels({ desk, venue }: { desk: Desk; venue: VenueDesk }) {
   const { texts, word } = useTexts();
   const [name, setName] = useState('');
-  const month = desk.months.find((each) => each.name === name) ?? desk.months[0];
+  // The nearest month may be so close to its end that it has no smile left.
+  const month =
+    desk.months.find((each) => each.name === name) ??
+    desk.months.find((each) => each.options.some(({ marked }) => marked !== null)) ??
+    desk.months[0];
   const flags = [
     ...desk.limits.filter(({ broken }) => broken).map((limit) => `${texts.broken}: ${word(limit.name)}`),
     ...desk.rules.map((rule) => `${texts.rule}: ${rule}`),

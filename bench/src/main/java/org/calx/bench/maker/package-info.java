@@ -1,2 +1,2 @@
-/** A chain of options for the market maker, and what its quotes are encoded into. */
+/** What the market maker is measured on: a chain of options, a made-up day of orders, and weeks of the demo's market. */
 package org.calx.bench.maker;
