@@ -1,7 +1,8 @@
 export const en = {
   title: 'Market maker',
   token: 'Token',
-  tokenHint: 'The page.token of the maker’s configuration file.',
+  tokenHint:
+    'The page.token of the maker’s configuration file. For the demo’s maker, open the link that the demo has printed.',
   wrongToken: 'The maker does not know this token.',
   signIn: 'Open',
   signOut: 'Sign out',
@@ -92,6 +93,7 @@ export const en = {
     age: 'Age of data, ms',
     'round-trip': 'Round trip, ms',
     reply: 'Reply missing, ms',
+    protection: 'Protection of quotes, %',
     warn: 'Warn',
     'stop-side': 'Stop one side',
     'stop-bids': 'Stop bids',

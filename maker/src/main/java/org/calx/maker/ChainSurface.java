@@ -1,7 +1,10 @@
 package org.calx.maker;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import org.agrona.collections.Long2LongHashMap;
 import org.calx.maker.Picture.Month;
 import org.calx.maker.Picture.Option;
 import org.calx.pricing.OptionType;
@@ -29,28 +32,42 @@ final class ChainSurface {
 
     private static final double USUAL_VOLATILITY = 0.6;
 
+    /** The bits of no volatility. */
+    private static final long UNTOLD = -1;
+
+    private static final int MOST_TOLD_TIMES = 64;
+    private static final int MOST_TOLD_STRIKES = 1 << 14;
+
     private final EssviFit fit = new EssviFit();
+
+    /** What the present surface has told, by years and by the bits of a strike: forwards come back to where they were, and calls and puts share strikes. */
+    private final Map<Double, Long2LongHashMap> told = new HashMap<>();
 
     private List<Long> fittedTo = List.of();
     private VolatilitySurface surface;
 
-    /** Takes in the marks of a product's months. */
-    void update(List<Month> months) {
+    /** Options on one future that end together. @param years of variance that are left to them */
+    record Smile(Month month, double years, List<Option> options) {}
+
+    /** Takes in the marks of all its smiles. */
+    void update(List<Smile> smiles) {
         List<Long> marks = new ArrayList<>();
-        for (Month month : months) {
-            marks.add((long) month.instrumentId());
-            marks.add(month.markMicros());
-            month.options().forEach(option -> marks.add(option.markMicros()));
+        for (Smile smile : smiles) {
+            marks.add((long) smile.month().instrumentId());
+            marks.add(smile.month().markMicros());
+            smile.options().forEach(option -> marks.add(option.markMicros()));
         }
         if (!marks.equals(fittedTo)) {
             fittedTo = marks;
-            List<ExpiryQuotes> expiries = months.stream()
-                    .filter(month -> month.years() >= LEAST_YEARS && month.markMicros() > 0)
+            List<ExpiryQuotes> expiries = smiles.stream()
+                    .filter(smile ->
+                            smile.years() >= LEAST_YEARS && smile.month().markMicros() > 0)
                     .map(ChainSurface::quotes)
                     .filter(quotes -> quotes != null)
                     .toList();
             if (!expiries.isEmpty()) {
                 surface = fit.fit(expiries);
+                told.values().forEach(Long2LongHashMap::clear);
             }
         }
     }
@@ -61,9 +78,10 @@ final class ChainSurface {
     }
 
     /** Null if no option has time value. */
-    private static ExpiryQuotes quotes(Month month) {
+    private static ExpiryQuotes quotes(Smile smile) {
+        Month month = smile.month();
         List<ChainQuote> quotes = new ArrayList<>();
-        for (Option option : month.options()) {
+        for (Option option : smile.options()) {
             double strike = (double) option.strikeMicros() / month.markMicros();
             double price = (double) option.markMicros() / month.markMicros();
             double payoff = Math.max(0, option.isCall() ? 1 - strike : strike - 1);
@@ -73,12 +91,24 @@ final class ChainSurface {
                 quotes.add(new ChainQuote(type, strike, price - MARK_WIDTH / 2, price + MARK_WIDTH / 2));
             }
         }
-        return quotes.isEmpty() ? null : new ExpiryQuotes(month.years(), 1, quotes);
+        return quotes.isEmpty() ? null : new ExpiryQuotes(smile.years(), 1, quotes);
     }
 
     /** The volatility at a strike over the forward, before shifts; without a surface a usual one. */
     double fitted(double years, double strike) {
-        return isFitted() ? surface.volatility(Math.max(years, surface.expiryYears(0)), strike) : USUAL_VOLATILITY;
+        if (!isFitted()) {
+            return USUAL_VOLATILITY;
+        }
+        Long2LongHashMap smile = told.computeIfAbsent(years, _ -> new Long2LongHashMap(UNTOLD));
+        long bits = smile.get(Double.doubleToRawLongBits(strike));
+        if (bits == UNTOLD) {
+            bits = Double.doubleToRawLongBits(surface.volatility(Math.max(years, surface.expiryYears(0)), strike));
+            smile.put(Double.doubleToRawLongBits(strike), bits);
+            if (told.size() > MOST_TOLD_TIMES || smile.size() > MOST_TOLD_STRIKES) {
+                told.clear();
+            }
+        }
+        return Double.longBitsToDouble(bits);
     }
 
     /** The same with the trader's shifts. @param strikeShift of this strike alone */

@@ -1,8 +1,6 @@
 package org.calx.maker;
 
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,12 +44,12 @@ public final class Differences {
     /**
      * One line for each thing that differs.
      *
+     * @param last of {@link #lastPicture}
      * @param venue of {@link #ofVenue}
      * @param mirror knows the instruments' names
      */
-    public static List<String> between(Path recording, SortedMap<String, String> venue, VenueMirror mirror)
-            throws IOException {
-        SortedMap<String, String> recorded = ofPicture(lastPicture(recording), mirror);
+    public static List<String> between(Picture last, SortedMap<String, String> venue, VenueMirror mirror) {
+        SortedMap<String, String> recorded = ofPicture(last, mirror);
         TreeSet<String> all = new TreeSet<>(venue.keySet());
         all.addAll(recorded.keySet());
         List<String> differences = new ArrayList<>();
@@ -66,21 +64,33 @@ public final class Differences {
     }
 
     /** The last whole picture of a recording, null if there is none. */
-    private static Picture lastPicture(Path recording) throws IOException {
-        PictureText text = new PictureText();
-        Picture last = null;
-        try (BufferedReader file = Files.newBufferedReader(recording)) {
-            file.readLine();
-            for (String line = file.readLine(); line != null; line = file.readLine()) {
-                if (Recording.isOfPicture(line)) {
-                    Picture picture = text.read(line);
-                    last = picture == null ? last : picture;
-                }
-            }
+    public static Picture lastPicture(Path recording) throws IOException {
+        LastPicture last = new LastPicture();
+        try {
+            new RecordingReader().read(recording, last);
         } catch (IllegalArgumentException _) {
-            // A torn last line; what came before counts.
+            // What came before the damage counts.
         }
-        return last;
+        return last.picture;
+    }
+
+    private static final class LastPicture implements RecordingReader.Listener {
+        private Picture picture;
+
+        @Override
+        public void begin(MakerSettings settings, List<Rule> rules) {
+            // They tell no position.
+        }
+
+        @Override
+        public void change(MakerSettings settings) {
+            // Nor do these.
+        }
+
+        @Override
+        public void picture(Picture next) {
+            picture = next;
+        }
     }
 
     private static SortedMap<String, String> ofPicture(Picture picture, VenueMirror mirror) {
@@ -109,7 +119,7 @@ public final class Differences {
         }
     }
 
-    private static String symbol(VenueMirror mirror, int instrumentId) {
+    static String symbol(VenueMirror mirror, int instrumentId) {
         return mirror.listings()
                 .byId(instrumentId)
                 .map((InstrumentView instrument) -> instrument.spec.symbol())

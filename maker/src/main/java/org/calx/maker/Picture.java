@@ -1,5 +1,6 @@
 package org.calx.maker;
 
+import java.time.LocalDate;
 import java.util.List;
 
 /**
@@ -21,9 +22,23 @@ public record Picture(
         long feesMicros,
         long depositedMicros,
         List<Month> months,
-        Vitals vitals) {
+        Vitals vitals,
+        Protection protection) {
     public Picture {
         months = List.copyOf(months);
+    }
+
+    /** One whose quotes have not traded. */
+    public Picture(
+            long timeNs,
+            long ageNs,
+            int businessDay,
+            long equityMicros,
+            long feesMicros,
+            long depositedMicros,
+            List<Month> months,
+            Vitals vitals) {
+        this(timeNs, ageNs, businessDay, equityMicros, feesMicros, depositedMicros, months, vitals, Protection.UNUSED);
     }
 
     /** One without vitals. */
@@ -40,7 +55,14 @@ public record Picture(
 
     /** The same with other vitals. */
     public Picture with(Vitals newVitals) {
-        return new Picture(timeNs, ageNs, businessDay, equityMicros, feesMicros, depositedMicros, months, newVitals);
+        return new Picture(
+                timeNs, ageNs, businessDay, equityMicros, feesMicros, depositedMicros, months, newVitals, protection);
+    }
+
+    /** The same with another state of the protection. */
+    public Picture with(Protection newProtection) {
+        return new Picture(
+                timeNs, ageNs, businessDay, equityMicros, feesMicros, depositedMicros, months, vitals, newProtection);
     }
 
     /**
@@ -82,6 +104,26 @@ public record Picture(
             return with(holding, isBusy, newOptions);
         }
 
+        /** Of the price's variance that are left to one of its options. */
+        double years(Option option) {
+            return option.exercise().isNone() ? years : option.exercise().years();
+        }
+
+        /** When one of its options ends. */
+        Expiry expiry(Option option) {
+            return option.exercise().isNone()
+                    ? expiry
+                    : new Expiry(expiry.product(), option.exercise().lastDay());
+        }
+
+        /** Its name for options that end with it, and for others such as {@code H100-2027-02-26/2027-01-29}: with their own last day. */
+        String name(Option option) {
+            return expiry.name()
+                    + (option.exercise().isNone()
+                            ? ""
+                            : "/" + LocalDate.ofEpochDay(option.exercise().lastDay()));
+        }
+
         /** The same market with other positions and orders. */
         public Month with(Holding newHolding, boolean isBusyNow, List<Option> newOptions) {
             return new Month(
@@ -109,6 +151,7 @@ public record Picture(
      * @param bidTicks best bid of others, {@link Month#NO_PRICE} for none
      * @param askTicks best offer of others, likewise
      * @param owed what a duty, or a request for quotes, asks for
+     * @param exercise when it ends, if it is exercised into the future; else {@link Exercise#NONE}
      */
     public record Option(
             int instrumentId,
@@ -120,8 +163,9 @@ public record Picture(
             Holding holding,
             Quote bid,
             Quote ask,
-            Owed owed) {
-        /** One in which nothing is owed. */
+            Owed owed,
+            Exercise exercise) {
+        /** One that ends with its month, and in which nothing is owed. */
         public Option(
                 int instrumentId,
                 boolean isCall,
@@ -132,7 +176,34 @@ public record Picture(
                 Holding holding,
                 Quote bid,
                 Quote ask) {
-            this(instrumentId, isCall, strikeMicros, markMicros, bidTicks, askTicks, holding, bid, ask, Owed.NOTHING);
+            this(
+                    instrumentId,
+                    isCall,
+                    strikeMicros,
+                    markMicros,
+                    bidTicks,
+                    askTicks,
+                    holding,
+                    bid,
+                    ask,
+                    Owed.NOTHING,
+                    Exercise.NONE);
+        }
+    }
+
+    /**
+     * The end of an option that is exercised into its future. Without interest nobody gains by exercising early, so an American one is worth
+     * what a European one is.
+     *
+     * @param lastDay of trading, days since 1970-01-01
+     * @param years until then, above 0
+     */
+    public record Exercise(int lastDay, double years) {
+        /** Of an option that ends with its month. */
+        public static final Exercise NONE = new Exercise(0, 0);
+
+        boolean isNone() {
+            return years == 0;
         }
     }
 

@@ -2,10 +2,8 @@ package org.calx.maker;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.calx.maker.Picture.Month;
 import org.calx.pricing.vanilla.Kernels;
 import org.calx.pricing.vanilla.VanillaKernel;
@@ -16,7 +14,7 @@ import org.calx.pricing.vanilla.VanillaKernel;
  */
 public final class Strategy {
 
-    private final Map<Integer, ChainSurface> surfaces = new HashMap<>();
+    private final Surfaces surfaces = new Surfaces();
     private final VanillaKernel kernel = Kernels.fastest();
     private final LimitWatch limits = new LimitWatch();
     private final RuleWatch rules;
@@ -31,6 +29,7 @@ public final class Strategy {
     private Quoter quoter;
     private Hedger hedger;
     private Figures figures;
+    private boolean isFrozen;
     private QuotedMonth[] months = {};
 
     /** One that has seen nothing, without rules. */
@@ -54,7 +53,7 @@ public final class Strategy {
 
     /** What to do next, in this order. The quotes among it are those of {@link #quotes}. */
     public List<Decision> decide(Picture picture) {
-        updateSurfaces(picture);
+        surfaces.update(picture);
         ChainValues chain = ChainValues.of(picture, surfaces, settings, kernel);
         List<Decision> decisions = new ArrayList<>();
         profit.add(picture, chain).ifPresent(day -> decisions.add(new Decision.DayEnded(day)));
@@ -69,13 +68,15 @@ public final class Strategy {
         limits.check(figures, quoted, decisions);
         rules.check(figures, quoted, decisions);
         events.apply(settings.tactics().events(), picture, quoted, decisions);
+        protect(picture.protection(), quoted, decisions);
         months = quoted.toArray(QuotedMonth[]::new);
-        quotes.reserve(chain.months().stream().mapToInt(MonthValues::size).sum());
-        quotes.clear();
+        int rows = quotes.layOut(months);
+        lean(quoted);
         for (QuotedMonth month : months) {
-            quoter.quote(month, quotes);
+            month.size();
+            quoter.quote(month, quotes.rows());
         }
-        quotes.choose(settings.mostCommands());
+        quotes.choose(0, rows, settings.mostCommands());
         decisions.addAll(quotes.decisions());
         List<Decision> hedges = hedger.hedge(
                 chain,
@@ -90,11 +91,47 @@ public final class Strategy {
         return decisions;
     }
 
+    private void lean(List<QuotedMonth> quoted) {
+        VegaBuckets buckets = settings.tactics().buckets();
+        if (buckets.isOn()) {
+            quoted.stream()
+                    .collect(Collectors.groupingBy(month -> month.values.month().productId()))
+                    .values()
+                    .forEach(product -> buckets.lean(product, settings));
+        } else {
+            quoted.forEach(month -> month.leanAlone(settings));
+        }
+    }
+
+    /** Frozen quotes are taken away where the venue has not done so, whatever is owed; hedging goes on. */
+    private void protect(Protection protection, List<QuotedMonth> quoted, List<Decision> told) {
+        if (protection.isFrozen() != isFrozen) {
+            isFrozen = protection.isFrozen();
+            told.add(new Decision.ProtectionChanged(isFrozen));
+        }
+        if (isFrozen) {
+            quoted.forEach(month -> month.restrain(Limit.Action.CANCEL));
+        }
+    }
+
+    /** Delta of a lot of an option by the last picture or tick, in lots of the future; NaN for what is none of its options. */
+    double delta(int instrumentId) {
+        for (QuotedMonth month : months) {
+            for (int i = 0; i < month.values.size(); i++) {
+                if (month.instrumentId(i) == instrumentId) {
+                    return month.values.values().delta(i);
+                }
+            }
+        }
+        return Double.NaN;
+    }
+
     /** What its trader sees of the picture that was just decided, before the next tick. */
     public Desk desk() {
         return new Desk(
                 Arrays.stream(months)
-                        .map(month -> DeskMonth.of(month, settings.tactics().greeks()))
+                        .flatMap(month ->
+                                DeskMonth.of(month.values, settings.tactics().greeks()))
                         .toList(),
                 Desk.gauges(settings, limits, figures),
                 figures.cells(),
@@ -112,28 +149,22 @@ public final class Strategy {
      * @param askTicks best offer, likewise
      */
     public void tick(int futureId, long bidTicks, long askTicks) {
-        quotes.clear();
+        int from = 0;
+        int to = 0;
         for (QuotedMonth month : months) {
             if (month.values.month().instrumentId() == futureId) {
                 month.values.tick(bidTicks, askTicks);
-                quoter.quote(month, quotes);
+                quoter.quote(month, quotes.rows());
+                from = month.firstRow;
+                to = from + month.values.size();
             }
         }
-        quotes.choose(settings.mostCommands());
+        quotes.choose(from, to, settings.mostCommands());
         conduct.count(quotes.orders(), quotes.cancels());
     }
 
     /** What the last picture or tick changes in the quotes, until the next one. */
     public QuoteChanges quotes() {
         return quotes;
-    }
-
-    private void updateSurfaces(Picture picture) {
-        Map<Integer, List<Month>> byProduct = new TreeMap<>();
-        for (Month month : picture.months()) {
-            byProduct.computeIfAbsent(month.productId(), _ -> new ArrayList<>()).add(month);
-        }
-        byProduct.forEach((product, months) ->
-                surfaces.computeIfAbsent(product, _ -> new ChainSurface()).update(months));
     }
 }

@@ -5,6 +5,8 @@ import java.util.Map;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -18,6 +20,8 @@ import org.calx.maker.Maker;
 import org.calx.maker.MakerSettings;
 import org.calx.maker.Pace;
 import org.calx.maker.QuoteProtection;
+import org.calx.maker.page.DutyState;
+import org.calx.maker.page.TraderDesk;
 import org.calx.view.Detail;
 import org.calx.view.VenueMirror;
 import org.calx.view.duty.DutyDay;
@@ -32,12 +36,14 @@ public final class DemoMarket implements AutoCloseable {
     private static final long IDLE_NS = 1_000_000;
     private static final long MAKER_PACE_NS = 500_000_000;
     private static final Pace MAKER_PACE = new Pace(MAKER_PACE_NS, MAKER_PACE_NS);
+    private static final Map<String, Object> MAKER_STATUS = Map.of("state", "quotes");
     /** Turns of a hundred that go to each program, in the order of {@link DemoRoster#BOTS}. */
     private static final int[] TURN_PERCENT = {24, 24, 12, 10, 8, 4, 4, 7, 7};
 
     private final List<ExchangeClient> clients = new ArrayList<>();
     private final List<Bot> bots = new ArrayList<>();
     private final Maker optionMaker;
+    private final TraderDesk makerDesk;
     private final VenueMirror venue = new VenueMirror(Detail.ORDERS);
     private final DemoStatistics statistics = new DemoStatistics();
     private final ExchangeClient operator;
@@ -116,7 +122,8 @@ public final class DemoMarket implements AutoCloseable {
         SplittableRandom random = new SplittableRandom(config.seed());
         turns = random.split();
         addBots(connector, random);
-        optionMaker = optionMaker(connector, makerSettings, makerTells);
+        makerDesk = new TraderDesk(makerSettings, List.of(), Optional.empty(), () -> MAKER_STATUS, line -> {});
+        optionMaker = optionMaker(connector, makerSettings, makerTells.andThen(makerDesk::tell));
     }
 
     private Maker optionMaker(Connector connector, MakerSettings settings, Consumer<Decision> told) {
@@ -190,9 +197,23 @@ public final class DemoMarket implements AutoCloseable {
                 nextBot().act();
                 work++;
             }
-            work += optionMaker.doWork(nowNs);
+            work += makeOptions(nowNs);
         }
         return work;
+    }
+
+    private int makeOptions(long nowNs) {
+        makerDesk.attend(optionMaker);
+        int work = optionMaker.doWork(nowNs);
+        if (work > 0) {
+            makerDesk.setDuties(DutyState.of(venue, DemoRoster.OPTIONS.accountId()));
+        }
+        return work;
+    }
+
+    /** What the trader of the maker of options sees and sets, from any thread. */
+    public TraderDesk makerDesk() {
+        return makerDesk;
     }
 
     /** Programs ask the operator's picture of the venue: it must know what they were answered. */
