@@ -93,6 +93,7 @@ final class ModelledEvents {
             ExchangeEvent.BracketSet.class,
             ExchangeEvent.ExitEntered.class,
             ExchangeEvent.QuoteGroupSet.class,
+            ExchangeEvent.QuoteGroupVegaSet.class,
             ExchangeEvent.QuoteGroupFrozen.class,
             ExchangeEvent.QuoteAnswered.class,
             ExchangeEvent.AccountRiskSet.class,

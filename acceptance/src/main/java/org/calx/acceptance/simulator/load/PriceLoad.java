@@ -1,5 +1,6 @@
 package org.calx.acceptance.simulator.load;
 
+import org.calx.margin.ScenarioArray;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -40,6 +41,10 @@ final class PriceLoad {
         long[] losses = new long[Calendar.scenarios(spec.productId())];
         for (int i = 0; i < losses.length; i++) {
             losses[i] = (i % 2 == 0 ? 1 : -1) * scan * (i / 2) / 7;
+        }
+        if (spec.isOption() && losses.length == ScenarioArray.SCENARIOS) {
+            losses[0] = -scan / 14;
+            losses[1] = scan / 15;
         }
         long version = versions.merge(instrumentId, 1L, Long::sum);
         return new Request.SetRiskArray(instrumentId, chance.perMille(50) ? version - 1 : version, losses);

@@ -34,7 +34,15 @@ final class QuoteLoad {
         }
         return chance.perMille(400)
                 ? new Request.ResetQuoteGroup(accountId, group)
-                : new Request.SetQuoteGroup(accountId, limits(), "group " + group);
+                : set(accountId, group);
+    }
+
+    /** Where the venue can, a window of an even number of milliseconds has a limit on vega that one lot of an option or two reach. */
+    private Request set(int accountId, int group) {
+        QuoteGroupLimits limits = limits();
+        long windowMs = limits.windowNs() / MS_NS;
+        boolean hasVega = calendar.hasMembers() && windowMs % 2 == 0;
+        return new Request.SetQuoteGroup(accountId, limits, hasVega ? windowMs * 500 : 0, "group " + group);
     }
 
     private List<Quote> quotes() {

@@ -110,6 +110,7 @@ public final class ModelFacts {
             case ExchangeEvent.MarginPolicySet r ->
                 r.policy().equals(state.products.get(r.policy().productId()).policy);
             case ExchangeEvent.QuoteGroupSet r -> ModelQuotes.isTrue(state, r);
+            case ExchangeEvent.QuoteGroupVegaSet r -> ModelQuotes.isTrue(state, r);
             case ExchangeEvent.QuoteGroupFrozen r -> ModelQuotes.isTrue(state, r);
             case ExchangeEvent.CommoditySpreadsSet r -> r.spreads().equals(state.credits.spreads());
             case ExchangeEvent.MarginChargesSet r -> parameters.isTrue(r);

@@ -20,6 +20,7 @@ final class ModelKeeping {
     private static final int VERSION_OF_GUARDS = 9;
     private static final int VERSION_OF_RESULTS = 9;
     private static final int VERSION_OF_PROTECTIONS = 9;
+    private static final int VERSION_OF_VEGA = 10;
     private static final int VERSION_OF_LASTING_HALTS = 3;
     private static final int VERSION_OF_ORDER_TERMS = 5;
     private static final long MOST_NS = 7L * 24 * 3_600 * 1_000_000_000;
@@ -55,6 +56,7 @@ final class ModelKeeping {
                 && listing.spec().spread() != null;
         return (isProtection || isSpread) && version < VERSION_OF_PROTECTIONS
                 || isOfQuotes && version < VERSION_OF_QUALIFIED_ORDERS
+                || request instanceof Request.SetQuoteGroup set && set.vegaMicros() != 0 && version < VERSION_OF_VEGA
                 || request instanceof Request.SetGuards && version < VERSION_OF_GUARDS
                 || request instanceof Request.RetainEvents && version < VERSION_OF_RETAINED_EVENTS
                 || request instanceof Request.Submit submit

@@ -15,6 +15,7 @@ final class ModelQuoteGroup {
     final int number;
     final String name;
     QuoteGroupLimits limits = QuoteGroupLimits.NONE;
+    long vegaMicros;
     long frozenUntilNs;
 
     /** Lots up to which its orders count for margin, 0 for all. */
@@ -22,7 +23,7 @@ final class ModelQuoteGroup {
 
     final List<Fill> fills = new ArrayList<>();
 
-    private record Fill(long timeNs, long lots, long deltaBps) {}
+    private record Fill(long timeNs, long lots, long deltaBps, long vegaMicros) {}
 
     ModelQuoteGroup(int accountId, int number, String name) {
         this.accountId = accountId;
@@ -34,6 +35,7 @@ final class ModelQuoteGroup {
     ModelQuoteGroup copy() {
         ModelQuoteGroup copy = new ModelQuoteGroup(accountId, number, name);
         copy.limits = limits;
+        copy.vegaMicros = vegaMicros;
         copy.fills.addAll(fills);
         return copy;
     }
@@ -48,11 +50,22 @@ final class ModelQuoteGroup {
         if (!fills.isEmpty() && nowNs - fills.getFirst().timeNs >= limits.windowNs()) {
             fills.clear();
         }
-        fills.add(new Fill(nowNs, lots, order.side.sign() * lots * deltaBps(order.instrument, instruments)));
+        long bought = order.side.sign() * lots;
+        fills.add(new Fill(nowNs, lots, bought * deltaBps(order.instrument, instruments), bought * vegaMicros(order.instrument)));
         long delta = fills.stream().mapToLong(Fill::deltaBps).sum();
         return limits.fills() > 0 && fills.size() >= limits.fills()
                 || limits.lots() > 0 && fills.stream().mapToLong(Fill::lots).sum() >= limits.lots()
-                || limits.deltaBps() > 0 && Math.abs(delta) >= limits.deltaBps();
+                || limits.deltaBps() > 0 && Math.abs(delta) >= limits.deltaBps()
+                || vegaMicros > 0 && Math.abs(fills.stream().mapToLong(Fill::vegaMicros).sum()) >= vegaMicros;
+    }
+
+    /** Of an option half the way from volatility down to volatility up. */
+    private static long vegaMicros(ModelInstrument instrument) {
+        return instrument.isOption() && isScanned(instrument) ? (instrument.riskArray[1] - instrument.riskArray[0]) / 2 : 0;
+    }
+
+    private static boolean isScanned(ModelInstrument instrument) {
+        return instrument.riskArrayVersion != 0 && instrument.riskArray.length == 16;
     }
 
     /** Of an option the share of its future's way between a third of the range down and a third up, from 0 to 1; of a put below 0. */
@@ -70,7 +83,6 @@ final class ModelQuoteGroup {
 
     private static long wayMicros(ModelInstrument instrument) {
         long[] losses = instrument.riskArray;
-        boolean isScanned = instrument.riskArrayVersion != 0 && losses.length == 16;
-        return isScanned ? losses[4] - losses[2] + losses[5] - losses[3] : 0;
+        return isScanned(instrument) ? losses[4] - losses[2] + losses[5] - losses[3] : 0;
     }
 }

@@ -23,7 +23,7 @@ final class ModelQuotes {
     }
 
     ModelAnswer set(Request.SetQuoteGroup request) {
-        if (!request.limits().arePossible()) {
+        if (!request.limits().arePossibleWith(request.vegaMicros())) {
             return ModelAnswer.refused(RejectReason.INVALID_PARAMETER);
         }
         ModelAccount account = state.accounts.get(request.accountId());
@@ -54,8 +54,12 @@ final class ModelQuotes {
             return ModelAnswer.refused(RejectReason.INSUFFICIENT_MARGIN);
         }
         group.limits = request.limits();
+        group.vegaMicros = request.vegaMicros();
         group.fills.clear();
         state.say(new ExchangeEvent.QuoteGroupSet(account.accountId, group.number, request.limits(), request.name()));
+        if (group.vegaMicros != 0) {
+            state.say(new ExchangeEvent.QuoteGroupVegaSet(account.accountId, group.number, group.vegaMicros));
+        }
         if (request.limits().isNone()) {
             matching.endGroup(group, CancelReason.REQUESTED, null);
             account.quoteGroups.remove(group.number);
@@ -129,6 +133,11 @@ final class ModelQuotes {
     static boolean isTrue(ModelState state, ExchangeEvent.QuoteGroupSet row) {
         ModelQuoteGroup group = state.accounts.get(row.accountId()).quoteGroups.get(row.quoteGroup());
         return group != null && group.limits.equals(row.limits()) && group.name.equals(row.name());
+    }
+
+    /** Whether a row of a state image is true. */
+    static boolean isTrue(ModelState state, ExchangeEvent.QuoteGroupVegaSet row) {
+        return state.accounts.get(row.accountId()).quoteGroups.get(row.quoteGroup()).vegaMicros == row.vegaMicros();
     }
 
     /** Whether a row of a state image is true. */
