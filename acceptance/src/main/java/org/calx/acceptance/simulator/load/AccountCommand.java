@@ -14,6 +14,7 @@ public sealed interface AccountCommand {
     /** Sends it. */
     CompletableFuture<CommandOutcome> send(ExchangeClient client);
 
+    /** Moves dollars between accounts of one member. */
     record Transfer(int accountId, int fromId, int toId, long micros, TransferPurpose purpose)
             implements AccountCommand {
         @Override
@@ -22,6 +23,7 @@ public sealed interface AccountCommand {
         }
     }
 
+    /** Offers another account lots of a position. */
     record GiveUp(int accountId, int instrumentId, long lots, int takerId) implements AccountCommand {
         @Override
         public CompletableFuture<CommandOutcome> send(ExchangeClient client) {
@@ -29,6 +31,7 @@ public sealed interface AccountCommand {
         }
     }
 
+    /** Takes such an offer, or does away with it. */
     record TakeUp(int accountId, long giveUpId, boolean accepted) implements AccountCommand {
         @Override
         public CompletableFuture<CommandOutcome> send(ExchangeClient client) {
@@ -36,6 +39,7 @@ public sealed interface AccountCommand {
         }
     }
 
+    /** Exercises lots of an option at once. */
     record Exercise(int accountId, int instrumentId, long lots) implements AccountCommand {
         @Override
         public CompletableFuture<CommandOutcome> send(ExchangeClient client) {
@@ -43,6 +47,7 @@ public sealed interface AccountCommand {
         }
     }
 
+    /** Says how many lots are exercised at expiry; −1 for what is in the money. */
     record Instruct(int accountId, int instrumentId, long lots) implements AccountCommand {
         @Override
         public CompletableFuture<CommandOutcome> send(ExchangeClient client) {
@@ -50,6 +55,7 @@ public sealed interface AccountCommand {
         }
     }
 
+    /** Offers to take positions of accounts without margin; 0 lots for no longer. */
     record Backstop(int accountId, int productId, long lots, int discountBps) implements AccountCommand {
         @Override
         public CompletableFuture<CommandOutcome> send(ExchangeClient client) {
