@@ -1,6 +1,5 @@
 package org.calx.cluster;
 
-import org.calx.model.QuoteGroupLimits;
 import static org.calx.cluster.DayToRecord.DAY;
 import static org.calx.cluster.OrdersToRecord.done;
 import static org.calx.cluster.OrdersToRecord.refused;
@@ -18,6 +17,7 @@ import org.calx.model.MakerDuty;
 import org.calx.model.MatchingAlgorithm;
 import org.calx.model.MatchingRules;
 import org.calx.model.OrderSelection;
+import org.calx.model.QuoteGroupLimits;
 import org.calx.model.RejectReason;
 import org.calx.model.Segregation;
 import org.calx.model.Side;
@@ -72,7 +72,9 @@ final class DayBesideTheBook {
         day.both(c -> c.assignAccount(2, 1, Segregation.INDIVIDUAL, 5_000_000));
         done(day.gateway, c -> c.transferCash(1, 1, 2, 3_000_000, Currency.USD, TransferPurpose.MARGIN));
         done(day.gateway, c -> c.setBackstop(1, 1, 10, 200));
-        done(day.gateway, c -> c.setVegaQuoteGroup(1, new QuoteGroupLimits(HOUR_NS, 0, 0, 0, 0, 0), 100_000_000, "wings"));
+        done(
+                day.gateway,
+                c -> c.setVegaQuoteGroup(1, new QuoteGroupLimits(HOUR_NS, 0, 0, 0, 0, 0), 100_000_000, "wings"));
         day.both(c -> c.certifyCapacity(1, 1, 8));
         day.both(c -> c.setHedger(1, 1, true));
         day.both(c -> c.setPaymentTerm(1, 2));

@@ -40,7 +40,8 @@ public record QuoteGroupLimits(long windowNs, long freezeNs, long lots, long del
                 && deltaBps >= 0
                 && fills >= 0
                 && quoteLots >= 0;
-        return inRange && (isNone() ? equals(NONE) && vegaMicros == 0 : lots + deltaBps + fills != 0 || vegaMicros != 0);
+        return inRange
+                && (isNone() ? equals(NONE) && vegaMicros == 0 : lots + deltaBps + fills != 0 || vegaMicros != 0);
     }
 
     /** Whether they take the group away. */

@@ -99,7 +99,8 @@ public final class Accounts {
         AccountView account = get(event.accountId());
         QuoteGroupView group = account.quoteGroups().get(event.quoteGroup());
         if (group != null) {
-            account.setQuoteGroup(new QuoteGroupView(group.number(), group.name(), group.limits(), group.frozenUntilNs(), event.vegaMicros()));
+            account.setQuoteGroup(new QuoteGroupView(
+                    group.number(), group.name(), group.limits(), group.frozenUntilNs(), event.vegaMicros()));
         }
     }
 
@@ -107,7 +108,8 @@ public final class Accounts {
         AccountView account = get(event.accountId());
         QuoteGroupView group = account.quoteGroups().get(event.quoteGroup());
         if (group != null) {
-            account.setQuoteGroup(new QuoteGroupView(group.number(), group.name(), group.limits(), event.untilNs(), group.vegaMicros()));
+            account.setQuoteGroup(new QuoteGroupView(
+                    group.number(), group.name(), group.limits(), event.untilNs(), group.vegaMicros()));
         }
     }
 

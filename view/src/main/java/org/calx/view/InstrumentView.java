@@ -137,7 +137,8 @@ public final class InstrumentView {
 
     /** Units that its price is paid for in a lot: of a spread those of all lots of its first leg. */
     public long pricedUnitsPerLot() {
-        return (long) spec.unitsPerLot() * (spec.spread() == null ? 1 : spec.spread().firstLots());
+        return (long) spec.unitsPerLot()
+                * (spec.spread() == null ? 1 : spec.spread().firstLots());
     }
 
     /** How the prices of a spread's legs compare, null for anything else. */

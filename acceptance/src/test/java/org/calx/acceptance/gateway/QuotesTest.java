@@ -65,12 +65,18 @@ class QuotesTest {
         JsonNode config = client.result("private/set_mmp_config", group + "\"vega_limit\":250.5}");
         venue.awaitGateway();
         assertThat(config.get("vega_limit").decimalValue()).isEqualByComparingTo("250.5");
-        assertThat(client.result("private/get_mmp_config", "{\"mmp_group\":\"wings\"}")).containsExactly(config);
+        assertThat(client.result("private/get_mmp_config", "{\"mmp_group\":\"wings\"}"))
+                .containsExactly(config);
 
         client.result("private/set_mmp_config", group + "\"trade_limit\":3}");
         venue.awaitGateway();
-        assertThat(client.result("private/get_mmp_config", "{\"mmp_group\":\"wings\"}").get(0).has("vega_limit")).isFalse();
-        assertThat(client.error("private/set_mmp_config", group + "\"vega_limit\":\"much\"}").at("/data/param").asString())
+        assertThat(client.result("private/get_mmp_config", "{\"mmp_group\":\"wings\"}")
+                        .get(0)
+                        .has("vega_limit"))
+                .isFalse();
+        assertThat(client.error("private/set_mmp_config", group + "\"vega_limit\":\"much\"}")
+                        .at("/data/param")
+                        .asString())
                 .isEqualTo("vega_limit");
     }
 

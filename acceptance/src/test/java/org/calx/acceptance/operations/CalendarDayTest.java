@@ -1,30 +1,30 @@
 package org.calx.acceptance.operations;
 
-import org.calx.operations.calendar.TradingHours;
-import org.calx.operations.calendar.MarketCalendar;
-import java.util.Set;
-import java.util.EnumSet;
-import java.time.DayOfWeek;
-import java.time.ZoneOffset;
-import org.calx.operations.calendar.FutureOptions;
-import org.calx.model.ExerciseStyle;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.calx.api.client.OrderRequest;
 import org.calx.margin.ScenarioArray;
 import org.calx.model.Currency;
+import org.calx.model.ExerciseStyle;
 import org.calx.model.MarketPhase;
 import org.calx.model.Side;
+import org.calx.operations.calendar.FutureOptions;
+import org.calx.operations.calendar.MarketCalendar;
 import org.calx.operations.calendar.MonthsAhead;
 import org.calx.operations.calendar.OptionStrikes;
 import org.calx.operations.calendar.SpreadMonths;
 import org.calx.operations.calendar.StripsAhead;
+import org.calx.operations.calendar.TradingHours;
 import org.calx.operations.calendar.VenueCalendar;
 import org.junit.jupiter.api.Test;
 
@@ -138,7 +138,8 @@ class CalendarDayTest {
                 Duration.ZERO,
                 Duration.ZERO);
         RunVenue venue = new RunVenue(Instant.parse("2026-12-25T12:00:00Z"), LocalDate.of(2026, 12, 26));
-        venue.startRunner(new VenueCalendar(Map.of("COMPUTE", always), Map.of("H100", new MonthsAhead(always, 1, 730, 2_500_000))));
+        venue.startRunner(new VenueCalendar(
+                Map.of("COMPUTE", always), Map.of("H100", new MonthsAhead(always, 1, 730, 2_500_000))));
         venue.runUntil("2026-12-26T12:00:00Z");
 
         assertThat(venue.steps())

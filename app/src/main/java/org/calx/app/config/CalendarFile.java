@@ -1,7 +1,5 @@
 package org.calx.app.config;
 
-import org.calx.operations.calendar.FutureOptions;
-import org.calx.model.ExerciseStyle;
 import com.typesafe.config.ConfigUtil;
 import java.nio.file.Path;
 import java.time.DateTimeException;
@@ -21,7 +19,9 @@ import java.util.function.Function;
 import org.calx.app.CsvTable;
 import org.calx.app.TimeOrder;
 import org.calx.model.Decimals;
+import org.calx.model.ExerciseStyle;
 import org.calx.model.PerpetualTerms;
+import org.calx.operations.calendar.FutureOptions;
 import org.calx.operations.calendar.MarketCalendar;
 import org.calx.operations.calendar.MonthsAhead;
 import org.calx.operations.calendar.OptionStrikes;
@@ -50,8 +50,16 @@ public final class CalendarFile {
             "months",
             "perpetuals");
     private static final Set<String> HOURS_KEYS = Set.of("opens", "settlement", "closes");
-    private static final Set<String> PRODUCT_KEYS =
-            Set.of("count", "units", "reference-price", "options", "future-options", "spreads", "rest-of-month", "quarters", "years");
+    private static final Set<String> PRODUCT_KEYS = Set.of(
+            "count",
+            "units",
+            "reference-price",
+            "options",
+            "future-options",
+            "spreads",
+            "rest-of-month",
+            "quarters",
+            "years");
     private static final Set<String> SPREAD_KEYS = Set.of("months", "against");
     private static final Set<String> OPTION_KEYS = Set.of("months", "strikes", "step");
     private static final Set<String> FUTURE_OPTION_KEYS = Set.of("months", "strikes", "step", "style");

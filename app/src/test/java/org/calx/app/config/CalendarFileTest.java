@@ -1,7 +1,5 @@
 package org.calx.app.config;
 
-import org.calx.operations.calendar.FutureOptions;
-import org.calx.model.ExerciseStyle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -17,6 +15,8 @@ import java.time.LocalTime;
 import java.time.YearMonth;
 import java.util.List;
 import org.calx.app.UserError;
+import org.calx.model.ExerciseStyle;
+import org.calx.operations.calendar.FutureOptions;
 import org.calx.operations.calendar.MarketCalendar;
 import org.calx.operations.calendar.MonthsAhead;
 import org.calx.operations.calendar.OptionStrikes;
@@ -78,7 +78,10 @@ class CalendarFileTest {
 
         assertThat(read(product.formatted("")).products().get("H100").futureOptions())
                 .isEqualTo(new FutureOptions(strikes, ExerciseStyle.EUROPEAN));
-        assertThat(read(product.formatted(", style = american")).products().get("H100").futureOptions())
+        assertThat(read(product.formatted(", style = american"))
+                        .products()
+                        .get("H100")
+                        .futureOptions())
                 .isEqualTo(new FutureOptions(strikes, ExerciseStyle.AMERICAN));
         assertThatThrownBy(() -> read(product.formatted(", style = bermudan")))
                 .hasMessageContaining("future-options.style")

@@ -33,7 +33,9 @@ public final class LadderOrderBook implements OrderBook {
         int other = BookSide.opposite(side);
         long limitKey = limitPriceTicks ^ flip(other);
         // Most orders meet nobody, and the loop of fills is too large to be compiled into its callers.
-        return side(other).bestKey() > limitKey ? quantityLots : fill(other, limitKey, quantityLots, maxFills, listener);
+        return side(other).bestKey() > limitKey
+                ? quantityLots
+                : fill(other, limitKey, quantityLots, maxFills, listener);
     }
 
     /** Fills the orders of a side from the best on, down to a key. @return lots left */

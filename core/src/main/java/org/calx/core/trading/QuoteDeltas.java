@@ -59,8 +59,6 @@ final class QuoteDeltas {
 
     private long differenceMicros(int instrumentId) {
         long[] losses = published(instrumentId);
-        return losses == null
-                ? 0
-                : losses[DOWN] + losses[DOWN + 1] - losses[UP] - losses[UP + 1];
+        return losses == null ? 0 : losses[DOWN] + losses[DOWN + 1] - losses[UP] - losses[UP + 1];
     }
 }

@@ -1,11 +1,11 @@
 package org.calx.core.trading;
 
-import org.calx.model.ProtocolVersion;
 import java.util.Arrays;
 import org.calx.core.event.ExchangeEvents;
 import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
 import org.calx.model.CancelReason;
+import org.calx.model.ProtocolVersion;
 import org.calx.model.QuoteGroupLimits;
 import org.calx.model.Side;
 

@@ -1,6 +1,5 @@
 package org.calx.core.trading;
 
-import org.calx.model.ProtocolVersion;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.LongSupplier;
@@ -15,6 +14,7 @@ import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
 import org.calx.model.CancelReason;
 import org.calx.model.Currency;
+import org.calx.model.ProtocolVersion;
 import org.calx.model.RejectReason;
 import org.calx.model.Side;
 

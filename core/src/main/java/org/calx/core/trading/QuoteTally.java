@@ -15,7 +15,13 @@ final class QuoteTally {
     private int fills;
 
     /** Adds a fill. @return whether a limit is reached */
-    boolean add(QuoteGroupLimits limits, long vegaLimitMicros, long nowNs, long filledLots, long filledDeltaBps, long filledVegaMicros) {
+    boolean add(
+            QuoteGroupLimits limits,
+            long vegaLimitMicros,
+            long nowNs,
+            long filledLots,
+            long filledDeltaBps,
+            long filledVegaMicros) {
         if (nowNs >= endNs) {
             clear();
             endNs = nowNs + limits.windowNs();

@@ -1,9 +1,9 @@
 package org.calx.gateway.rpc;
 
-import java.util.function.Predicate;
-import java.util.function.Function;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.calx.api.client.CommandOutcome;
 import org.calx.gateway.json.Json;
 import org.calx.gateway.rpc.Method.Access;

@@ -1,7 +1,7 @@
 package org.calx.gateway.shape;
 
-import java.util.Locale;
 import java.util.List;
+import java.util.Locale;
 import org.calx.gateway.json.Json;
 import org.calx.model.BlockKind;
 import org.calx.model.Side;

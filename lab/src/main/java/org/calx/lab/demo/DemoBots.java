@@ -29,7 +29,8 @@ final class DemoBots {
         OrderDesk desk = desks.get(participant);
         if (participant == DemoRoster.CLOUD) {
             Bot blocks = new BlockBot(desk, desks.get(DemoRoster.LAB), venue, sentiment, random);
-            return mixed(desk, new HedgingBot(desk, venue, sentiment, Side.SELL, random), blocks, BLOCK_PERCENT, random);
+            return mixed(
+                    desk, new HedgingBot(desk, venue, sentiment, Side.SELL, random), blocks, BLOCK_PERCENT, random);
         }
         if (participant == DemoRoster.LAB) {
             return new HedgingBot(desk, venue, sentiment, Side.BUY, random);
@@ -42,7 +43,8 @@ final class DemoBots {
             return mixed(desk, new TakingBot(desk, venue, random), positions, POSITION_PERCENT, random);
         }
         boolean isFar = participant == DemoRoster.FAR;
-        Bot quotes = new QuotingBot(desk, venue, sentiment, random, DISTANCE_TICKS.getOrDefault(participant, 0L), isFar);
+        Bot quotes =
+                new QuotingBot(desk, venue, sentiment, random, DISTANCE_TICKS.getOrDefault(participant, 0L), isFar);
         return isFar
                 ? mixed(desk, quotes, new PowerSpreadBot(desk, venue, sentiment), POWER_SPREAD_PERCENT, random)
                 : quotes;

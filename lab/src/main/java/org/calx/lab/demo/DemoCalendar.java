@@ -47,7 +47,8 @@ public final class DemoCalendar {
                 Set.of(),
                 Map.of(),
                 Duration.ZERO,
-                Duration.between(LocalTime.MIDNIGHT, opens), closingCall);
+                Duration.between(LocalTime.MIDNIGHT, opens),
+                closingCall);
     }
 
     /** The hours of the markets, without what they list. */

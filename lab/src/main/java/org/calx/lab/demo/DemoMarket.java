@@ -1,9 +1,8 @@
 package org.calx.lab.demo;
 
-import java.util.HashMap;
-import java.util.Map;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package org.calx.lab.demo;
 
-import org.calx.model.MatchingAlgorithm;
-import org.calx.model.MatchingRules;
-import org.calx.model.BlockRules;
-import java.util.Optional;
 import java.time.YearMonth;
 import java.util.List;
+import java.util.Optional;
+import org.calx.model.BlockRules;
 import org.calx.model.Currency;
 import org.calx.model.MarginPolicy;
 import org.calx.model.MarketGuards;
+import org.calx.model.MatchingAlgorithm;
+import org.calx.model.MatchingRules;
 import org.calx.model.PolicyKind;
 import org.calx.model.ProductParameters;
 
@@ -117,7 +117,8 @@ final class DemoParameters {
                 .withMaxOrderValue(product.isCompute() ? money(product) * COMPUTE_VALUE_MICROS : POWER_VALUE_MICROS)
                 .withVolatilityCalls(STATIC_RANGE_BPS, DYNAMIC_RANGE_BPS, callNs);
         return product.isByPercentage()
-                ? guards.withDailyLimits(DAILY_LIMIT_BPS, WIDENED_LIMIT_BPS, callNs).withVolatileLimit(VOLATILE_LIMIT_BPS)
+                ? guards.withDailyLimits(DAILY_LIMIT_BPS, WIDENED_LIMIT_BPS, callNs)
+                        .withVolatileLimit(VOLATILE_LIMIT_BPS)
                 : guards;
     }
 

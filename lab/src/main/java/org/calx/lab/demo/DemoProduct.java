@@ -1,11 +1,9 @@
 package org.calx.lab.demo;
 
-import org.calx.operations.calendar.FutureOptions;
-import org.calx.model.ExerciseStyle;
-import java.time.temporal.ChronoUnit;
-import java.time.Month;
 import java.time.LocalDate;
+import java.time.Month;
 import java.time.YearMonth;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,11 +13,13 @@ import org.calx.index.BusinessCalendar;
 import org.calx.index.IndexReplay;
 import org.calx.index.PowerIndex;
 import org.calx.model.Currency;
+import org.calx.model.ExerciseStyle;
 import org.calx.model.InstrumentNames;
 import org.calx.model.InstrumentSpec;
 import org.calx.model.PerpetualTerms;
 import org.calx.model.ProductClass;
 import org.calx.model.ProductSpec;
+import org.calx.operations.calendar.FutureOptions;
 import org.calx.operations.calendar.MonthsAhead;
 import org.calx.operations.calendar.OptionStrikes;
 import org.calx.operations.calendar.PerpetualListing;
@@ -158,7 +158,9 @@ record DemoProduct(ProductSpec spec, IndexReplay index, ForwardCurve curve, int 
     public List<YearMonth> on(LocalDate businessDate) {
         YearMonth front = YearMonth.from(businessDate);
         long toEndOfNextYear = front.until(YearMonth.of(front.getYear() + 2, Month.JANUARY), ChronoUnit.MONTHS);
-        return LongStream.range(0, hasYears(spec.code()) ? toEndOfNextYear : monthsListed).mapToObj(front::plusMonths).toList();
+        return LongStream.range(0, hasYears(spec.code()) ? toEndOfNextYear : monthsListed)
+                .mapToObj(front::plusMonths)
+                .toList();
     }
 
     @Override

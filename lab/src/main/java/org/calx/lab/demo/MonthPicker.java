@@ -17,8 +17,11 @@ import org.calx.view.VenueMirror;
 /** Chooses what a trading program looks at next: more often than not a front month, in time every month. */
 final class MonthPicker {
 
-    private static final Set<InstrumentKind> QUOTED =
-            EnumSet.of(InstrumentKind.MONTH_FUTURE, InstrumentKind.QUARTER_FUTURE, InstrumentKind.YEAR_FUTURE, InstrumentKind.PERPETUAL);
+    private static final Set<InstrumentKind> QUOTED = EnumSet.of(
+            InstrumentKind.MONTH_FUTURE,
+            InstrumentKind.QUARTER_FUTURE,
+            InstrumentKind.YEAR_FUTURE,
+            InstrumentKind.PERPETUAL);
 
     private final VenueMirror venue;
     private final SplittableRandom random;

@@ -1,22 +1,22 @@
 package org.calx.lab.demo;
 
-import org.calx.view.VenueMirror;
-import org.calx.model.SelfMatch;
-import org.calx.model.ProtocolVersion;
-import org.calx.model.BlockTerms;
-import org.calx.api.client.OrderTerms;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.OrderRequest;
+import org.calx.api.client.OrderTerms;
+import org.calx.model.BlockTerms;
 import org.calx.model.Currency;
 import org.calx.model.OrderType;
+import org.calx.model.ProtocolVersion;
 import org.calx.model.RejectReason;
+import org.calx.model.SelfMatch;
 import org.calx.model.Side;
 import org.calx.model.TimeInForce;
 import org.calx.view.InstrumentView;
 import org.calx.view.OrderView;
+import org.calx.view.VenueMirror;
 
 /**
  * Sends the orders of one trading program. At most one command per side of an instrument waits for its answer, and at most
@@ -92,7 +92,13 @@ final class OrderDesk {
         limit(instrument, side, TimeInForce.DAY, priceTicks, lots, terms);
     }
 
-    void limit(InstrumentView instrument, Side side, TimeInForce timeInForce, long priceTicks, long lots, OrderTerms terms) {
+    void limit(
+            InstrumentView instrument,
+            Side side,
+            TimeInForce timeInForce,
+            long priceTicks,
+            long lots,
+            OrderTerms terms) {
         send(instrument, side, OrderType.LIMIT, timeInForce, false, priceTicks, lots, terms);
     }
 

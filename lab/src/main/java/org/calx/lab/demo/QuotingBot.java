@@ -37,7 +37,13 @@ final class QuotingBot implements Bot {
      * @param distanceTicks how much further from the middle than the narrowest quotes
      * @param looksFar whether it quotes the far months too, which nobody else does
      */
-    QuotingBot(OrderDesk desk, VenueMirror venue, Sentiment sentiment, SplittableRandom random, long distanceTicks, boolean looksFar) {
+    QuotingBot(
+            OrderDesk desk,
+            VenueMirror venue,
+            Sentiment sentiment,
+            SplittableRandom random,
+            long distanceTicks,
+            boolean looksFar) {
         this.desk = desk;
         this.sentiment = sentiment;
         this.random = random;

@@ -60,10 +60,12 @@ final class TakingBot implements Bot {
     private void tradeSpread(InstrumentView spread) {
         boolean isLotForLot = spread.spec.spread().isLotForLot();
         long more = isLotForLot
-                ? account().positionLots(spread.legs().getFirst()) - account().positionLots(spread.legs().getLast())
+                ? account().positionLots(spread.legs().getFirst())
+                        - account().positionLots(spread.legs().getLast())
                 : PowerSpreadBot.heldLots(account(), spread);
         Side side = more > 0 || more == 0 && random.nextBoolean() ? Side.SELL : Side.BUY;
-        boolean isWanted = isLotForLot || spread.book.best(side.opposite()) != null && random.nextInt(100) < POWER_SPREAD_PERCENT;
+        boolean isWanted =
+                isLotForLot || spread.book.best(side.opposite()) != null && random.nextInt(100) < POWER_SPREAD_PERCENT;
         if (isWanted && !desk.isBusy(spread, side) && !desk.isShortOfMargin(spread.product.spec.currency())) {
             desk.takeAtMarket(spread, side, isLotForLot ? random.nextLong(1, COMPUTE_LOTS + 1) : 1, desk.terms());
         }

@@ -1,6 +1,5 @@
 package org.calx.lab.demo;
 
-import org.calx.view.ProductView;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.ArrayList;
@@ -17,6 +16,7 @@ import org.calx.model.MarketSpec;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.RejectReason;
 import org.calx.model.SenderRole;
+import org.calx.view.ProductView;
 import org.calx.view.SenderView;
 import org.calx.view.VenueMirror;
 

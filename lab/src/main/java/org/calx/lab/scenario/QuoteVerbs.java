@@ -29,7 +29,8 @@ final class QuoteVerbs {
                 if (isLater || protection.vegaMicros() != 0 && !hasVega) {
                     exchange.refuseLater(header);
                 } else {
-                    exchange.accountDesk().setVegaQuoteGroup(header, accountId, protection.limits(), protection.vegaMicros(), name);
+                    exchange.accountDesk()
+                            .setVegaQuoteGroup(header, accountId, protection.limits(), protection.vegaMicros(), name);
                 }
             }
             case "quote" -> {

@@ -1,7 +1,5 @@
 package org.calx.lab.demo;
 
-import org.calx.view.VenueMirror;
-import org.calx.view.Detail;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -17,6 +15,8 @@ import org.calx.model.BlockKind;
 import org.calx.model.CancelReason;
 import org.calx.model.MarketPhase;
 import org.calx.model.MatchingAlgorithm;
+import org.calx.view.Detail;
+import org.calx.view.VenueMirror;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -100,7 +100,8 @@ class DemoTradingTest {
 
     @Test
     void marketsHaveRulesOfTheirOwn() {
-        assertThat(told(ExchangeEvent.MatchingRulesSet.class).map(set -> set.rules().algorithm()))
+        assertThat(told(ExchangeEvent.MatchingRulesSet.class)
+                        .map(set -> set.rules().algorithm()))
                 .containsExactly(MatchingAlgorithm.PRO_RATA);
         assertThat(told(ExchangeEvent.DailyLimitsSet.class)).anyMatch(limits -> limits.highestTicks() > 0);
         assertThat(told(ExchangeEvent.MarketPhaseChanged.class)

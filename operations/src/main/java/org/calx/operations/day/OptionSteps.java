@@ -1,20 +1,20 @@
 package org.calx.operations.day;
 
-import org.calx.operations.calendar.FutureOptions;
-import org.calx.model.ProtocolVersion;
-import org.calx.model.ExerciseStyle;
-import java.time.YearMonth;
-import java.time.LocalDate;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import org.calx.model.ExerciseStyle;
 import org.calx.model.InstrumentNames;
 import org.calx.model.InstrumentSpec;
 import org.calx.model.OptionTerms;
 import org.calx.model.OptionType;
+import org.calx.model.ProtocolVersion;
+import org.calx.operations.calendar.FutureOptions;
 import org.calx.operations.calendar.OptionStrikes;
 import org.calx.operations.calendar.ProductMonths;
 import org.calx.view.InstrumentView;
@@ -50,7 +50,8 @@ final class OptionSteps {
     /** The options on a month that end on one day. @param style null for those that pay the month's average in cash */
     private record Series(InstrumentView month, OptionStrikes strikes, ExerciseStyle style, int lastTradingDay) {
         boolean has(InstrumentView option) {
-            return option.spec.lastTradingDay() == lastTradingDay && (option.exerciseStyle() == null) == (style == null);
+            return option.spec.lastTradingDay() == lastTradingDay
+                    && (option.exerciseStyle() == null) == (style == null);
         }
     }
 
@@ -69,7 +70,10 @@ final class OptionSteps {
             }
             if (i > 0 && i <= earlyMonths) {
                 series.add(new Series(
-                        month, early.strikes(), early.style(), months.get(i - 1).spec.lastTradingDay()));
+                        month,
+                        early.strikes(),
+                        early.style(),
+                        months.get(i - 1).spec.lastTradingDay()));
             }
         }
         return series;

@@ -17,7 +17,6 @@ import org.calx.view.InstrumentView;
 public final class EarlyContracts {
     private static final int HOURS_A_DAY = 24;
 
-
     private final OperatorClient operator;
     private final InstrumentView month;
     private final LocalDate lastTrading;

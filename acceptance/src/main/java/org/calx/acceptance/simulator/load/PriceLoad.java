@@ -1,11 +1,11 @@
 package org.calx.acceptance.simulator.load;
 
-import org.calx.margin.ScenarioArray;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.calx.acceptance.simulator.world.Chance;
+import org.calx.margin.ScenarioArray;
 import org.calx.model.Fixing;
 import org.calx.model.FixingStatus;
 import org.calx.model.InstrumentSpec;

@@ -32,9 +32,7 @@ final class QuoteLoad {
             return new Request.Quote(
                     new MassQuote(accountId, Math.min(group, GROUPS), 0, chance.perMille(300), quotes()));
         }
-        return chance.perMille(400)
-                ? new Request.ResetQuoteGroup(accountId, group)
-                : set(accountId, group);
+        return chance.perMille(400) ? new Request.ResetQuoteGroup(accountId, group) : set(accountId, group);
     }
 
     /** Where the venue can, a window of an even number of milliseconds has a limit on vega that one lot of an option or two reach. */

@@ -51,17 +51,21 @@ final class ModelQuoteGroup {
             fills.clear();
         }
         long bought = order.side.sign() * lots;
-        fills.add(new Fill(nowNs, lots, bought * deltaBps(order.instrument, instruments), bought * vegaMicros(order.instrument)));
+        fills.add(new Fill(
+                nowNs, lots, bought * deltaBps(order.instrument, instruments), bought * vegaMicros(order.instrument)));
         long delta = fills.stream().mapToLong(Fill::deltaBps).sum();
         return limits.fills() > 0 && fills.size() >= limits.fills()
                 || limits.lots() > 0 && fills.stream().mapToLong(Fill::lots).sum() >= limits.lots()
                 || limits.deltaBps() > 0 && Math.abs(delta) >= limits.deltaBps()
-                || vegaMicros > 0 && Math.abs(fills.stream().mapToLong(Fill::vegaMicros).sum()) >= vegaMicros;
+                || vegaMicros > 0
+                        && Math.abs(fills.stream().mapToLong(Fill::vegaMicros).sum()) >= vegaMicros;
     }
 
     /** Of an option half the way from volatility down to volatility up. */
     private static long vegaMicros(ModelInstrument instrument) {
-        return instrument.isOption() && isScanned(instrument) ? (instrument.riskArray[1] - instrument.riskArray[0]) / 2 : 0;
+        return instrument.isOption() && isScanned(instrument)
+                ? (instrument.riskArray[1] - instrument.riskArray[0]) / 2
+                : 0;
     }
 
     private static boolean isScanned(ModelInstrument instrument) {
