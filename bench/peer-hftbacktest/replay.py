@@ -8,6 +8,7 @@ import json
 import sys
 import time
 from importlib.metadata import version
+from typing import Any
 
 NOT_INSTALLED = 5
 
@@ -19,7 +20,7 @@ except ImportError:
     sys.exit(NOT_INSTALLED)
 
 sys.dont_write_bytecode = True
-import flow  # noqa: E402
+import flow
 
 LOOK_NS = 500_000_000
 LOTS = 10.0
@@ -27,7 +28,7 @@ WARM_BYTES = 1_000_000
 
 
 @njit
-def quote(backtest: object, lowest: int, highest: int) -> int:
+def quote(backtest: Any, lowest: int, highest: int) -> int:
     """Quotes to the end of the data, and tells how many orders and cancels it has sent."""
     ids = np.zeros(2, np.int64)
     sent = 0

@@ -20,6 +20,7 @@ export const CODES: Record<string, string[]> = {
   PolicyKind: ['SPAN', 'PERCENT', 'GRID'],
   ShortOptionMethod: ['SUM', 'MAX'],
   Segregation: ['HOUSE', 'INDIVIDUAL', 'GROSS_OMNIBUS', 'NET_OMNIBUS'],
+  DayEndStep: ['CALLS', 'COLLATERAL', 'FUND', 'STATEMENTS', 'RECONCILIATION'],
 };
 
 const TRADE =
@@ -95,6 +96,9 @@ export const ORDERS = {
   ForceReduction: [276, 'instrumentId:int32 lossBps:int32'],
   CertifyCapacity: [278, 'accountId:int32 productId:int32 gpus:int64'],
   EndDelivery: [280, 'deliveryId:int64 accountId:int32'],
+  WaiveDayStep: [298, 'marketId:int32 businessDay:int32 step:DayEndStep'],
+  SetPaymentTerm: [299, 'productId:int32 paymentDays:int32'],
+  SetHedger: [300, 'accountId:int32 productId:int32 hedger:BooleanType'],
 } as const satisfies Record<string, readonly [template: number, fields: string]>;
 
 export type OrderName = keyof typeof ORDERS;

@@ -34,6 +34,7 @@ final class GatewayCommand implements Callable<Integer> {
     private Path file;
 
     private HistoryStart start;
+    private long recordedSequence;
 
     @Override
     public Integer call() {
@@ -63,8 +64,9 @@ final class GatewayCommand implements Callable<Integer> {
         if (start.isShort(settings.history())) {
             System.getLogger("org.calx.app").log(System.Logger.Level.WARNING, start.history());
         }
-        long last = AeronExchangeClient.lastRecordedEvent(endpoint, HistoryStart.PATIENCE);
-        OptionalInt epoch = AeronExchangeClient.nextEpoch(endpoint, settings.sender(), last, LEADER_PATIENCE);
+        recordedSequence = AeronExchangeClient.lastRecordedEvent(endpoint, HistoryStart.PATIENCE);
+        OptionalInt epoch =
+                AeronExchangeClient.nextEpoch(endpoint, settings.sender(), recordedSequence, LEADER_PATIENCE);
         return epoch.isPresent()
                 ? AeronExchangeClient.connect(endpoint, settings.sender(), epoch.getAsInt(), start.after())
                 : AeronExchangeClient.connect(endpoint, settings.sender(), null, start.after());
@@ -87,7 +89,7 @@ final class GatewayCommand implements Callable<Integer> {
             config = config.withTerminal(settings.terminal().get());
         }
         try {
-            return GatewayServer.start(config, client);
+            return GatewayServer.start(config, client, recordedSequence);
         } catch (RuntimeException e) {
             throw Ports.isTaken(e)
                     ? new UserError(ExitCode.CONFLICT, file + ": http: " + settings.http() + " is taken", e)

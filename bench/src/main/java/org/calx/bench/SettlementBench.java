@@ -35,6 +35,7 @@ final class SettlementBench implements Callable<Integer> {
                     "--accounts and --trades are at least 10, --instruments and --rounds at least 1");
         }
         measure(accounts, trades);
+        measure(accounts / SMALLER, trades);
         measure(accounts / SMALLER, trades / SMALLER);
         return 0;
     }

@@ -64,7 +64,7 @@ public final class GatewayServer implements AutoCloseable {
     private final Watch watch = new Watch(this::complaint);
     private long knockedNs = System.nanoTime();
 
-    private GatewayServer(GatewayConfig config, ExchangeClient client) {
+    private GatewayServer(GatewayConfig config, ExchangeClient client, long recordedSequence) {
         GatewayLimits limits = config.limits();
         count = new ConnectionCount(limits.maxConnections());
         VenueMirror mirror = new VenueMirror(Detail.HISTORY);
@@ -87,7 +87,13 @@ public final class GatewayServer implements AutoCloseable {
         Dispatcher dispatcher =
                 new Dispatcher(Dispatcher.methods(context, config.notes().get().pace()), context, rates, limits);
         entrance = new Entrance(new Entrance.Inside(
-                dispatcher, authenticator, loop, mirror, () -> connect(dispatcher, limits), waiting));
+                dispatcher,
+                authenticator,
+                loop,
+                mirror,
+                () -> client.lastEventSequence() >= recordedSequence,
+                () -> connect(dispatcher, limits),
+                waiting));
         address = config.host();
         server = webServer(config, entrance);
     }
@@ -139,7 +145,12 @@ public final class GatewayServer implements AutoCloseable {
 
     /** Starts a gateway over a client that nobody has polled yet. */
     public static GatewayServer start(GatewayConfig config, ExchangeClient client) {
-        GatewayServer gateway = new GatewayServer(config, client);
+        return start(config, client, 0);
+    }
+
+    /** The same where the client first reads history. @param recordedSequence the last event of that, before which the gateway is not ready */
+    public static GatewayServer start(GatewayConfig config, ExchangeClient client, long recordedSequence) {
+        GatewayServer gateway = new GatewayServer(config, client, recordedSequence);
         gateway.loop.start(gateway::tick);
         gateway.server.start();
         gateway.watch.start();

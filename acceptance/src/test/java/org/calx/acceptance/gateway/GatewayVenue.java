@@ -348,6 +348,17 @@ final class GatewayVenue implements AutoCloseable {
         return opened;
     }
 
+    /** Another gateway that reads from the beginning, and for which what is recorded ends with the next command. */
+    LateGateway gatewayBeforeTheEndOfHistory() {
+        ExchangeClient client = new SequencedClient(LATE_GATEWAY, 1, exchange, exchange.feed(0));
+        long told = exchange.lastEventSequence();
+        GatewayServer late = GatewayServer.start(GatewayConfig.local(0, keys), client, told + 1);
+        while (client.lastEventSequence() < told) {
+            Thread.onSpinWait();
+        }
+        return new LateGateway(late, client);
+    }
+
     /** Breaks the gateway's event stream, and returns when it has noticed. */
     void loseExchange() {
         isStreamBroken = true;

@@ -168,6 +168,15 @@ class HttpTest {
     }
 
     @Test
+    void aGatewayIsNotReadyWhileItReadsHistory() {
+        try (LateGateway late = venue.gatewayBeforeTheEndOfHistory()) {
+            assertThat(late.gateway().isReady()).isFalse();
+            venue.mark(1, 2_500_000);
+            late.awaitReady();
+        }
+    }
+
+    @Test
     void answersAreCompressedForThoseWhoAcceptIt() throws Exception {
         for (String path : new String[] {SCRIPT_PATH, "/api/v2/public/get_instruments"}) {
             HttpResponse<byte[]> packed = packed(path);

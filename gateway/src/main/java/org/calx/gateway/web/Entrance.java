@@ -1,5 +1,6 @@
 package org.calx.gateway.web;
 
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.calx.gateway.auth.Authenticator;
 import org.calx.gateway.loop.ExchangeLoop;
@@ -38,6 +39,7 @@ public final class Entrance implements AutoCloseable {
     /**
      * The parts of an open gateway that routes need.
      *
+     * @param hasReadHistory whether the mirror is past what was recorded when the gateway started
      * @param connections makes a new WebSocket's connection
      * @param waiting characters that may wait for all readers together
      */
@@ -46,12 +48,13 @@ public final class Entrance implements AutoCloseable {
             Authenticator authenticator,
             ExchangeLoop loop,
             VenueMirror mirror,
+            BooleanSupplier hasReadHistory,
             Supplier<Connection> connections,
             Shares waiting) {
 
         /** Whether the views are whole and follow the exchange. */
         public boolean isReady() {
-            return loop.isRunning() && mirror.isReady();
+            return loop.isRunning() && mirror.isReady() && hasReadHistory.getAsBoolean();
         }
     }
 }

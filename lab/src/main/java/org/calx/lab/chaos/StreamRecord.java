@@ -60,6 +60,8 @@ final class StreamRecord implements EventReader {
             case ExchangeEvent.OrderAccepted order -> onAccepted(order);
             case ExchangeEvent.InstrumentListed listed -> onListed(listed.instrument());
             case ExchangeEvent.Trade trade -> onTrade(trade);
+            case ExchangeEvent.BlockTraded block ->
+                fill(block.instrumentId(), block.buyerAccountId(), block.sellerAccountId(), block.quantityLots());
             case ExchangeEvent.PositionChanged position ->
                 told.put(new Holding(position.accountId(), position.instrumentId()), position.positionLots());
             case ExchangeEvent.Posted posted -> onPosted(posted);
@@ -99,8 +101,13 @@ final class StreamRecord implements EventReader {
             return;
         }
         long lots = trade.aggressorSide() == Side.BUY ? trade.quantityLots() : -trade.quantityLots();
-        traded.merge(new Holding(trade.aggressorAccountId(), trade.instrumentId()), lots, Long::sum);
-        traded.merge(new Holding(trade.restingAccountId(), trade.instrumentId()), -lots, Long::sum);
+        fill(trade.instrumentId(), trade.aggressorAccountId(), trade.restingAccountId(), lots);
+    }
+
+    /** The first account buys from the second, or sells to it with negative lots. */
+    private void fill(int instrumentId, int accountId, int otherAccountId, long lots) {
+        traded.merge(new Holding(accountId, instrumentId), lots, Long::sum);
+        traded.merge(new Holding(otherAccountId, instrumentId), -lots, Long::sum);
     }
 
     private void onPosted(ExchangeEvent.Posted posted) {

@@ -102,7 +102,7 @@ class DemoMarketTest {
                 .filter(row -> !row.expired() && !isOption(row) && !isSpread(row))
                 .toList();
         assertThat(report.instruments()).anyMatch(row -> isSpread(row) && row.trades() > 0);
-        assertThat(live).allMatch(row -> row.trades() > 0 || row.symbol().matches("A100-.*[^Y]27"));
+        assertThat(live).allMatch(row -> row.trades() > 0 || row.symbol().matches("A100-[0-9Q].*27"));
         assertThat(live).anyMatch(row -> row.symbol().equals("H100.10AUG-31AUG26"));
         for (String product : List.of("A100", "B200", "H100", "H200", "DEBASE", "DEPEAK")) {
             List<DemoReport.InstrumentRow> months = live.stream()

@@ -6,9 +6,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.calx.api.client.EventFeed;
 import org.calx.api.client.SequencedClient;
+import org.calx.api.event.EventReader;
+import org.calx.api.event.ExchangeEvent;
 import org.calx.cluster.InProcessExchange;
 import org.calx.index.ReferencePrices;
 import org.calx.index.input.ObservationCsv;
@@ -52,7 +56,8 @@ class OwnMarketIndexTest {
                     .filter(row -> row.symbol().startsWith("DE") || row.symbol().matches(".*-[CP]"))
                     .mapToLong(DemoReport.InstrumentRow::trades)
                     .sum();
-            assertThat(trades.trades()).isEqualTo(market.report().trades() - otherTrades);
+            // Neither a trade of computing against power nor that of its first leg is a price of computing.
+            assertThat(trades.trades()).isEqualTo(market.report().trades() - otherTrades - 2 * spreadTrades(exchange));
         }
 
         Path input = Files.write(folder.resolve("trades.csv"), lines);
@@ -61,5 +66,20 @@ class OwnMarketIndexTest {
         assertThat(fixings)
                 .anyMatch(line -> line.matches(".*,[A-Z]+[0-9]+-MONTH,.*,trades-generated"))
                 .noneMatch(line -> line.contains(",H100,"));
+    }
+
+    /** Trades of two orders in a spread, of which the demo has none but against power. */
+    private static long spreadTrades(InProcessExchange exchange) {
+        Set<Integer> spreads = new HashSet<>();
+        List<Integer> traded = new ArrayList<>();
+        EventReader reader = (sequence, timestampNs, last, event) -> {
+            if (event instanceof ExchangeEvent.InstrumentListed(var listed) && listed.spread() != null) {
+                spreads.add(listed.instrumentId());
+            } else if (event instanceof ExchangeEvent.Trade trade) {
+                traded.add(trade.instrumentId());
+            }
+        };
+        exchange.feed(0).poll(reader, Integer.MAX_VALUE);
+        return traded.stream().filter(spreads::contains).count();
     }
 }

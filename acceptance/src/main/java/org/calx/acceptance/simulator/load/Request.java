@@ -285,7 +285,13 @@ public sealed interface Request {
 
     record SetKillSwitch(int accountId, boolean pulled) implements Request {}
 
-    record SetQuoteGroup(int accountId, QuoteGroupLimits limits, long vegaMicros, String name) implements Request {}
+    record SetQuoteGroup(int accountId, QuoteGroupLimits limits, long vegaMicros, String name) implements Request {
+        CompletableFuture<CommandOutcome> set(ExchangeClient client) {
+            return vegaMicros == 0
+                    ? client.setQuoteGroup(accountId, limits, name)
+                    : client.setVegaQuoteGroup(accountId, limits, vegaMicros, name);
+        }
+    }
 
     record ResetQuoteGroup(int accountId, int quoteGroup) implements Request {}
 
@@ -365,8 +371,7 @@ public sealed interface Request {
                 client.requestQuote(r.accountId, r.instrumentId, r.sides, r.lots, r.durationNs, r.anonymous);
             case CancelOrders r -> client.cancelOrders(r.accountId, r.selection);
             case SetKillSwitch r -> client.setKillSwitch(r.accountId, r.pulled);
-            case SetQuoteGroup r when r.vegaMicros == 0 -> client.setQuoteGroup(r.accountId, r.limits, r.name);
-            case SetQuoteGroup r -> client.setVegaQuoteGroup(r.accountId, r.limits, r.vegaMicros, r.name);
+            case SetQuoteGroup r -> r.set(client);
             case ResetQuoteGroup r -> client.resetQuoteGroup(r.accountId, r.quoteGroup);
             case Quote r -> client.massQuote(r.quotes);
             case Query r -> client.queryOutcome(r.epoch, r.sequence);
