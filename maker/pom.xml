@@ -6,6 +6,10 @@
   <artifactId>maker</artifactId>
   <name>Calx maker</name>
   <description>The market maker: option chains quoted, hedged and inside their limits.</description>
+  <properties>
+    <!-- Tests of the pass in vectors need the incubating module; what is built runs without it. -->
+    <surefire.argLine>${jvm.exports} -Xmx1g --add-modules jdk.incubator.vector</surefire.argLine>
+  </properties>
   <dependencies>
     <dependency><groupId>org.calx</groupId><artifactId>model</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>api</artifactId></dependency>
@@ -15,4 +19,14 @@
     <dependency><groupId>org.projectnessie.cel</groupId><artifactId>cel-tools</artifactId></dependency>
     <dependency><groupId>org.quickfixj</groupId><artifactId>quickfixj-core</artifactId></dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <compilerArgs combine.children="append"><arg>--add-modules</arg><arg>jdk.incubator.vector</arg></compilerArgs>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -15,9 +15,6 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description = "Time from a move of the future to the bytes of all quotes that it changes.")
 final class MakerBench implements Callable<Integer> {
-    /** Far enough that every option needs another quote, either way. */
-    private static final long MOVE_TICKS = 40;
-
     @Option(names = "--options", description = "Options on the future (default ${DEFAULT-VALUE}).")
     private int options = 1_000;
 
@@ -27,9 +24,17 @@ final class MakerBench implements Callable<Integer> {
     @Option(names = "--warmup", description = "Moves before them (default ${DEFAULT-VALUE}).")
     private int warmup = 100_000;
 
+    @Option(
+            names = "--move-ticks",
+            description = "How far it moves, there and back; at ${DEFAULT-VALUE}, the default, every quote changes.")
+    private long moveTicks = 40;
+
+    @Option(names = "--most-commands", description = "Bids and offers that a move may change (default: all).")
+    private Integer mostCommands;
+
     @Override
     public Integer call() {
-        QuotedChain chain = new QuotedChain(options);
+        QuotedChain chain = new QuotedChain(options, mostCommands == null ? 2 * options : mostCommands);
         double[] micros = new double[ticks];
         run(chain, new double[warmup]);
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -53,15 +58,16 @@ final class MakerBench implements Callable<Integer> {
                         Conditions.now()
                                 .json()
                                 .put("kernel", Kernels.fastest().name())
-                                .put("options", options)));
+                                .put("options", options)
+                                .put("moveTicks", moveTicks)));
         return 0;
     }
 
-    private static long run(QuotedChain chain, double[] micros) {
+    private long run(QuotedChain chain, double[] micros) {
         long quoted = 0;
         for (int i = 0; i < micros.length; i++) {
             long startNs = System.nanoTime();
-            quoted += chain.move((i & 1) * MOVE_TICKS);
+            quoted += chain.move((i & 1) * moveTicks);
             micros[i] = (System.nanoTime() - startNs) / 1e3;
         }
         return quoted;

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.DoubleStream;
 import org.calx.bench.pricing.Batch;
+import org.calx.bench.pricing.MovingChain;
 import org.calx.bench.pricing.OptionSample;
 import org.calx.bench.pricing.QuoteSample;
 import org.calx.bench.pricing.Times;
@@ -34,6 +35,7 @@ final class PricingBench implements Callable<Integer> {
     private static final int SAMPLE = 4_096;
     private static final int CHAIN = 1_000;
     private static final String FIVE = "black76-five";
+    private static final String TICK = "black76-tick";
     private static final String IMPLIED = "implied-volatility";
     private static final String TWO_THREADS = "two-threads-black76-five";
 
@@ -70,7 +72,7 @@ final class PricingBench implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        if (FIVE.startsWith(only) || IMPLIED.startsWith(only)) {
+        if (FIVE.startsWith(only) || TICK.startsWith(only) || IMPLIED.startsWith(only)) {
             european();
         }
         american();
@@ -107,6 +109,7 @@ final class PricingBench implements Callable<Integer> {
                 peers.addQuantLib(quantLib, figures, DoubleStream.of(volatility).sum());
             }
             compare(FIVE, five, peers.valuing());
+            compare(TICK, batch(new MovingChain(sample)), peers.valuing());
             compare(IMPLIED, inverted, peers.inverting());
         }
     }

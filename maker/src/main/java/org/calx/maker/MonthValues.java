@@ -10,7 +10,7 @@ import org.calx.pricing.vanilla.VanillaModel;
 
 /**
  * What a month's options are worth, with their Greeks, in one pass: by Black-76 at the month's forward, without interest. A picture gives the
- * smile; until the next one each tick of the future moves along it, by its slope at every strike, in the same memory.
+ * smile, with the slope at every strike that ticks of the future move along until the next one.
  */
 final class MonthValues {
     private static final double MICROS = 1e6;
@@ -25,22 +25,17 @@ final class MonthValues {
     private final ChainSurface[] surfaces;
     private final double atTheMoney;
     private final long widestSpreadTicks;
-    private final VanillaKernel kernel;
-    private final double seenForward;
+    private final double forward;
     private final double[] volatilities;
     private final double[] slopes;
     private final OptionColumns columns;
     private final ValueColumns values;
-    private double forward;
-    private double halfSpreadTicks;
 
     MonthValues(Month month, Surfaces all, MakerSettings settings, VanillaKernel kernel) {
         this.month = month;
         widestSpreadTicks = settings.widestSpreadTicks();
-        this.kernel = kernel;
         isFitted = all.of(month).isFitted();
         forward = forward(month.bidTicks(), month.askTicks());
-        seenForward = forward;
         atTheMoney = all.of(month).volatility(month.years(), 1, settings, 0);
         int size = month.options().size();
         volatilities = new double[size];
@@ -69,25 +64,25 @@ final class MonthValues {
         kernel.valueAll(VanillaModel.BLACK76, columns, values);
     }
 
-    /** Values all options again, after the future's best prices have changed. */
-    void tick(long bidTicks, long askTicks) {
-        forward = forward(bidTicks, askTicks);
-        double move = (forward - seenForward) / seenForward;
-        for (int i = 0; i < volatilities.length; i++) {
-            columns.setForward(i, forward);
-            double moved = volatilities[i] - slopes[i] * move;
-            columns.setVolatility(i, moved < ChainSurface.LEAST_VOLATILITY ? ChainSurface.LEAST_VOLATILITY : moved);
-        }
-        kernel.value(VanillaModel.BLACK76, columns, values);
+    /** The middle of the future's book if it is narrow enough, else the mark; at least a tick. */
+    double forward(long bidTicks, long askTicks) {
+        double micros =
+                hasMiddle(bidTicks, askTicks) ? (bidTicks + askTicks) / 2.0 * month.tickMicros() : month.markMicros();
+        return Math.max(micros, month.tickMicros()) / MICROS;
     }
 
-    /** The middle of the book if it is narrow enough, else the mark; at least a tick. Notes the spread. */
-    private double forward(long bidTicks, long askTicks) {
-        boolean isQuoted =
-                bidTicks != Month.NO_PRICE && askTicks != Month.NO_PRICE && askTicks - bidTicks <= widestSpreadTicks;
-        halfSpreadTicks = (isQuoted ? askTicks - bidTicks : widestSpreadTicks) / 2.0;
-        double micros = isQuoted ? (bidTicks + askTicks) / 2.0 * month.tickMicros() : month.markMicros();
-        return Math.max(micros, month.tickMicros()) / MICROS;
+    /** What a hedge in the future costs: half the spread of its book, of the widest one that has a middle where this has none. */
+    double halfSpreadTicks(long bidTicks, long askTicks) {
+        return (hasMiddle(bidTicks, askTicks) ? askTicks - bidTicks : widestSpreadTicks) / 2.0;
+    }
+
+    /** The same in the picture. */
+    double halfSpreadTicks() {
+        return halfSpreadTicks(month.bidTicks(), month.askTicks());
+    }
+
+    private boolean hasMiddle(long bidTicks, long askTicks) {
+        return bidTicks != Month.NO_PRICE && askTicks != Month.NO_PRICE && askTicks - bidTicks <= widestSpreadTicks;
     }
 
     /** As the last picture had it. */
@@ -108,11 +103,6 @@ final class MonthValues {
     /** What the book says that the month is worth, per unit. */
     double forward() {
         return forward;
-    }
-
-    /** What a hedge in the future costs: half the spread of its book, of the widest one that has a middle where this has none. */
-    double halfSpreadTicks() {
-        return halfSpreadTicks;
     }
 
     /** Number of options; theirs are from 0 on. */
@@ -139,9 +129,14 @@ final class MonthValues {
         return volatilities[i];
     }
 
-    /** The same before the trader's shifts. */
+    /** Of its smile, by the logarithm of the strike. */
+    double slope(int i) {
+        return slopes[i];
+    }
+
+    /** Its volatility before the trader's shifts. */
     double fittedVolatility(int i) {
-        return surfaces[i].fitted(years(i), strike(i) / seenForward);
+        return surfaces[i].fitted(years(i), strike(i) / forward);
     }
 
     /** The volatility at the forward in the last picture. */
@@ -162,7 +157,7 @@ final class MonthValues {
         return month.tickMicros() / MICROS;
     }
 
-    /** Price and Greeks by an option's number: per unit, vega for 1.00 of volatility, theta for a year. Ticks leave the higher ones as they were. */
+    /** Price and Greeks by an option's number: per unit, vega for 1.00 of volatility, theta for a year. */
     ValueColumns values() {
         return values;
     }

@@ -1,44 +1,111 @@
 package org.calx.maker;
 
-import org.calx.model.Quote;
+import static org.calx.api.client.QuoteColumns.BLOCK;
 
-/** The quotes that are wanted, in columns with a row for each option of a picture, month after month; the memory is used again. */
+import java.util.Arrays;
+import org.calx.api.client.QuoteColumns;
+import org.calx.maker.Picture.Option;
+import org.calx.maker.Picture.Quote;
+import org.calx.maker.rows.QuotePass;
+import org.calx.maker.rows.SideRows;
+import org.calx.model.Side;
+import org.calx.pricing.tick.TickColumns;
+
+/**
+ * All that a tick needs of a picture, in columns with a row for each option; the memory is used again. Each month begins a block. In it the greatest
+ * delta comes first, which is the quote that a move of the future takes furthest off.
+ */
 final class QuoteRows {
-    final QuotedMonth[] months;
-    final int[] instrumentIds;
+    final Option[] options;
 
-    /** How many ticks the quotes of a row are off, {@link QuotedSide#NOTHING} if both may stay. */
-    final long[] distances;
+    /** The rows of each month in the order in which the picture lists their options. */
+    final int[] listedRows;
 
-    /** Whether the offer has to move first, so that the two never meet on the way. */
-    final boolean[] askFirst;
+    /** In ticks. */
+    final TickColumns values;
 
-    final long[] bidTicks;
-    final long[] askTicks;
-
-    /** As {@link Quote} has them. */
-    final long[] bidLots;
-
-    final long[] askLots;
+    final QuoteColumns sent;
+    final SideRows bids;
+    final SideRows asks;
 
     QuoteRows(int size) {
-        months = new QuotedMonth[size];
-        instrumentIds = new int[size];
-        distances = new long[size];
-        askFirst = new boolean[size];
-        bidTicks = new long[size];
-        askTicks = new long[size];
-        bidLots = new long[size];
-        askLots = new long[size];
+        options = new Option[size];
+        listedRows = new int[size];
+        values = new TickColumns(size);
+        sent = new QuoteColumns(size);
+        bids = new SideRows(Side.BUY, sent, size);
+        asks = new SideRows(Side.SELL, sent, size);
     }
 
-    /** Bids and offers of a row that change, 0 to 2. */
-    int sides(int row) {
-        return (bidLots[row] == Quote.UNCHANGED ? 0 : 1) + (askLots[row] == Quote.UNCHANGED ? 0 : 1);
+    /** Rows that a month takes up. */
+    static int room(QuotedMonth month) {
+        return BLOCK * Math.ceilDiv(month.values.size(), BLOCK);
     }
 
-    /** Of them those that are taken away. */
-    int cancels(int row) {
-        return (bidLots[row] == 0 ? 1 : 0) + (askLots[row] == 0 ? 1 : 0);
+    /** Gives a month its rows, after the last restraint. */
+    void layOut(QuotedMonth month, int firstRow) {
+        long[] keys = new long[month.values.size()];
+        for (int i = 0; i < keys.length; i++) {
+            // The bits of positive floats have their order.
+            long deltaBits =
+                    Float.floatToIntBits((float) Math.abs(month.values.values().delta(i)));
+            keys[i] = -deltaBits << Integer.SIZE | i;
+        }
+        Arrays.sort(keys);
+        int[] owed = new int[keys.length];
+        int owing = 0;
+        int row = firstRow;
+        for (long key : keys) {
+            set(row, month, (int) key);
+            listedRows[firstRow + (int) key] = row;
+            if (options[row].owed().lots() != 0) {
+                owed[owing++] = row;
+            }
+            row++;
+        }
+        for (; row % QuotePass.LANES != 0; row++) {
+            bids.hold(row);
+            asks.hold(row);
+        }
+        month.firstRow = firstRow;
+        month.owedRows = Arrays.copyOf(owed, owing);
+    }
+
+    private void set(int row, QuotedMonth month, int i) {
+        MonthValues worth = month.values;
+        options[row] = worth.option(i);
+        sent.set(row, QuoteColumns.INSTRUMENT_ID, options[row].instrumentId());
+        double tick = worth.tickSize();
+        values.set(row, worth.type(i), worth.forward() / tick, worth.strike(i) / tick, worth.years(i));
+        values.setSmile(row, worth.volatility(i), worth.slope(i));
+        set(bids, row, month, month.bids, i);
+        set(asks, row, month, month.asks, i);
+    }
+
+    private void set(SideRows side, int row, QuotedMonth month, QuotedSide wanted, int i) {
+        Quote quote = quote(side, row);
+        side.stand(row, quote.priceTicks(), quote.isWorking() ? quote.lots() : 0);
+        if (quote.isBusy() || !month.isQuoted()) {
+            side.hold(row);
+        } else {
+            long lots = Math.min(month.lots(i), wanted.allowedLots(i));
+            side.want(row, lots, options[row].owed().lots(), wanted.volatilityDistance(i));
+        }
+    }
+
+    private Quote quote(SideRows side, int row) {
+        return side == bids ? options[row].bid() : options[row].ask();
+    }
+
+    /** What is to be sent on a side of a row, in words. */
+    Decision decision(SideRows side, int row) {
+        int id = options[row].instrumentId();
+        long orderId = quote(side, row).orderId();
+        if (side.newLots(row) == 0) {
+            return new Decision.Cancel(id, side.side, orderId);
+        }
+        return orderId == 0
+                ? new Decision.Place(id, side.side, side.newTicks(row), side.newLots(row))
+                : new Decision.Amend(id, side.side, orderId, side.newTicks(row), side.newLots(row));
     }
 }

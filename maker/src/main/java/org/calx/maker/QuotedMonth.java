@@ -1,36 +1,23 @@
 package org.calx.maker;
 
-import java.util.stream.IntStream;
-import org.calx.maker.Picture.Owed;
+import java.util.List;
+import org.calx.maker.Picture.Option;
 import org.calx.model.Side;
 
-/** A month whose options are quoted: what they are worth, and the own quotes that stand. */
+/** A month whose options are quoted: what they are worth, and what a picture makes of their quotes. */
 final class QuotedMonth {
     final MonthValues values;
     final QuotedSide bids;
     final QuotedSide asks;
 
-    /** Distance of each option's bid from its value, for a vega of 1. */
-    final double[] bidTicksPerVega;
+    final double highestStrikeTicks;
 
-    /** And that of its offer. */
-    final double[] askTicksPerVega;
-
-    /** Numbers of the options in which quotes are owed, no further apart than {@link #mostTicks}. */
-    final int[] owedOptions;
-
-    /** Added to the distance of bids for adverse selection. */
-    final double bidAdverseTicks;
-
-    /** And to that of offers. */
-    final double askAdverseTicks;
-
-    /** Of its first option among the {@link QuoteRows}. */
+    /** Of its options among the {@link QuoteRows}. */
     int firstRow;
 
-    private final int[] instrumentIds;
-    private final Owed[] owed;
-    private final long[] owedLots;
+    /** Those in which quotes are owed. */
+    int[] owedRows;
+
     private final long[] lots;
     private double widening = 1;
     private boolean isFlattening;
@@ -40,37 +27,30 @@ final class QuotedMonth {
         this.values = values;
         long quoteLots = settings.lots();
         double weight = settings.tactics().adverse().weight();
-        bidAdverseTicks = weight * markouts.lossTicks(values.month().instrumentId(), Side.BUY, quoteLots);
-        askAdverseTicks = weight * markouts.lossTicks(values.month().instrumentId(), Side.SELL, quoteLots);
-        bids = new QuotedSide(Side.BUY, values.month().options(), settings.mostHeldLots());
-        asks = new QuotedSide(Side.SELL, values.month().options(), settings.mostHeldLots());
+        int id = values.month().instrumentId();
+        List<Option> options = values.month().options();
+        long mostHeldLots = settings.mostHeldLots();
+        bids = new QuotedSide(Side.BUY, options, mostHeldLots, weight * markouts.lossTicks(id, Side.BUY, quoteLots));
+        asks = new QuotedSide(Side.SELL, options, mostHeldLots, weight * markouts.lossTicks(id, Side.SELL, quoteLots));
         lots = new long[values.size()];
-        instrumentIds = new int[values.size()];
-        owed = new Owed[instrumentIds.length];
-        owedLots = new long[instrumentIds.length];
-        bidTicksPerVega = new double[instrumentIds.length];
-        askTicksPerVega = new double[instrumentIds.length];
-        for (int i = 0; i < instrumentIds.length; i++) {
-            instrumentIds[i] = values.option(i).instrumentId();
-            owed[i] = values.option(i).owed();
-            owedLots[i] = owed[i].lots();
-            if (!values.isFitted(i)) {
+        double highestStrike = 0;
+        for (int i = 0; i < lots.length; i++) {
+            if (!values.isFitted(i) || Double.isNaN(values.values().price(i))) {
                 bids.stop(i);
                 asks.stop(i);
             }
             lots[i] = Math.max(
-                    owedLots[i],
+                    owedLots(i),
                     settings.tactics().ladder().lots(values.values().delta(i), quoteLots));
+            highestStrike = Math.max(highestStrike, values.strike(i));
         }
-        owedOptions = IntStream.range(0, owedLots.length)
-                .filter(i -> owedLots[i] != 0)
-                .toArray();
+        highestStrikeTicks = highestStrike / values.tickSize();
     }
 
     /** Sets how far an option's quotes stand from its value, volatility points before {@link #widening}, which must be known by now. */
     void setPoints(int i, double bidPoints, double askPoints) {
-        bidTicksPerVega[i] = widening * bidPoints / 100 / values.tickSize();
-        askTicksPerVega[i] = widening * askPoints / 100 / values.tickSize();
+        bids.setVolatilityDistance(i, widening * bidPoints / 100);
+        asks.setVolatilityDistance(i, widening * askPoints / 100);
     }
 
     /** Sets the same distances for all options, by the month's vega alone. */
@@ -83,17 +63,11 @@ final class QuotedMonth {
         }
     }
 
-    /** Settles the lots of all quotes, after the last restraint. */
-    void size() {
-        bids.size(lots);
-        asks.size(lots);
-    }
-
     /** Makes quotes wider and smaller by factors, as far as duties allow. */
     void scale(double widen, double size) {
         widening *= widen;
         for (int i = 0; i < lots.length; i++) {
-            lots[i] = Math.max(owedLots[i], Math.round(lots[i] * size));
+            lots[i] = Math.max(owedLots(i), Math.round(lots[i] * size));
         }
     }
 
@@ -132,16 +106,18 @@ final class QuotedMonth {
         return lots[i];
     }
 
-    int instrumentId(int i) {
-        return instrumentIds[i];
+    /** Behind its last row. */
+    int endRow() {
+        return firstRow + lots.length;
+    }
+
+    /** Whether anything may be sent in it. */
+    boolean isQuoted() {
+        return values.month().isOpen() && values.isFitted();
     }
 
     /** Lots that are owed on both sides, 0 for none. */
-    long owedLots(int i) {
-        return owedLots[i];
-    }
-
-    long mostTicks(int i, long bidTicks) {
-        return owed[i].mostTicks(bidTicks);
+    private long owedLots(int i) {
+        return values.option(i).owed().lots();
     }
 }

@@ -1,108 +1,57 @@
 package org.calx.maker;
 
-import java.util.Arrays;
-import org.calx.model.Quote;
-import org.calx.pricing.vanilla.ValueColumns;
+import org.calx.maker.Picture.Owed;
+import org.calx.maker.rows.QuotePass;
+import org.calx.maker.rows.SideRows;
+import org.calx.maker.rows.Width;
+import org.calx.pricing.tick.TickColumns;
+import org.calx.pricing.tick.TickKernel;
 
 /**
- * Quotes around what options are worth. The distance comes from vega and what is held of it; it is never below the least, so that no quote is on
- * the wrong side of the value. What stands near enough is left alone.
+ * Quotes around what options are worth. The distance comes from vega and what is held of it; it is never below the least, nor below the error of
+ * a value, so that no quote is on the wrong side of it. What stands near enough is left alone.
  *
- * <p>It works in short passes over columns, each of which keeps its arrays in registers; the few options in which quotes are owed follow by themselves.
+ * <p>It works in short passes over columns; the few options in which quotes are owed follow by themselves.
  */
 final class Quoter {
 
-    private final MakerSettings settings;
+    private final TickKernel kernel = TickKernel.fastest();
+    private final QuotePass pass = QuotePass.fastest();
+    private final Width width = new Width();
 
-    Quoter(MakerSettings settings) {
-        this.settings = settings;
-    }
-
-    /** Fills the rows of a month. */
-    void quote(QuotedMonth month, QuoteRows rows) {
+    /** Fills the rows of a month with what is to be sent at its future's best prices. */
+    void quote(QuotedMonth month, long bidTicks, long askTicks, QuoteRows rows, MakerSettings settings) {
         MonthValues values = month.values;
         int from = month.firstRow;
-        int to = from + values.size();
-        Arrays.fill(rows.distances, from, to, QuotedSide.NOTHING);
-        if (!values.month().isOpen() || !values.isFitted()) {
-            Arrays.fill(rows.bidLots, from, to, Quote.UNCHANGED);
-            Arrays.fill(rows.askLots, from, to, Quote.UNCHANGED);
-            return;
-        }
-        price(month, rows.bidTicks, rows.askTicks);
-        for (int i : month.owedOptions) {
-            narrow(month, i, rows);
-        }
-        uncross(month, rows);
-        month.bids.compare(from, rows, settings.slackTicks());
-        month.asks.compare(from, rows, settings.slackTicks());
-        for (int i : month.owedOptions) {
-            compareOwed(month, i, rows);
+        int to = month.endRow();
+        double forwardTicks = values.forward(bidTicks, askTicks) / values.tickSize();
+        kernel.value(rows.values, from, to, values.forward() / values.tickSize(), forwardTicks);
+        double errorTicks = TickKernel.PRICE_ERROR * (forwardTicks + month.highestStrikeTicks);
+        width.least = (float) Math.max(errorTicks, month.widening() * settings.leastHalfTicks() / 2.0);
+        width.perDelta = (float) (month.widening() * settings.hedgeCost() * values.halfSpreadTicks(bidTicks, askTicks));
+        width.slackTicks = Math.clamp(settings.slackTicks(), 0, SideRows.MOST);
+        width.constant = (float) month.bids.adverseTicks;
+        pass.quote(rows.bids, rows.values, width, from, to);
+        width.constant = (float) month.asks.adverseTicks;
+        pass.quote(rows.asks, rows.values, width, from, to);
+        for (int row : month.owedRows) {
+            narrow(rows, row, width.slackTicks);
         }
     }
 
-    private void price(QuotedMonth month, long[] bidTicks, long[] askTicks) {
-        MonthValues values = month.values;
-        double least = month.widening() * settings.leastHalfTicks() / 2.0;
-        double tick = values.tickSize();
-        double hedgeTicks = month.widening() * settings.hedgeCost() * values.halfSpreadTicks();
-        double bidAdverse = month.bidAdverseTicks;
-        double askAdverse = month.askAdverseTicks;
-        double[] bidPerVega = month.bidTicksPerVega;
-        double[] askPerVega = month.askTicksPerVega;
-        ValueColumns worth = values.values();
-        int first = month.firstRow;
-        for (int i = 0; i < bidPerVega.length; i++) {
-            double value = worth.price(i) / tick;
-            double vega = worth.vega(i);
-            double hedge = hedgeTicks * Math.abs(worth.delta(i));
-            bidTicks[first + i] = (long) Math.floor(value - atLeast(least, bidPerVega[i] * vega) - hedge - bidAdverse);
-            askTicks[first + i] = (long) Math.ceil(value + atLeast(least, askPerVega[i] * vega) + hedge + askAdverse);
-        }
-    }
-
-    /** {@link Math#max} without its care for zeros. */
-    private static double atLeast(double least, double ticks) {
-        return ticks > least ? ticks : least;
-    }
-
-    /** Brings the prices of an option as near as its duty asks for. */
-    private static void narrow(QuotedMonth month, int i, QuoteRows rows) {
-        int row = month.firstRow + i;
-        double value = month.values.values().price(i) / month.values.tickSize();
-        long ask = rows.askTicks[row];
+    /** Brings the prices of an option as near as its duty asks for; what would be wider may not stand. */
+    private static void narrow(QuoteRows rows, int row, int slackTicks) {
+        Owed owed = rows.options[row].owed();
+        double value = rows.values.get(row, TickColumns.PRICE);
         // A bid is owed even for what is worth less than the least price.
-        long bid = Math.max(1, rows.bidTicks[row]);
-        long tooWide = Math.max(0, ask - bid - month.mostTicks(i, bid));
+        long bid = Math.max(1, rows.bids.newTicks(row));
+        long ask = Math.max(bid + 1, rows.asks.newTicks(row));
+        long tooWide = Math.max(0, ask - bid - owed.mostTicks(bid));
         // Both sides come nearer by their shares of the distance, so that what is held still leans the quote.
-        long nearer = Math.round(tooWide * Math.max(0, value - bid) / Math.max(1, ask - bid));
-        rows.bidTicks[row] = bid + nearer;
-        rows.askTicks[row] = ask - tooWide + nearer;
-    }
-
-    /** Keeps each offer above its bid, and lets the side that moves away go first. */
-    private static void uncross(QuotedMonth month, QuoteRows rows) {
-        int first = month.firstRow;
-        for (int i = 0; i < month.values.size(); i++) {
-            long askTicks = rows.askTicks[first + i];
-            rows.askFirst[first + i] = month.asks.isBehind(i, askTicks);
-            if (askTicks <= rows.bidTicks[first + i]) {
-                rows.askTicks[first + i] = rows.bidTicks[first + i] + 1;
-            }
-        }
-    }
-
-    /** What would be wider or smaller than a duty allows may not stand. */
-    private void compareOwed(QuotedMonth month, int i, QuoteRows rows) {
-        int row = month.firstRow + i;
-        long bidTicks = rows.bidTicks[row];
-        long askTicks = rows.askTicks[row];
-        long slackTicks =
-                Math.min(settings.slackTicks(), Math.max(0, month.mostTicks(i, bidTicks) - askTicks + bidTicks) / 2);
-        long bidOff = month.bids.distance(i, bidTicks, month.owedLots(i), slackTicks);
-        long askOff = month.asks.distance(i, askTicks, month.owedLots(i), slackTicks);
-        rows.bidLots[row] = month.bids.lots(i, bidTicks, bidOff);
-        rows.askLots[row] = month.asks.lots(i, askTicks, askOff);
-        rows.distances[row] = Math.max(bidOff, askOff);
+        long nearer = Math.round(tooWide * Math.max(0, value - bid) / (ask - bid));
+        long spareTicks = owed.mostTicks(bid + nearer) - (ask - tooWide - bid);
+        int owedSlackTicks = Math.clamp(spareTicks / 2, 0, slackTicks);
+        rows.bids.quote(row, (int) (bid + nearer), owedSlackTicks);
+        rows.asks.quote(row, (int) (ask - tooWide + nearer), owedSlackTicks);
     }
 }

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.calx.maker.Picture.Month;
+import org.calx.pricing.tick.TickColumns;
 import org.calx.pricing.vanilla.Kernels;
 import org.calx.pricing.vanilla.VanillaKernel;
 
@@ -25,8 +26,8 @@ public final class Strategy {
     private final Markouts markouts = new Markouts();
     private final EventPlan events = new EventPlan();
     private final Proposals proposals = new Proposals();
+    private final Quoter quoter = new Quoter();
     private MakerSettings settings;
-    private Quoter quoter;
     private Hedger hedger;
     private Figures figures;
     private boolean isFrozen;
@@ -46,7 +47,6 @@ public final class Strategy {
     /** Takes other settings and keeps all that it has seen. A picture must follow before the next tick. */
     public void change(MakerSettings newSettings) {
         settings = newSettings;
-        quoter = new Quoter(settings);
         hedger = new Hedger(settings);
         limits.change(settings);
     }
@@ -70,13 +70,13 @@ public final class Strategy {
         events.apply(settings.tactics().events(), picture, quoted, decisions);
         protect(picture.protection(), quoted, decisions);
         months = quoted.toArray(QuotedMonth[]::new);
-        int rows = quotes.layOut(months);
         lean(quoted);
+        quotes.layOut(months);
         for (QuotedMonth month : months) {
-            month.size();
-            quoter.quote(month, quotes.rows());
+            Month future = month.values.month();
+            quoter.quote(month, future.bidTicks(), future.askTicks(), quotes.rows(), settings);
         }
-        quotes.choose(0, rows, settings.mostCommands());
+        quotes.choose(months, settings.mostCommands());
         decisions.addAll(quotes.decisions());
         List<Decision> hedges = hedger.hedge(
                 chain,
@@ -116,17 +116,18 @@ public final class Strategy {
 
     /** Delta of a lot of an option by the last picture or tick, in lots of the future; NaN for what is none of its options. */
     double delta(int instrumentId) {
+        QuoteRows rows = quotes.rows();
         for (QuotedMonth month : months) {
-            for (int i = 0; i < month.values.size(); i++) {
-                if (month.instrumentId(i) == instrumentId) {
-                    return month.values.values().delta(i);
+            for (int row = month.firstRow; row < month.endRow(); row++) {
+                if (rows.options[row].instrumentId() == instrumentId) {
+                    return rows.values.get(row, TickColumns.DELTA);
                 }
             }
         }
         return Double.NaN;
     }
 
-    /** What its trader sees of the picture that was just decided, before the next tick. */
+    /** What its trader sees of the picture that was last decided. */
     public Desk desk() {
         return new Desk(
                 Arrays.stream(months)
@@ -149,17 +150,13 @@ public final class Strategy {
      * @param askTicks best offer, likewise
      */
     public void tick(int futureId, long bidTicks, long askTicks) {
-        int from = 0;
-        int to = 0;
+        quotes.clear();
         for (QuotedMonth month : months) {
             if (month.values.month().instrumentId() == futureId) {
-                month.values.tick(bidTicks, askTicks);
-                quoter.quote(month, quotes.rows());
-                from = month.firstRow;
-                to = from + month.values.size();
+                quoter.quote(month, bidTicks, askTicks, quotes.rows(), settings);
+                quotes.chooseMoved(month, settings.mostCommands());
             }
         }
-        quotes.choose(from, to, settings.mostCommands());
         conduct.count(quotes.orders(), quotes.cancels());
     }
 

@@ -18,6 +18,7 @@ final class Chain {
     static final int DAY = 20_000;
     private static final double YEARS = 0.25;
 
+    long[] strikesMicros = {2_250_000, 2_500_000, 2_750_000};
     long futureBidTicks = 249;
     long futureAskTicks = 251;
     long futureLots;
@@ -42,7 +43,7 @@ final class Chain {
     Picture picture() {
         List<Option> options = new ArrayList<>();
         int id = MONTH + 1;
-        for (long strikeMicros : new long[] {2_250_000, 2_500_000, 2_750_000}) {
+        for (long strikeMicros : strikesMicros) {
             for (boolean isCall : new boolean[] {true, false}) {
                 boolean isHeld = id == CALL_AT_THE_MONEY;
                 OptionType type = isCall ? OptionType.CALL : OptionType.PUT;

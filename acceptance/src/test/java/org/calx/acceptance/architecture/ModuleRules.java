@@ -95,13 +95,14 @@ final class ModuleRules {
     private Rule onlySimdKnowsVectors() {
         return of(noClasses()
                 .that()
-                .resideOutsideOfPackages(root + ".pricing.simd..", root + ".margin.simd..")
+                .resideOutsideOfPackages(root + ".pricing.simd..", root + ".margin.simd..", root + ".maker.simd..")
                 .should()
                 .dependOnClassesThat(describe(
                         "are vectors or classes with vectors",
                         used -> used.getPackageName().startsWith("jdk.incubator.vector")
                                 || within(used, root + ".pricing.simd")
-                                || within(used, root + ".margin.simd")))
+                                || within(used, root + ".margin.simd")
+                                || within(used, root + ".maker.simd")))
                 .as("only the simd packages know vectors, and nobody knows them"));
     }
 

@@ -39,17 +39,8 @@ public abstract class QuoteCommandEncoder extends CommandBuffer {
 
     /** The same command of quotes that are in no session. */
     public int massQuote(long commandSequence, QuoteBatch quotes) {
-        MassQuoteEncoder.QuotesEncoder entries =
-                begin(commandSequence, quotes.accountId(), quotes.quoteGroup(), 0, quotes.postOnly(), quotes.size());
-        for (int i = 0; i < quotes.size(); i++) {
-            entries.next()
-                    .instrumentId(quotes.instrumentId(i))
-                    .bidTicks(quotes.bidTicks(i))
-                    .bidLots(quotes.bidLots(i))
-                    .askTicks(quotes.askTicks(i))
-                    .askLots(quotes.askLots(i));
-        }
-        return end(massQuote.encodedLength());
+        begin(commandSequence, quotes.accountId(), quotes.quoteGroup(), 0, quotes.postOnly(), quotes.size());
+        return end(massQuote.encodedLength() + quotes.write(buffer, massQuote.limit()));
     }
 
     private MassQuoteEncoder.QuotesEncoder begin(

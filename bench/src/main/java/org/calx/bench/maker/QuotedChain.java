@@ -32,11 +32,16 @@ public final class QuotedChain {
     private final QuoteBatch batch = new QuoteBatch(FUTURE, true);
     private long commands;
 
-    /** A chain with quotes on all options. @param size an even number: as many calls as puts, at strikes within one and a half deviations */
-    public QuotedChain(int size) {
+    /**
+     * A chain with quotes on its options.
+     *
+     * @param size an even number: as many calls as puts, at strikes within one and a half deviations
+     * @param mostCommands bids and offers that a move may change
+     */
+    public QuotedChain(int size, int mostCommands) {
         MakerSettings usual = MakerSettings.usual(List.of("H100"));
         strategy = new Strategy(
-                Parameters.change(usual, Map.of("slack-ticks", "0", "most-commands", String.valueOf(2 * size))));
+                Parameters.change(usual, Map.of("slack-ticks", "0", "most-commands", String.valueOf(mostCommands))));
         strategy.decide(picture(size));
     }
 
