@@ -1,7 +1,33 @@
 package org.calx.pricing.tick;
 
-import static org.calx.pricing.numeric.SingleCoefficients.*;
-import static org.calx.pricing.tick.TickColumns.*;
+import static org.calx.pricing.numeric.SingleCoefficients.DENSITY_0;
+import static org.calx.pricing.numeric.SingleCoefficients.DENSITY_1;
+import static org.calx.pricing.numeric.SingleCoefficients.DENSITY_2;
+import static org.calx.pricing.numeric.SingleCoefficients.DENSITY_3;
+import static org.calx.pricing.numeric.SingleCoefficients.DENSITY_4;
+import static org.calx.pricing.numeric.SingleCoefficients.DENSITY_5;
+import static org.calx.pricing.numeric.SingleCoefficients.FRACTION_BITS;
+import static org.calx.pricing.numeric.SingleCoefficients.GREATEST_SQUARE;
+import static org.calx.pricing.numeric.SingleCoefficients.HALF_LOG2_E;
+import static org.calx.pricing.numeric.SingleCoefficients.MILLS_1;
+import static org.calx.pricing.numeric.SingleCoefficients.MILLS_2;
+import static org.calx.pricing.numeric.SingleCoefficients.MILLS_3;
+import static org.calx.pricing.numeric.SingleCoefficients.MILLS_4;
+import static org.calx.pricing.numeric.SingleCoefficients.MILLS_5;
+import static org.calx.pricing.numeric.SingleCoefficients.MILLS_SCALE;
+import static org.calx.pricing.numeric.SingleCoefficients.ROUNDER;
+import static org.calx.pricing.tick.TickColumns.DELTA;
+import static org.calx.pricing.tick.TickColumns.GAMMA;
+import static org.calx.pricing.tick.TickColumns.MONEYNESS;
+import static org.calx.pricing.tick.TickColumns.PRICE;
+import static org.calx.pricing.tick.TickColumns.ROOT_EXPIRY;
+import static org.calx.pricing.tick.TickColumns.SIGN;
+import static org.calx.pricing.tick.TickColumns.SLOPE;
+import static org.calx.pricing.tick.TickColumns.STRIKE;
+import static org.calx.pricing.tick.TickColumns.THETA;
+import static org.calx.pricing.tick.TickColumns.VEGA;
+import static org.calx.pricing.tick.TickColumns.VOLATILITY;
+import static org.calx.pricing.tick.TickColumns.place;
 
 import org.calx.pricing.numeric.Elementary;
 
