@@ -49,7 +49,10 @@ public final class Differences {
      * @param mirror knows the instruments' names
      */
     public static List<String> between(Picture last, SortedMap<String, String> venue, VenueMirror mirror) {
-        SortedMap<String, String> recorded = ofPicture(last, mirror);
+        return between(ofPicture(last, mirror), venue);
+    }
+
+    static List<String> between(SortedMap<String, String> recorded, SortedMap<String, String> venue) {
         TreeSet<String> all = new TreeSet<>(venue.keySet());
         all.addAll(recorded.keySet());
         List<String> differences = new ArrayList<>();
@@ -126,11 +129,11 @@ public final class Differences {
                 .orElse("instrument " + instrumentId);
     }
 
-    private static String position(String symbol) {
+    static String position(String symbol) {
         return symbol + " position";
     }
 
-    private static String quote(String symbol, Side side) {
+    static String quote(String symbol, Side side) {
         return symbol + (side == Side.BUY ? " bid" : " offer");
     }
 

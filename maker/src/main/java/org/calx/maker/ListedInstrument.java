@@ -9,6 +9,9 @@ public interface ListedInstrument {
     /** The port's own number. */
     int id();
 
+    /** What the venue calls it. */
+    String symbol();
+
     /** Code of its product, as the maker's settings have it. */
     String product();
 

@@ -9,6 +9,9 @@ public interface VenueDoor {
     /** A port to it that has sent nothing. @param products whose options are looked at */
     Venue open(List<String> products);
 
+    /** A line to it for {@link Panic}, which has sent nothing. */
+    EmergencyLine openForPanic(List<String> products);
+
     /** What its port cannot tell, so that a limit on it would guard nothing. */
     default Set<Limit.Kind> untold() {
         return Set.of(Limit.Kind.PREMIUM, Limit.Kind.MARGIN, Limit.Kind.MARGIN_CALL, Limit.Kind.SELF_TRADES);

@@ -9,7 +9,6 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.calx.acceptance.gateway.FixMarketData.Listing;
@@ -20,7 +19,6 @@ import quickfix.ApplicationAdapter;
 import quickfix.ConfigError;
 import quickfix.DefaultMessageFactory;
 import quickfix.FieldNotFound;
-import quickfix.Group;
 import quickfix.MemoryStoreFactory;
 import quickfix.Message;
 import quickfix.RejectLogon;
@@ -29,9 +27,10 @@ import quickfix.Session;
 import quickfix.SessionID;
 import quickfix.SessionSettings;
 import quickfix.SocketAcceptor;
+import quickfix.UnsupportedMessageType;
 
 /**
- * A small exchange that speaks FIX on this machine: a future and options on it, one participant, and somebody else who trades by method calls. What
+ * A small exchange that speaks FIX on this machine: a future and options on it, one participant with the sessions MAKER and PANIC, and somebody else who trades by method calls. What
  * the participant sends is checked by QuickFIX/J against the standard's dictionary.
  */
 final class FixExchange implements AutoCloseable {
@@ -40,12 +39,14 @@ final class FixExchange implements AutoCloseable {
 
     private final List<Listing> listings;
     private final List<SmallBook> books = new ArrayList<>();
-    private final long[] held;
+    private final FixAccount account;
     private final String[] subscriptions;
     private final String name = "VENUE" + EXCHANGES.getAndIncrement();
     private final int port;
     private final SessionID session;
     private final SocketAcceptor acceptor;
+    private SessionID answered;
+    private List<String> refused = List.of();
     private long taken;
     private long lastId;
 
@@ -53,21 +54,23 @@ final class FixExchange implements AutoCloseable {
         this.port = port == 0 ? freePort() : port;
         this.listings = listings;
         listings.forEach(_ -> books.add(new SmallBook()));
-        held = new long[listings.size()];
+        account = new FixAccount(listings);
         subscriptions = new String[listings.size()];
         boolean is44 = version == Version.FIX44;
         session = new SessionID(is44 ? "FIX.4.4" : "FIXT.1.1", name, "MAKER");
         SessionSettings settings = new SessionSettings();
-        settings.setString(session, "ConnectionType", "acceptor");
-        settings.setString(session, "SocketAcceptAddress", "127.0.0.1");
-        settings.setLong(session, "SocketAcceptPort", this.port);
-        settings.setBool(session, Session.SETTING_NON_STOP_SESSION, true);
+        settings.setString("SocketAcceptAddress", "127.0.0.1");
+        settings.setLong("SocketAcceptPort", this.port);
+        settings.setBool(Session.SETTING_NON_STOP_SESSION, true);
         if (is44) {
-            settings.setString(session, Session.SETTING_DATA_DICTIONARY, "FIX44.xml");
+            settings.setString(Session.SETTING_DATA_DICTIONARY, "FIX44.xml");
         } else {
-            settings.setString(session, Session.SETTING_DEFAULT_APPL_VER_ID, "FIX.5.0SP2");
-            settings.setString(session, Session.SETTING_TRANSPORT_DATA_DICTIONARY, "FIXT11.xml");
-            settings.setString(session, Session.SETTING_APP_DATA_DICTIONARY, "FIX50SP2.xml");
+            settings.setString(Session.SETTING_DEFAULT_APPL_VER_ID, "FIX.5.0SP2");
+            settings.setString(Session.SETTING_TRANSPORT_DATA_DICTIONARY, "FIXT11.xml");
+            settings.setString(Session.SETTING_APP_DATA_DICTIONARY, "FIX50SP2.xml");
+        }
+        for (SessionID each : List.of(session, new SessionID(session.getBeginString(), name, "PANIC"))) {
+            settings.setString(each, "ConnectionType", "acceptor");
         }
         try {
             acceptor = new SocketAcceptor(
@@ -104,6 +107,11 @@ final class FixExchange implements AutoCloseable {
         return own.hasResponder() || own.isLoggedOn();
     }
 
+    /** From now on it does not know messages of these types. */
+    synchronized void refuse(String... types) {
+        refused = List.of(types);
+    }
+
     synchronized long taken() {
         return taken;
     }
@@ -118,7 +126,7 @@ final class FixExchange implements AutoCloseable {
 
     /** What the participant holds, by instrument. */
     synchronized List<Long> held() {
-        return Arrays.stream(held).boxed().toList();
+        return account.held();
     }
 
     /** Somebody else trades at the best price, if there is one. */
@@ -160,7 +168,7 @@ final class FixExchange implements AutoCloseable {
         books.get(number).match(order, (taker, maker, lots) -> {
             for (Order each : List.of(taker, maker)) {
                 if (each.isOwn()) {
-                    held[number] += each.side.sign() * lots;
+                    account.trade(number, each.side, maker.ticks, lots);
                     Message report = reportOf(number, each, "F", each.left() == 0 ? "2" : "1");
                     report.setString(31, price(maker.ticks));
                     report.setString(32, Long.toString(lots));
@@ -171,7 +179,7 @@ final class FixExchange implements AutoCloseable {
     }
 
     private void send(Message message) {
-        Session.lookupSession(session).send(message);
+        Session.lookupSession(answered == null ? session : answered).send(message);
     }
 
     private Message reportOf(int number, Order order, String execType, String status) {
@@ -227,12 +235,17 @@ final class FixExchange implements AutoCloseable {
         }
 
         @Override
-        public void fromApp(Message message, SessionID id) throws FieldNotFound {
+        public void fromApp(Message message, SessionID id) throws FieldNotFound, UnsupportedMessageType {
             synchronized (FixExchange.this) {
+                if (refused.contains(message.getHeader().getString(35))) {
+                    throw new UnsupportedMessageType();
+                }
+                answered = id;
                 switch (message.getHeader().getString(35)) {
                     case "x" -> send(FixMarketData.list(message.getString(320), listings));
                     case "V" -> subscribe(message);
-                    case "AN" -> positions(message);
+                    case "AN" -> account.positions(message.getString(710)).forEach(FixExchange.this::send);
+                    case "AD" -> account.trades(message.getString(568)).forEach(FixExchange.this::send);
                     case "AF" -> orders(message);
                     case "D" -> enter(message);
                     case "G" -> replace(message);
@@ -241,6 +254,7 @@ final class FixExchange implements AutoCloseable {
                     case "q" -> cancelAll(message);
                     default -> throw new IllegalStateException(message.toString());
                 }
+                answered = null;
             }
         }
 
@@ -253,20 +267,6 @@ final class FixExchange implements AutoCloseable {
             subscriptions[number] = request.getString(262);
             Message refresh = FixMarketData.refresh(subscriptions[number], listings.get(number), books.get(number));
             send(refresh);
-        }
-
-        private void positions(Message request) throws FieldNotFound {
-            for (int i = 0; i < held.length; i++) {
-                Message report = message("AP");
-                report.setString(710, request.getString(710));
-                report.setString(727, Integer.toString(held.length));
-                report.setString(55, listings.get(i).symbol());
-                Group position = new Group(702, 703, new int[] {703, 704, 705, 0});
-                position.setString(703, "TQ");
-                position.setString(held[i] < 0 ? 705 : 704, Long.toString(Math.abs(held[i])));
-                report.addGroup(position);
-                send(report);
-            }
         }
 
         private void orders(Message request) throws FieldNotFound {

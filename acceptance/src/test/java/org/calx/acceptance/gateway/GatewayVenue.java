@@ -78,7 +78,7 @@ final class GatewayVenue implements AutoCloseable {
     final GatewayServer gateway;
     private final InProcessExchange exchange;
 
-    private final MemoryKeyStore keys = new MemoryKeyStore().put(KEY, SECRET).put(READER_KEY, READER_SECRET);
+    final MemoryKeyStore keys = new MemoryKeyStore().put(KEY, SECRET).put(READER_KEY, READER_SECRET);
     final ExchangeClient operator;
     private final ExchangeClient gatewayClient;
     private volatile boolean isStreamBroken;

@@ -30,6 +30,7 @@ import org.calx.model.QuoteGroupLimits;
  * @param protection what its quotes may trade before they are taken away
  * @param standsBy whether it waits until no other process works as its sender
  * @param elsewhere another venue than this exchange, and the key to it; then members, host, sender and account are none
+ * @param panicDoor the way to that venue for {@code panic}: with its emergency key, else with the maker's
  * @param recordings folder of what it saw and decided, a file for each start
  * @param emergency configuration with a key that may cancel, for {@code panic}
  * @param settings what its trader sets
@@ -48,6 +49,7 @@ public record MakerFile(
         QuoteGroupLimits protection,
         boolean standsBy,
         Optional<VenueDoor> elsewhere,
+        Optional<VenueDoor> panicDoor,
         Path recordings,
         Optional<Path> emergency,
         MakerSettings settings,
@@ -81,7 +83,7 @@ public record MakerFile(
             "record-flow",
             "page");
     private static final List<String> KEYS_HERE =
-            List.of("members", "host", "sender", "account", "standby", "emergency", "record-flow");
+            List.of("members", "host", "sender", "account", "standby", "record-flow");
 
     private static final Set<String> PROTECTION_KEYS = Set.of("window", "freeze", "lots", "delta", "fills");
 
@@ -147,6 +149,7 @@ public record MakerFile(
                 protection(config, settings.lots()),
                 config.yes("standby", false),
                 elsewhere,
+                elsewhere.map(_ -> VenueSection.readEmergency(config, place)),
                 recordings,
                 config.optionalPath("emergency"),
                 settings,
@@ -158,6 +161,9 @@ public record MakerFile(
     private static Optional<VenueDoor> elsewhere(ConfigFile config, String place) {
         if (!config.has(place)) {
             return Optional.empty();
+        }
+        if (config.has("emergency")) {
+            throw config.wrong("emergency", "of a venue elsewhere belongs into " + place);
         }
         for (String key : KEYS_HERE) {
             if (config.has(key)) {

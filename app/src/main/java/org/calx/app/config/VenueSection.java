@@ -6,6 +6,7 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import org.calx.maker.VenueDoor;
@@ -14,9 +15,8 @@ import org.calx.maker.fix.FixDoor;
 
 /** Reads {@code venue} of a market maker's file: a venue elsewhere, by its type. */
 final class VenueSection {
-    private static final Set<String> DERIBIT_KEYS = Set.of("type", "url", "key", "secret");
+    private static final Set<String> DERIBIT_KEYS = Set.of("url", "key", "secret");
     private static final Set<String> FIX_KEYS = Set.of(
-            "type",
             "version",
             "address",
             "tls",
@@ -30,28 +30,53 @@ final class VenueSection {
             "positions",
             "folder",
             "reset");
+    private static final String EMERGENCY = "emergency";
+
+    /** Who logs on, and what his session remembers, is not taken over from the maker. */
+    private static final Set<String> NEVER_SHARED = Set.of("key", "secret", "sender", "user", "password", "folder");
+
     private static final Duration USUAL_HEARTBEAT = Duration.ofSeconds(10);
 
     private final ConfigFile config;
     private final String place;
+    private final boolean isEmergency;
 
-    private VenueSection(ConfigFile config, String place) {
+    private VenueSection(ConfigFile config, String place, boolean isEmergency) {
+        this.isEmergency = isEmergency;
         this.config = config;
         this.place = place;
     }
 
     /** @param place of the object in the file */
     static VenueDoor read(ConfigFile config, String place) {
-        VenueSection section = new VenueSection(config, place);
-        return switch (section.text("type")) {
-            case "deribit" -> section.deribit();
-            case "fix" -> section.fix();
-            default -> throw section.wrong("type", "must be deribit or fix");
+        return new VenueSection(config, place, false).door();
+    }
+
+    /** The way in for {@code panic}: with what its {@code emergency} has otherwise, if it has one. */
+    static VenueDoor readEmergency(ConfigFile config, String place) {
+        return new VenueSection(config, place, config.has(place + "." + EMERGENCY)).door();
+    }
+
+    private VenueDoor door() {
+        return switch (config.text(place + ".type")) {
+            case "deribit" -> deribit();
+            case "fix" -> fix();
+            default -> throw wrong("type", "must be deribit or fix");
         };
     }
 
     private String key(String name) {
-        return place + "." + name;
+        String own = place + "." + EMERGENCY + "." + name;
+        return isEmergency && (NEVER_SHARED.contains(name) || config.has(own)) ? own : place + "." + name;
+    }
+
+    private void refuseUnknown(Set<String> keys) {
+        Set<String> all = new HashSet<>(keys);
+        all.addAll(Set.of("type", EMERGENCY));
+        config.refuseUnknown(place, all);
+        if (isEmergency) {
+            config.refuseUnknown(place + "." + EMERGENCY, keys);
+        }
     }
 
     private String text(String name) {
@@ -63,7 +88,7 @@ final class VenueSection {
     }
 
     private VenueDoor deribit() {
-        config.refuseUnknown(place, DERIBIT_KEYS);
+        refuseUnknown(DERIBIT_KEYS);
         String url = text("url");
         if (!url.matches("wss?://[A-Za-z0-9.:\\[\\]-]+(/[A-Za-z0-9./_-]*)?")) {
             throw wrong("url", "must be a WebSocket's address, such as wss://HOST/ws/api/v2");
@@ -72,7 +97,10 @@ final class VenueSection {
     }
 
     private VenueDoor fix() {
-        config.refuseUnknown(place, FIX_KEYS);
+        refuseUnknown(FIX_KEYS);
+        if (isEmergency && text("sender").equals(config.text(place + ".sender"))) {
+            throw wrong("sender", "must be another than the maker's");
+        }
         HostPort address = config.address(key("address"));
         boolean isEncrypted = config.yes(key("tls"), true);
         Optional<Path> authorities = config.optionalPath(key("authorities"));

@@ -3,7 +3,6 @@ package org.calx.app.maker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -22,9 +21,6 @@ import org.calx.cluster.ClientDriver;
 import org.calx.maker.Differences;
 import org.calx.maker.LaterFills;
 import org.calx.maker.Picture;
-import org.calx.maker.Venue;
-import org.calx.maker.VenueDoor;
-import org.calx.maker.VenueRefusal;
 import org.calx.operations.manual.OperatorClient;
 import org.calx.view.Detail;
 import org.calx.view.VenueMirror;
@@ -49,7 +45,7 @@ public final class PanicMakerCommand implements Callable<Integer> {
         Map<String, MakerFile> all = MakerFile.readAll(file);
         MakerFile config = all.values().iterator().next();
         if (config.elsewhere().isPresent()) {
-            return cancelElsewhere(all.values());
+            return PanicElsewhere.run(all, System.out::println, System.err::println) ? ExitCode.OK : ExitCode.FAILED;
         }
         Path emergency = config.emergency()
                 .orElseThrow(() -> new UserError(
@@ -94,39 +90,5 @@ public final class PanicMakerCommand implements Callable<Integer> {
             }
         }
         return fills.lines();
-    }
-
-    /** One that does not answer keeps nobody from cancelling at the others. */
-    private static int cancelElsewhere(Collection<MakerFile> all) {
-        boolean isDone = true;
-        for (MakerFile config : all) {
-            VenueDoor door = config.elsewhere().orElseThrow();
-            try {
-                cancelElsewhere(door, config.settings().products());
-                System.out.println("all orders are cancelled: " + door);
-            } catch (VenueRefusal e) {
-                isDone = false;
-                System.err.println("orders may still be there: " + e.getMessage());
-            }
-        }
-        return isDone ? ExitCode.OK : ExitCode.FAILED;
-    }
-
-    /** The maker's own key is the only one there. What begins takes all orders away first. */
-    private static void cancelElsewhere(VenueDoor door, List<String> products) {
-        long startNs = System.nanoTime();
-        try (Venue venue = door.open(products)) {
-            boolean hasBegun = false;
-            while (!hasBegun || !venue.isReady()) {
-                long nowNs = System.nanoTime();
-                if (nowNs - startNs > PATIENCE_NS) {
-                    throw new VenueRefusal(door + " does not answer", null);
-                }
-                hasBegun = hasBegun || venue.begin(nowNs);
-                if (venue.poll(nowNs) == 0) {
-                    LockSupport.parkNanos(IDLE_NS);
-                }
-            }
-        }
     }
 }

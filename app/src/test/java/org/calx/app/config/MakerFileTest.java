@@ -175,6 +175,26 @@ class MakerFileTest {
                 .withMessageContaining("two.conf:5: venue and venues are one too many");
     }
 
+    @Test
+    void anEmergencySessionSharesTheVenueButNeitherPasswordNorFolder() throws IOException {
+        String text = "ops = \"127.0.0.1:9300\"\nrecordings = seen\nproducts = [H100]\nvenue { type = fix, version = 4.4,"
+                + " address = \"127.0.0.1:9876\", sender = ME, target = IT, password = mine, account = 7, folder = own\n"
+                + "emergency { sender = HELP, address = \"127.0.0.1:9877\" } }";
+        Path path = Files.writeString(folder.resolve("fix.conf"), text);
+        FixDoor door = (FixDoor) MakerFile.read(path).panicDoor().orElseThrow();
+        assertThat(door.key()).isEqualTo(new FixDoor.Key("HELP", "IT", "", "", "7"));
+        assertThat(door.port()).isEqualTo(9877);
+        assertThat(door.sequence().folder()).hasFileName("fix-HELP-IT");
+
+        Map.of(
+                        "sender = ME", "fix.conf:5: venue.emergency.sender must be another than the maker's",
+                        "user = HELP", "venue.emergency.sender is missing",
+                        "key = HELP", "venue.emergency.key is not a key")
+                .forEach((wrong, told) -> assertThatExceptionOfType(UserError.class)
+                        .isThrownBy(() -> MakerFile.read(Files.writeString(path, text.replace("sender = HELP", wrong))))
+                        .withMessageContaining(told));
+    }
+
     private void refuses(String more, String told) {
         assertThatExceptionOfType(UserError.class).isThrownBy(() -> read(more)).withMessageContaining(told);
     }

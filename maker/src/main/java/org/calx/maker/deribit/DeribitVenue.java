@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.calx.maker.Decision;
+import org.calx.maker.EmergencyLine;
 import org.calx.maker.Limit;
 import org.calx.maker.Picture;
 import org.calx.maker.ProtectionMirror;
@@ -38,6 +39,16 @@ public final class DeribitVenue implements Venue {
         @Override
         public Venue open(List<String> products) {
             return new DeribitVenue(this, products);
+        }
+
+        @Override
+        public EmergencyLine openForPanic(List<String> products) {
+            return new DeribitLine(this, products);
+        }
+
+        /** As {@code public/auth} takes them. */
+        Map<String, String> credentials() {
+            return Map.of("grant_type", "client_credentials", "client_id", clientId, "client_secret", secret);
         }
 
         @Override
@@ -96,9 +107,7 @@ public final class DeribitVenue implements Venue {
     }
 
     private void signIn() {
-        Map<String, String> key = Map.of(
-                "grant_type", "client_credentials", "client_id", access.clientId(), "client_secret", access.secret());
-        socket.call("public/auth", key)
+        socket.call("public/auth", access.credentials())
                 .thenCompose(_ -> socket.call("public/set_heartbeat", Map.of("interval", HEARTBEAT_SECONDS)))
                 .thenCompose(_ -> socket.call("private/enable_cancel_on_disconnect", Map.of("scope", "connection")))
                 .thenCompose(_ -> list())

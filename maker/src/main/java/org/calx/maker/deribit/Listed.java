@@ -2,6 +2,8 @@ package org.calx.maker.deribit;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.List;
+import java.util.Set;
 import org.calx.maker.ListedInstrument;
 import org.calx.maker.Picture.Holding;
 import org.calx.maker.Picture.Month;
@@ -45,6 +47,13 @@ final class Listed implements ListedInstrument {
         isOption = "option".equals(row.path("kind").asString());
         isCall = "call".equals(row.path("option_type").asString(""));
         strikeMicros = isOption ? micros(row.path("strike")) : 0;
+    }
+
+    /** Whether such a row is a linear future or option of one of the products. */
+    static boolean isOf(List<String> products, JsonNode row) {
+        return Set.of("future", "option").contains(row.path("kind").asString(""))
+                && "linear".equals(row.path("instrument_type").asString("linear"))
+                && products.contains(row.path("base_currency").asString(""));
     }
 
     /** Money or a price in millionths; 0 for what is not known. */
@@ -130,6 +139,11 @@ final class Listed implements ListedInstrument {
     @Override
     public int id() {
         return id;
+    }
+
+    @Override
+    public String symbol() {
+        return name;
     }
 
     @Override

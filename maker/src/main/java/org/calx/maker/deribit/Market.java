@@ -51,13 +51,7 @@ final class Market {
     List<String> list(JsonNode rows) {
         List<String> wanted = new ArrayList<>();
         for (JsonNode row : rows) {
-            boolean isKnownKind =
-                    Set.of("future", "option").contains(row.path("kind").asString(""));
-            boolean isLinear = "linear".equals(row.path("instrument_type").asString("linear"));
-            boolean isWanted = products.contains(row.path("base_currency").asString(""));
-            if (isKnownKind
-                    && isLinear
-                    && isWanted
+            if (Listed.isOf(products, row)
                     && !byName.containsKey(row.path("instrument_name").asString())) {
                 Listed listed = new Listed(row);
                 byName.put(listed.name, listed);
@@ -159,6 +153,8 @@ final class Market {
         Listed listed = byName.get(trade.path("instrument_name").asString(""));
         if (listed != null) {
             knownMs = Math.max(knownMs, trade.path("timestamp").asLong(0));
+            // So that a recording knows of no trade after its last picture's time.
+            timeMs = Math.max(timeMs, trade.path("timestamp").asLong(0));
             feesMicros += listed.addTrade(trade, protection);
         }
     }

@@ -1,15 +1,27 @@
 package org.calx.maker.fix;
 
 import java.math.BigDecimal;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.temporal.ChronoField;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * What a message, or one entry of a group in it, tells, in the order in which it came. It needs no dictionary, so that fields of a venue's own are
  * in nobody's way: an entry begins with the field that the first one begins with.
  */
 final class Fields {
+    private static final DateTimeFormatter TIME = new DateTimeFormatterBuilder()
+            .appendPattern("yyyyMMdd-HH:mm:ss")
+            .appendFraction(ChronoField.NANO_OF_SECOND, 0, 9, true)
+            .toFormatter(Locale.ROOT);
     private static final char END = '\u0001';
     private static final int MOST_DIGITS = 40;
     private static final int MICRO_DIGITS = 6;
@@ -115,6 +127,20 @@ final class Fields {
         BigDecimal[] parts = decimal(tag).divideAndRemainder(tick);
         return exact(
                 tag, parts[1].signum() == 0 ? parts[0] : BigDecimal.valueOf(1, 1), "not in whole ticks of " + tick);
+    }
+
+    /** @throws MisfitException if it is not there or no UTCTimestamp */
+    Instant time(Tag tag) {
+        try {
+            return time(text(tag));
+        } catch (DateTimeException e) {
+            throw new MisfitException(tag, text(tag), "not a time");
+        }
+    }
+
+    /** @throws DateTimeException if it is no UTCTimestamp */
+    static Instant time(String text) {
+        return LocalDateTime.parse(text, TIME).toInstant(ZoneOffset.UTC);
     }
 
     private long exact(Tag tag, BigDecimal number, String why) {

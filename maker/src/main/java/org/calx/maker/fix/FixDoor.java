@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.LocalTime;
 import java.util.List;
 import java.util.Optional;
+import org.calx.maker.EmergencyLine;
 import org.calx.maker.Venue;
 import org.calx.maker.VenueDoor;
 
@@ -80,6 +81,11 @@ public record FixDoor(
     @Override
     public Venue open(List<String> products) {
         return new FixVenue(this, products);
+    }
+
+    @Override
+    public EmergencyLine openForPanic(List<String> products) {
+        return new FixLine(this, products);
     }
 
     @Override

@@ -3,6 +3,7 @@ package org.calx.maker.fix;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.calx.maker.Decision;
+import org.calx.maker.ListedMonths;
 import org.calx.maker.Picture;
 import org.calx.maker.ProtectionMirror;
 import org.calx.maker.QuoteChanges;
@@ -23,6 +24,7 @@ public final class FixVenue implements Venue {
     private final FixSession session;
     private final OwnOrders orders;
     private final Market market;
+    private final ListedMonths months;
     private final Inquiry inquiry;
     private boolean wasLetIn;
     private VenueRefusal refusal;
@@ -39,7 +41,8 @@ public final class FixVenue implements Venue {
         journal = new Journal(door.sequence().folder());
         session = new FixSession(door, new Messages());
         orders = new OwnOrders(session, door.key().account(), journal.life(), this::byId);
-        market = new Market(products, journal, orders);
+        market = new Market(products, journal);
+        months = new ListedMonths(products, orders);
         inquiry = new Inquiry(door, journal.life(), session, market, orders, this::refuse);
     }
 
@@ -114,7 +117,7 @@ public final class FixVenue implements Venue {
 
     @Override
     public Picture take(long ageNs) {
-        return market.picture(ageNs).with(orders.replies().vitals(0, 0, 0));
+        return market.picture(ageNs, months).with(orders.replies().vitals(0, 0, 0));
     }
 
     @Override
@@ -147,10 +150,7 @@ public final class FixVenue implements Venue {
         cleared = new CompletableFuture<>();
         clearsEach = false;
         orders.setClearing(true);
-        clearNumber = session.send(new Outgoing("q")
-                .set(Tag.CL_ORD_ID, inquiry.nextId())
-                .set(Tag.MASS_CANCEL_REQUEST_TYPE, "7")
-                .setTime());
+        clearNumber = session.send(Outgoing.massCancel().set(Tag.CL_ORD_ID, inquiry.nextId()));
         if (clearNumber == 0) {
             failClearing();
         }
@@ -255,8 +255,7 @@ public final class FixVenue implements Venue {
         }
 
         private void report(Fields message) {
-            OrderId id = OrderId.of(message.text(Tag.CL_ORD_ID));
-            id = id == null ? OrderId.of(message.text(Tag.ORIG_CL_ORD_ID)) : id;
+            OrderId id = OrderId.of(message);
             if (id != null) {
                 Listed instrument = market.byName(message);
                 market.count(instrument, id, message);

@@ -1,8 +1,5 @@
 package org.calx.maker.fix;
 
-import java.time.LocalDate;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +60,12 @@ final class Inquiry {
 
     /** An id that no other request has. */
     String nextId() {
-        return FIRST_ID + Long.toString(life, Character.MAX_RADIX) + "x" + Long.toString(++lastId, Character.MAX_RADIX);
+        return id(life, ++lastId);
+    }
+
+    /** @param number of a request in that life */
+    static String id(long life, long number) {
+        return FIRST_ID + Long.toString(life, Character.MAX_RADIX) + "x" + Long.toString(number, Character.MAX_RADIX);
     }
 
     /** Asks everything anew. */
@@ -106,16 +108,13 @@ final class Inquiry {
             case LISTINGS -> list();
             case POSITIONS -> {
                 if (door.asksForPositions()) {
-                    stepNumber = session.send(positions());
+                    stepNumber = session.send(Outgoing.positions(door.key().account()).set(Tag.POS_REQ_ID, nextId()));
                 } else {
                     enter(Step.ORDERS);
                 }
             }
             case ORDERS ->
-                stepNumber = session.send(new Outgoing("AF")
-                        .set(Tag.MASS_STATUS_REQ_ID, nextId())
-                        .set(Tag.MASS_STATUS_REQ_TYPE, "7")
-                        .setIfAny(Tag.ACCOUNT, door.key().account()));
+                stepNumber = session.send(Outgoing.massStatus(door.key().account()).set(Tag.MASS_STATUS_REQ_ID, nextId()));
             case DOUBTS -> orders.endSnapshot();
             default -> {
                 // Nothing is asked.
@@ -126,18 +125,7 @@ final class Inquiry {
     private void list() {
         listedNs = nowNs;
         stepNumber = session.send(
-                new Outgoing("x").set(Tag.SECURITY_REQ_ID, nextId()).set(Tag.SECURITY_LIST_REQUEST_TYPE, "4"));
-    }
-
-    private Outgoing positions() {
-        String today = LocalDate.now(ZoneOffset.UTC).format(DateTimeFormatter.BASIC_ISO_DATE);
-        return new Outgoing("AN")
-                .set(Tag.POS_REQ_ID, nextId())
-                .set(Tag.POS_REQ_TYPE, "0")
-                .setIfAny(Tag.ACCOUNT, door.key().account())
-                .set(Tag.ACCOUNT_TYPE, "1")
-                .set(Tag.CLEARING_BUSINESS_DATE, today)
-                .setTime();
+                Outgoing.securityList().set(Tag.SECURITY_REQ_ID, nextId()));
     }
 
     private void subscribe(Listed instrument) {

@@ -111,6 +111,11 @@ final class Listed implements ListedInstrument {
         return names;
     }
 
+    @Override
+    public String symbol() {
+        return symbol;
+    }
+
     /** What no other instrument of the venue is called. */
     String name() {
         return securityId.isEmpty() ? symbol : securityId;

@@ -2,16 +2,10 @@ package org.calx.maker.fix;
 
 import java.math.RoundingMode;
 import java.time.DateTimeException;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeFormatterBuilder;
-import java.time.temporal.ChronoField;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -21,10 +15,6 @@ import org.calx.maker.ProtectionMirror;
 
 /** What the venue has told of the products: listings, books, and what own orders have traded. Makes pictures of it. */
 final class Market {
-    private static final DateTimeFormatter TIME = new DateTimeFormatterBuilder()
-            .appendPattern("yyyyMMdd-HH:mm:ss")
-            .appendFraction(ChronoField.NANO_OF_SECOND, 0, 9, true)
-            .toFormatter(Locale.ROOT);
     private static final Set<String> OPEN = Set.of("3", "17", "23");
     private static final Set<String> CORRECTIONS = Set.of("G", "H");
     /** What a position is at the moment, before what it was at other times. */
@@ -36,15 +26,13 @@ final class Market {
     private final Journal journal;
     private final Map<String, Listed> byName = new HashMap<>();
     private final List<Listed> listed = new ArrayList<>();
-    private final ListedMonths months;
     private String misfit = "";
     private String sendingTime = "";
     private long feesMicros;
 
-    Market(List<String> products, Journal journal, OwnOrders orders) {
+    Market(List<String> products, Journal journal) {
         this.products = products;
         this.journal = journal;
-        months = new ListedMonths(products, orders);
     }
 
     /** By its id. */
@@ -180,15 +168,13 @@ final class Market {
 
     private long nowMs() {
         try {
-            return LocalDateTime.parse(sendingTime, TIME)
-                    .toInstant(ZoneOffset.UTC)
-                    .toEpochMilli();
+            return Fields.time(sendingTime).toEpochMilli();
         } catch (DateTimeException e) {
             return System.currentTimeMillis();
         }
     }
 
-    Picture picture(long ageNs) {
+    Picture picture(long ageNs, ListedMonths months) {
         long nowMs = nowMs();
         long valueMicros = listed.stream().mapToLong(Listed::valueMicros).sum();
         return new Picture(

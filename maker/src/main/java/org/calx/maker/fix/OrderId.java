@@ -27,6 +27,12 @@ record OrderId(long life, boolean rests, long number, long change) {
                 : null;
     }
 
+    /** That of the request which a report answers, else that of the order; null if neither is a maker's. */
+    static OrderId of(Fields report) {
+        OrderId id = of(report.text(Tag.CL_ORD_ID));
+        return id == null ? of(report.text(Tag.ORIG_CL_ORD_ID)) : id;
+    }
+
     private static long number(String text) {
         return Long.parseLong(text, RADIX);
     }

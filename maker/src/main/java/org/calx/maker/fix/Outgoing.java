@@ -2,6 +2,7 @@ package org.calx.maker.fix;
 
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -19,6 +20,31 @@ final class Outgoing extends Message {
     /** @param type as {@code MsgType} has it */
     Outgoing(String type) {
         getHeader().setString(Tag.MSG_TYPE.number, type);
+    }
+
+    /** For all orders; like the three below it has no id yet. */
+    static Outgoing massCancel() {
+        return new Outgoing("q").set(Tag.MASS_CANCEL_REQUEST_TYPE, "7").setTime();
+    }
+
+    /** Asks for all orders. @param account empty for none */
+    static Outgoing massStatus(String account) {
+        return new Outgoing("AF").set(Tag.MASS_STATUS_REQ_TYPE, "7").setIfAny(Tag.ACCOUNT, account);
+    }
+
+    /** Asks for all instruments. */
+    static Outgoing securityList() {
+        return new Outgoing("x").set(Tag.SECURITY_LIST_REQUEST_TYPE, "4");
+    }
+
+    /** Asks for today's positions. @param account empty for none */
+    static Outgoing positions(String account) {
+        return new Outgoing("AN")
+                .set(Tag.POS_REQ_TYPE, "0")
+                .setIfAny(Tag.ACCOUNT, account)
+                .set(Tag.ACCOUNT_TYPE, "1")
+                .set(Tag.CLEARING_BUSINESS_DATE, LocalDate.now(ZoneOffset.UTC).format(DateTimeFormatter.BASIC_ISO_DATE))
+                .setTime();
     }
 
     Outgoing set(Tag tag, String value) {

@@ -16,8 +16,10 @@ import org.calx.model.Side;
  * connection or the next one, its side is busy, and after a refusal for {@value #PAUSE_NS} ns more.
  */
 final class OwnOrders implements SingleOrders {
+    /** OrdStatus of orders that rest no more. */
+    static final Set<String> ENDED = Set.of("2", "3", "4", "8", "B", "C");
+
     private static final long PAUSE_NS = 1_000_000_000;
-    private static final Set<String> ENDED = Set.of("2", "3", "4", "8", "B", "C");
     private static final String FILLED = "2";
     private static final Set<String> PENDING = Set.of("6", "A", "E");
     private static final String DAY = "0";
