@@ -10,6 +10,7 @@ import java.util.concurrent.Callable;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
+import org.calx.bench.maker.DutyTrial;
 import org.calx.bench.maker.MakerWeek;
 import org.calx.lab.demo.DemoMarket;
 import org.calx.maker.DayProfit;
@@ -27,6 +28,7 @@ import picocli.CommandLine.Option;
                 "What the market maker earns in a week of the demo's market, beside one with quotes of a fixed width.")
 final class MakerWeekBench implements Callable<Integer> {
     private static final double NS = 1e9;
+    private static final double HOUR = 3_600;
     private static final double MICROS = 1e6;
     private static final Set<String> HEDGER_KEYS = Set.of("hedge-band-lots", "hedge-slip-ticks", "month-band-lots");
 
@@ -65,8 +67,20 @@ final class MakerWeekBench implements Callable<Integer> {
     @Option(names = "--hedge-cost", description = "Of the market maker (default: its usual one).")
     private Double hedgeCost;
 
+    @Option(names = "--duty-ticks", description = "Widest spread that the duty allows (default: the demo's).")
+    private int dutyTicks;
+
+    @Option(names = "--answer", description = "Seconds in which a request is to be answered (default ${DEFAULT-VALUE}).")
+    private double answerSeconds = 0.1;
+
+    @Option(names = "--shown", description = "Seconds for which an answer is to stand (default ${DEFAULT-VALUE}).")
+    private double shownSeconds = 1.5;
+
     @Override
     public Integer call() {
+        if (dutyTicks < 0 || !(answerSeconds >= 0.001 && answerSeconds <= HOUR) || !(shownSeconds >= 0 && shownSeconds <= HOUR)) {
+            throw new IllegalArgumentException("--duty-ticks must be 0 or more, --answer 0.001 to 3600, --shown 0 to 3600");
+        }
         MakerSettings usual = DemoMarket.usualMaker();
         MakerSettings tried = Parameters.change(
                 usual.withDistance(
@@ -100,14 +114,14 @@ final class MakerWeekBench implements Callable<Integer> {
     }
 
     private MakerWeek week(String name, int seed, MakerSettings settings) {
-        MakerWeek week = MakerWeek.run(seed, days, (long) (daySeconds * NS), settings);
+        DutyTrial trial = new DutyTrial(dutyTicks, (long) (answerSeconds * NS), (long) (shownSeconds * NS));
+        MakerWeek week = MakerWeek.run(seed, days, (long) (daySeconds * NS), settings, trial);
         System.out.println(line(name)
                 .put("seed", seed)
                 .put("profits", week.profits().stream().mapToDouble(Math::rint).toArray())
                 .put("perRisk", round(week.perRisk()))
                 .put("drawdown", Math.rint(week.drawdown()))
-                .put("duties", week.duties())
-                .put("keptDuties", week.keptDuties())
+                .put("duties", duties(week.duties()))
                 .put("brokenLimits", week.brokenLimits()));
         return week;
     }
@@ -121,13 +135,30 @@ final class MakerWeekBench implements Callable<Integer> {
                 .put("drawdown", spread(weeks, MakerWeek::drawdown))
                 .put("parts", parts(weeks))
                 .put("lostWeeks", weeks.stream().filter(week -> week.mean() < 0).count())
-                .put("duties", weeks.stream().mapToInt(MakerWeek::duties).sum())
-                .put(
-                        "keptDuties",
-                        weeks.stream().mapToInt(MakerWeek::keptDuties).sum())
+                .put("duties", duties(weeks.stream().flatMap(week -> week.duties().stream()).toList()))
                 .put(
                         "brokenLimits",
                         weeks.stream().mapToInt(MakerWeek::brokenLimits).sum()));
+    }
+
+    /** Shares are per cent: of all, and of the worst product and date. */
+    private static JsonLine duties(List<MakerWeek.Duty> duties) {
+        var time = duties.stream().mapToDouble(MakerWeek.Duty::timeShare).summaryStatistics();
+        int requests = duties.stream().mapToInt(MakerWeek.Duty::requests).sum();
+        int answers = duties.stream().mapToInt(MakerWeek.Duty::answers).sum();
+        double leastAnswered = duties.stream()
+                .filter(duty -> duty.requests() > 0)
+                .mapToDouble(duty -> (double) duty.answers() / duty.requests())
+                .min()
+                .orElse(1);
+        return new JsonLine()
+                .put("owed", duties.size())
+                .put("kept", duties.stream().filter(MakerWeek.Duty::isKept).count())
+                .put("timePercent", round(100 * time.getAverage()))
+                .put("leastTimePercent", round(100 * time.getMin()))
+                .put("requests", requests)
+                .put("answers", answers)
+                .put("leastAnsweredPercent", round(100 * leastAnswered));
     }
 
     /** Mean and standard deviation of each part of the profit, over all dates of all seeds. */

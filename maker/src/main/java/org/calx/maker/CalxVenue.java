@@ -21,6 +21,7 @@ public final class CalxVenue implements Venue {
     private final ProtectionMirror mirrored = new ProtectionMirror();
     private final VenuePictures pictures;
     private final ExchangeOrders orders;
+    private final OwedQuotes owed;
     private final FlowTape tape;
     private OtherLife other;
     private boolean hasBegun;
@@ -50,6 +51,8 @@ public final class CalxVenue implements Venue {
         pictures = new VenuePictures(mirror, accountId, products);
         tape = new FlowTape(mirror, accountId);
         orders = new ExchangeOrders(client, mirror, accountId, tape);
+        owed = new OwedQuotes(mirror, accountId, orders);
+        client.addReader(owed);
         client.addReader(pictures);
         client.addReader(orders);
         mirrored.limit(protection);
@@ -133,6 +136,11 @@ public final class CalxVenue implements Venue {
     }
 
     @Override
+    public boolean isAsked() {
+        return owed.isAsked();
+    }
+
+    @Override
     public boolean isStandingBy() {
         return other != null && !hasBegun && other.isPresent();
     }
@@ -149,7 +157,7 @@ public final class CalxVenue implements Venue {
 
     @Override
     public Picture take(long ageNs) {
-        Picture picture = pictures.take(ageNs, orders, orders.replies());
+        Picture picture = pictures.take(ageNs, orders, orders.replies(), owed.take());
         tape.watch(picture);
         return picture;
     }

@@ -7,7 +7,7 @@ import org.calx.model.Side;
 
 /**
  * A maker at work: takes a picture of the venue at a steady pace, decides and sends; between two pictures each move of a future moves the
- * quotes of its options, and it looks at once when their protection freezes them or lets them go. It begins by cancelling what an earlier life has left in the market. One thread at a time.
+ * quotes of its options, and it looks at once when their protection freezes them or lets them go, or when somebody asks for prices that it owes. It begins by cancelling what an earlier life has left in the market. One thread at a time.
  */
 public final class Maker {
     private final Venue venue;
@@ -84,7 +84,7 @@ public final class Maker {
             return 0;
         }
         boolean hasNews = venue.protection().isFrozen() != isFrozen || changed != null && !months.isEmpty();
-        if (nowNs - nextNs >= 0 || hasNews) {
+        if (nowNs - nextNs >= 0 || hasNews || venue.isAsked()) {
             nextNs = nowNs + pace.pictureNs();
             nextTickNs = nowNs + pace.tickNs();
             return look(nowNs);

@@ -25,6 +25,11 @@ public interface Venue extends OrderPort, AutoCloseable {
     /** Whether quotes may be replaced again before the last ones were answered. */
     boolean isFast();
 
+    /** Whether somebody has asked for prices that are owed, and the next picture can answer him. */
+    default boolean isAsked() {
+        return false;
+    }
+
     /** Whether it waits for another process that works as this one to fall silent, and could take over. */
     default boolean isStandingBy() {
         return false;

@@ -91,14 +91,13 @@ final class VenuePictures implements EventReader {
     }
 
     /** The months that have options, as the venue is now. @param ageNs how long ago it was last heard */
-    Picture take(long ageNs, OrderPort orders, ReplyTimes replies) {
+    Picture take(long ageNs, OrderPort orders, ReplyTimes replies, Map<Integer, Owed> owed) {
         AccountView account = mirror.accounts().get(accountId);
         Map<Integer, OrderView[]> working = new HashMap<>();
         for (OrderView order : account.openOrders()) {
             working.computeIfAbsent(order.instrument.spec.instrumentId(), _ -> new OrderView[2])[order.side.ordinal()] =
                     order;
         }
-        Map<Integer, Owed> owed = OwedQuotes.of(mirror, accountId);
         List<Month> months = new ArrayList<>();
         int businessDay = 0;
         Currency currency = Currency.USD;

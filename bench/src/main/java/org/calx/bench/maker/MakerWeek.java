@@ -2,11 +2,15 @@ package org.calx.bench.maker;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.SequencedClient;
 import org.calx.cluster.InProcessExchange;
 import org.calx.index.ReferencePrices;
+import org.calx.lab.demo.Connector;
 import org.calx.lab.demo.DemoConfig;
 import org.calx.lab.demo.DemoKeys;
 import org.calx.lab.demo.DemoMarket;
@@ -22,23 +26,32 @@ import org.calx.view.duty.DutyDay;
  *
  * @param days what each whole date has brought
  * @param duties one for each product and whole date
- * @param keptDuties of them those that were kept
  * @param brokenLimits how often a limit was broken
  */
-public record MakerWeek(List<DayProfit> days, int duties, int keptDuties, int brokenLimits) {
+public record MakerWeek(List<DayProfit> days, List<Duty> duties, int brokenLimits) {
+    /** How far one was kept. @param timeShare 0 to 1 @param requests that were answered or missed */
+    public record Duty(boolean isKept, double timeShare, int requests, int answers) {
+        private Duty(DutyDay day) {
+            this(day.isKept(), (double) day.quotedNs() / day.owedNs(), day.requests(), day.answers());
+        }
+    }
+
     private static final long STEP_NS = 4_000_000;
     private static final long START_NS = 1_785_000_000_000_000_000L;
     private static final double MICROS = 1e6;
 
     /** Runs so many whole dates. @param dayNs length of one */
-    public static MakerWeek run(long seed, int days, long dayNs, MakerSettings settings) {
+    public static MakerWeek run(long seed, int days, long dayNs, MakerSettings settings, DutyTrial trial) {
         long[] nowNs = {0};
         List<DayProfit> profits = new ArrayList<>();
         int[] broken = {0};
-        Map<Integer, Map<String, Boolean>> keptByDay = new HashMap<>();
+        Set<DutyDay> duties = new LinkedHashSet<>();
+        Map<Integer, ExchangeClient> clients = new HashMap<>();
         InProcessExchange exchange = new InProcessExchange(() -> START_NS + nowNs[0]);
+        Connector connector = (senderId, key) -> clients.computeIfAbsent(
+                senderId, _ -> new SequencedClient(senderId, 1, key, exchange, exchange.feed(0)));
         DemoMarket market = new DemoMarket(
-                (senderId, key) -> new SequencedClient(senderId, 1, key, exchange, exchange.feed(0)),
+                connector,
                 ReferencePrices.builtIn(),
                 new DemoRoster(List.of(), List.of(), DemoKeys.generate()),
                 new DemoConfig(dayNs, seed, DemoConfig.DEFAULT.commandsPerSecond()),
@@ -52,26 +65,33 @@ public record MakerWeek(List<DayProfit> days, int duties, int keptDuties, int br
                         broken[0]++;
                     }
                 });
-        // The first date begins in the middle and does not count.
-        while (profits.size() <= days) {
-            for (long endNs = nowNs[0] + dayNs / 50; nowNs[0] < endNs; ) {
+        try (market;
+                Asker asker = new Asker(connector.connect(Asker.VISITOR, null), seed)) {
+            ExchangeClient operator = clients.get(DemoRoster.OPERATOR_SENDER);
+            // The first date begins in the middle and does not count; the trial's terms hold from the next opening.
+            while (profits.size() <= days) {
                 nowNs[0] += STEP_NS;
                 market.doWork(nowNs[0]);
-            }
-            for (DutyDay day : market.makerDuties()) {
-                keptByDay
-                        .computeIfAbsent(day.businessDay, _ -> new HashMap<>())
-                        .put(day.product.spec.code(), day.isKept());
+                if (asker.isDue(nowNs[0])) {
+                    List<DutyDay> today = market.makerDuties();
+                    for (DutyDay day : today) {
+                        if (duties.add(day) && !day.terms.equals(trial.of(day.terms))) {
+                            operator.setMakerDuty(trial.of(day.terms));
+                        }
+                    }
+                    asker.ask(today, nowNs[0]);
+                }
             }
         }
-        market.close();
-        // Nor does the date that has just begun.
-        List<Boolean> kept = profits.stream()
-                .skip(1)
-                .flatMap(day -> keptByDay.getOrDefault(day.businessDay(), Map.of()).values().stream())
+        return of(profits.subList(1, profits.size()), duties, broken[0]);
+    }
+
+    private static MakerWeek of(List<DayProfit> whole, Set<DutyDay> duties, int brokenLimits) {
+        List<Duty> counted = duties.stream()
+                .filter(day -> whole.stream().anyMatch(profit -> profit.businessDay() == day.businessDay))
+                .map(Duty::new)
                 .toList();
-        int keptDuties = (int) kept.stream().filter(each -> each).count();
-        return new MakerWeek(profits.subList(1, profits.size()), kept.size(), keptDuties, broken[0]);
+        return new MakerWeek(whole, counted, brokenLimits);
     }
 
     /** Money of each whole date. */

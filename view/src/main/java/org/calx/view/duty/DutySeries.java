@@ -110,6 +110,11 @@ public final class DutySeries {
         return isQuoted;
     }
 
+    /** Whether a request may still be answered, or its answer has to stand on. */
+    public boolean isAsked() {
+        return !waiting.isEmpty();
+    }
+
     /** Venue time for which quotes were owed. */
     public long owedNs() {
         return owedNs;
