@@ -1,6 +1,7 @@
 package org.calx.maker;
 
 import java.util.List;
+import org.calx.model.QuoteGroupLimits;
 
 /** Who keeps what a maker saw and decided. */
 public interface DecisionLog {
@@ -25,6 +26,9 @@ public interface DecisionLog {
 
     /** Takes settings that hold from the next picture on. */
     default void addSettings(MakerSettings settings) {}
+
+    /** Takes what protects the quotes, before the first picture. */
+    default void addProtection(QuoteGroupLimits limits) {}
 
     /** Takes what has happened in the books before the next picture or tick. */
     default void addFlow(List<Flow> flow) {}

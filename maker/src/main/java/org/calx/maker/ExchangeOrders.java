@@ -112,11 +112,9 @@ final class ExchangeOrders implements OrderPort, EventReader {
     }
 
     private void pause(int instrumentId, Side side, RejectReason reason) {
-        if (reason != RejectReason.NONE) {
-            tape.refused(instrumentId, side);
-        }
         // When a freeze ends is known, and may be sooner.
         if (reason != RejectReason.NONE && reason != RejectReason.QUOTE_GROUP_FROZEN) {
+            tape.refused(instrumentId, side);
             refusedNs.put(new Place(instrumentId, side), nowNs);
         }
     }

@@ -33,11 +33,11 @@ public record Flow(Kind kind, long timeNs, int instrumentId, long id, Side side,
         HIT,
         /** The maker has traded. */
         FILL,
-        /** The venue has taken a quote of the maker away. */
+        /** The venue has taken a quote of the maker away, and not for its protection. */
         PULLED,
         /** A command of the last decision has left; of instrument 0 for a mass quote. */
         SENT,
-        /** The venue has refused a side of the command that arrives next. */
+        /** The venue has refused a side of the command that arrives next, and not for a freeze. */
         REFUSED,
         /** The venue has carried a command out. */
         ARRIVED

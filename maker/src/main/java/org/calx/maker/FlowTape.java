@@ -110,7 +110,10 @@ final class FlowTape implements EventReader {
     private void cancelled(ExchangeEvent.OrderCancelled it) {
         boolean neverRested = it.reason() == CancelReason.UNFILLED_REMAINDER;
         if (it.accountId() == accountId) {
-            if (!neverRested && it.reason() != CancelReason.REQUESTED) {
+            // A replay has freezes of its own.
+            if (!neverRested
+                    && it.reason() != CancelReason.REQUESTED
+                    && it.reason() != CancelReason.QUOTE_GROUP_LIMIT) {
                 note(Kind.PULLED, it.instrumentId(), 0, it.side(), 0, 0);
             }
         } else if (neverRested) {

@@ -16,6 +16,7 @@ public final class Maker {
     private final DecisionLog log;
     private final Consumer<Decision> told;
     private boolean hasBegun;
+    private boolean hasLooked;
     private boolean isFrozen;
     private MakerSettings settings;
     private MakerSettings changed;
@@ -46,7 +47,7 @@ public final class Maker {
         this.log = log;
         this.told = told;
         strategy = new Strategy(settings, rules);
-        venue.protection().valueBy(strategy::delta);
+        venue.protection().valueBy(strategy);
     }
 
     /** Whether it has begun to send. */
@@ -108,6 +109,10 @@ public final class Maker {
         }
         if (months.isEmpty()) {
             return 0;
+        }
+        if (!hasLooked) {
+            hasLooked = true;
+            log.addProtection(venue.protection().limits());
         }
         if (changed != null) {
             log.addSettings(changed);

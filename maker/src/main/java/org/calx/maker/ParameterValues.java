@@ -35,6 +35,12 @@ final class ParameterValues {
         texts.putIfAbsent(key, text);
     }
 
+    /** Whether a key that may be left out is there. */
+    boolean has(String key) {
+        asked.add(key);
+        return texts.containsKey(key);
+    }
+
     String text(String key) {
         asked.add(key);
         if (texts.get(key) == null) {

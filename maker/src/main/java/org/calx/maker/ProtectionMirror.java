@@ -24,6 +24,16 @@ public final class ProtectionMirror {
         endWindow();
     }
 
+    /** As they were set. */
+    QuoteGroupLimits limits() {
+        return limits;
+    }
+
+    /** Takes the deltas that a strategy has at the time of each fill. */
+    public void valueBy(Strategy strategy) {
+        valueBy(strategy::delta);
+    }
+
     /** @param newDeltas of one lot by the id of its instrument, in lots of the future; NaN for what is not quoted, whose fills do not count */
     public void valueBy(IntToDoubleFunction newDeltas) {
         deltas = newDeltas;

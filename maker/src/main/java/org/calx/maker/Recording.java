@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.calx.model.QuoteGroupLimits;
 
 /**
  * A file of what a maker saw and decided: its settings, then each picture ({@link PictureText}) with the decisions that followed, each behind
@@ -18,6 +19,9 @@ public final class Recording implements DecisionLog, AutoCloseable {
 
     /** Begins the line of a tick between two pictures. */
     static final String TICK = "t";
+
+    /** Begins the line of the quotes' protection: window and freeze in nanoseconds, lots, delta in ten-thousandths, fills. */
+    static final String PROTECTION = "protection ";
 
     private final PictureText text = new PictureText();
     private final BufferedWriter file;
@@ -61,6 +65,12 @@ public final class Recording implements DecisionLog, AutoCloseable {
     @Override
     public void addSettings(MakerSettings settings) {
         write(List.of(SettingsText.write(settings)));
+    }
+
+    @Override
+    public void addProtection(QuoteGroupLimits limits) {
+        write(List.of(PROTECTION + limits.windowNs() + " " + limits.freezeNs() + " " + limits.lots() + " "
+                + limits.deltaBps() + " " + limits.fills()));
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.calx.model.QuoteGroupLimits;
 
 /** Reads a {@link Recording} from its beginning to its end. A last line that was torn off tells nothing. */
 public final class RecordingReader {
@@ -16,6 +17,9 @@ public final class RecordingReader {
 
         /** Settings that hold from the next picture on. */
         void change(MakerSettings settings);
+
+        /** Before the first picture; older recordings do not tell it. */
+        default void protection(QuoteGroupLimits limits) {}
 
         void picture(Picture picture);
 
@@ -37,6 +41,7 @@ public final class RecordingReader {
     private static final byte[] DECISION = RecordingLine.bytes(Recording.DECISION);
     private static final byte[] TICK = RecordingLine.bytes(Recording.TICK + " ");
     private static final byte[] PARAMETERS = RecordingLine.bytes(SettingsText.PARAMETERS);
+    private static final byte[] PROTECTION = RecordingLine.bytes(Recording.PROTECTION);
     private static final byte[] RULE = RecordingLine.bytes(SettingsText.RULE);
 
     private final PictureReader pictures = new PictureReader();
@@ -98,12 +103,24 @@ public final class RecordingReader {
             listener.change(SettingsText.read(line.text()));
         } else if (line.startsWith(TICK)) {
             tick(listener);
+        } else if (line.startsWith(PROTECTION)) {
+            protection(listener);
         } else {
             Picture picture = pictures.read(line);
             if (picture != null) {
                 listener.picture(picture);
             }
         }
+    }
+
+    private void protection(Listener listener) {
+        line.pass();
+        QuoteGroupLimits limits =
+                new QuoteGroupLimits(line.whole(), line.whole(), line.whole(), line.whole(), line.id(), 0);
+        if (line.hasMore() || !limits.arePossible()) {
+            throw new IllegalArgumentException("a protection has a window, a freeze, and limits of lots, delta and fills");
+        }
+        listener.protection(limits);
     }
 
     private void tick(Listener listener) {

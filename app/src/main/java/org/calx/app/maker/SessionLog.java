@@ -11,6 +11,7 @@ import org.calx.maker.MakerSettings;
 import org.calx.maker.Picture;
 import org.calx.maker.Recording;
 import org.calx.maker.Rule;
+import org.calx.model.QuoteGroupLimits;
 
 /** A recording that begins with the first decision, so that a maker who only stands by leaves no file. */
 final class SessionLog implements DecisionLog, AutoCloseable {
@@ -33,6 +34,11 @@ final class SessionLog implements DecisionLog, AutoCloseable {
     @Override
     public void addSettings(MakerSettings changed) {
         begun().addSettings(changed);
+    }
+
+    @Override
+    public void addProtection(QuoteGroupLimits limits) {
+        begun().addProtection(limits);
     }
 
     @Override

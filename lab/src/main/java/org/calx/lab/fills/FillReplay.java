@@ -19,9 +19,10 @@ import org.calx.maker.ReadAhead;
 import org.calx.maker.RecordingReader;
 import org.calx.maker.Rule;
 import org.calx.maker.Strategy;
+import org.calx.model.QuoteGroupLimits;
 import org.calx.model.Side;
 
-/** Trades a recording again. The strategy sees the recorded market with the quotes, positions and equity that the replay has given it. */
+/** Trades a recording again. The strategy sees the recorded market with the quotes, positions, equity and freezes that the replay has given it. */
 public final class FillReplay implements RecordingReader.Listener {
     private static final int MOST_ORDERS = 1 << 18;
 
@@ -34,12 +35,14 @@ public final class FillReplay implements RecordingReader.Listener {
 
     private final Map<String, String> changes;
     private final OrdersUnderWay orders;
+    private final ReplayProtection protection;
     private Strategy strategy;
     private long nowNs;
     private long flowRows;
 
     private FillReplay(Map<String, String> changes, long slowerNs) {
-        this.changes = changes;
+        this.changes = new TreeMap<>(changes);
+        protection = new ReplayProtection(this.changes, this::pullQuotes);
         orders = new OrdersUnderWay(this::book, slowerNs);
     }
 
@@ -90,7 +93,7 @@ public final class FillReplay implements RecordingReader.Listener {
     private ReplayBook book(int instrumentId) {
         ReplayBook book = books.get(instrumentId);
         if (book == null) {
-            book = new ReplayBook(pool, instrumentId);
+            book = new ReplayBook(pool, instrumentId, protection);
             books.put(instrumentId, book);
         }
         return book;
@@ -99,6 +102,15 @@ public final class FillReplay implements RecordingReader.Listener {
     @Override
     public void begin(MakerSettings settings, List<Rule> rules) {
         strategy = new Strategy(Parameters.change(settings, changes), rules);
+    }
+
+    @Override
+    public void protection(QuoteGroupLimits limits) {
+        protection.begin(limits, strategy);
+    }
+
+    private void pullQuotes() {
+        books.values().forEach(ReplayBook::pullQuotes);
     }
 
     @Override
@@ -170,7 +182,7 @@ public final class FillReplay implements RecordingReader.Listener {
                 recorded.depositedMicros(),
                 months,
                 recorded.vitals(),
-                recorded.protection());
+                protection.at(nowNs, recorded.protection()));
         orders.send(strategy.decide(picture), nowNs);
     }
 

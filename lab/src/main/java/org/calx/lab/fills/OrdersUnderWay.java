@@ -138,7 +138,7 @@ final class OrdersUnderWay {
             if (order.takes) {
                 book.take(order.dueNs, order.side, order.priceTicks, order.lots);
             } else {
-                book.quote(order.side, order.priceTicks, order.lots);
+                book.quote(order.dueNs, order.side, order.priceTicks, order.lots);
             }
         }
     }

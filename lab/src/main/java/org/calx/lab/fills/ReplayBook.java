@@ -26,12 +26,14 @@ final class ReplayBook {
 
     private final Orders orders;
     private final OrderBook book;
+    private final ReplayProtection protection;
     private final Long2LongHashMap slots = new Long2LongHashMap(Orders.NONE);
     private final int[] ownSlots = {Orders.NONE, Orders.NONE};
     private long sequence;
 
-    ReplayBook(Orders orders, int instrumentId) {
+    ReplayBook(Orders orders, int instrumentId, ReplayProtection protection) {
         this.orders = orders;
+        this.protection = protection;
         book = new LadderOrderBook(orders, instrumentId);
     }
 
@@ -48,17 +50,23 @@ final class ReplayBook {
         }
     }
 
-    /** Replaces a quote. With the same price and no more lots it keeps its place; one that would take is left out. */
-    void quote(Side side, long priceTicks, long lots) {
+    /** Replaces a quote. With the same price and no more lots it keeps its place; one that would take, or comes in a freeze, is left out. */
+    void quote(long timeNs, Side side, long priceTicks, long lots) {
         int slot = ownSlots[index(side)];
         if (slot != Orders.NONE && orders.priceTicks(slot) == priceTicks && lots <= orders.remainingLots(slot)) {
             trim(slot, lots);
             return;
         }
         trim(slot, 0);
-        if (lots > 0 && book.matchableLots(index(side), priceTicks, lots, 1) == 0) {
+        if (lots > 0 && !protection.isFrozen(timeNs) && book.matchableLots(index(side), priceTicks, lots, 1) == 0) {
             ownSlots[index(side)] = rest(MAKER, side, priceTicks, lots);
         }
+    }
+
+    /** Takes both quotes of the maker away. */
+    void pullQuotes() {
+        trim(ownSlots[BookSide.BID], 0);
+        trim(ownSlots[BookSide.ASK], 0);
     }
 
     /** The maker takes what there is up to a limit. */
@@ -88,11 +96,12 @@ final class ReplayBook {
                     if (isMakers) {
                         replayed.add(timeNs, side, priceTicks, filledLots);
                     }
-                    if (accountId == MAKER) {
-                        replayed.add(timeNs, side.opposite(), priceTicks, filledLots);
-                    }
                     if (leftLots == 0) {
                         release(slot);
+                    }
+                    if (accountId == MAKER) {
+                        replayed.add(timeNs, side.opposite(), priceTicks, filledLots);
+                        protection.fill(timeNs, book.instrumentId(), side.opposite(), filledLots);
                     }
                     return true;
                 });

@@ -1,6 +1,7 @@
 package org.calx.lab.fills;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,6 +51,26 @@ class FillReplayTest {
         assertThat(replay(RECORDING, Map.of(), 250).replayedLots()).isZero();
         assertThat(replay(RECORDING, Map.of("least-half-ticks", "1"), 0))
                 .isEqualTo(new FillReport.Row("all", 7, 10, 0, 92_429_680, 59_042_400));
+    }
+
+    /** Live, 7 of the bid's 10 lots traded, and later the other 3. The third seller finds only what a look has quoted after the freeze of 1 ms. */
+    @Test
+    void quotesFreezeByTheFillsOfTheReplay() throws IOException {
+        String twice = RECORDING.replace("f QUEUE", "protection 1000000 1000000 100 0 0\nf QUEUE")
+                + "f HIT 400 2 0 SELL 28 3\nf FILL 400 2 0 BUY 28 3\n";
+        Map<String, String> tight = Map.of("protection.lots", "7");
+        assertThat(replay(twice, Map.of(), 0).replayedLots()).isEqualTo(10);
+        assertThat(replay(twice, tight, 0).replayedLots()).isEqualTo(7);
+        assertThat(replay(twice, Map.of("protection.delta", "3.9"), 0).replayedLots()).isEqualTo(7);
+        assertThat(replay(twice, Map.of("protection.delta", "4"), 0).replayedLots()).isEqualTo(10);
+
+        String seller = "f HIT 2000000 2 0 SELL 20 6\n";
+        assertThat(replay(twice + "p 1000299 0 0 0 0 0 1\n" + seller, tight, 0).replayedLots()).isEqualTo(7);
+        assertThat(replay(twice + "p 1000300 0 0 0 0 0 1\n" + seller, tight, 0).replayedLots())
+                .isEqualTo(11);
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> replay(RECORDING, tight, 0))
+                .withMessageContaining("protection.lots needs a recording that tells");
     }
 
     @Test

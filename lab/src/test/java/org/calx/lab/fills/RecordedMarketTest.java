@@ -22,9 +22,9 @@ import org.calx.maker.Maker;
 import org.calx.maker.MakerSettings;
 import org.calx.maker.Pace;
 import org.calx.maker.Parameters;
-import org.calx.maker.QuoteProtection;
 import org.calx.maker.Recording;
 import org.calx.maker.Replay;
+import org.calx.model.QuoteGroupLimits;
 import org.calx.view.Detail;
 import org.calx.view.VenueMirror;
 import org.junit.jupiter.api.Test;
@@ -37,17 +37,20 @@ class RecordedMarketTest {
     private static final long DAY_NS = 8_000_000_000L;
     private static final long STEP_NS = 10_000_000;
 
+    /** Each fill freezes the quotes for 0.2 s. */
+    private static final QuoteGroupLimits PROTECTION = new QuoteGroupLimits(100 * STEP_NS, 20 * STEP_NS, 100, 0, 1, 0);
+
     @TempDir
     Path folder;
 
     private long nowNs;
 
     @Test
-    void aReplayHasTheDecisionsAndFillsOfTheExchangeAcrossAChangeOfParameters() throws IOException {
+    void aReplayHasTheDecisionsFillsAndFreezesOfTheExchangeAcrossAChangeOfParameters() throws IOException {
         Path file = folder.resolve("day.txt");
         record(file);
 
-        assertThat(Files.readString(file)).contains("\"lots\":\"7\"", " 7 at ");
+        assertThat(Files.readString(file)).contains("\"lots\":\"7\"", " 7 at ", "protection freezes");
         assertThat(Replay.of(file).difference()).isEmpty();
         FillReport.Row all = FillReplay.of(file, Map.of(), 0).total();
         assertThat(all.liveLots()).isPositive().isEqualTo(all.replayedLots()).isEqualTo(all.sameLots());
@@ -70,7 +73,7 @@ class RecordedMarketTest {
                         new DemoPace(DAY_NS),
                         notice -> {});
                 CalxVenue venue =
-                        new CalxVenue(client, mirror, VISITOR, settings.products(), QuoteProtection.usual(10));
+                        new CalxVenue(client, mirror, VISITOR, settings.products(), PROTECTION);
                 Recording recording = Recording.create(file, settings)) {
             venue.keepFlow();
             Maker maker = new Maker(settings, List.of(), venue, new Pace(30 * STEP_NS, 0), recording, told -> {});
