@@ -25,10 +25,17 @@ final class Hedger {
         this.settings = settings;
     }
 
-    /** @param flattened the months whose positions are to be closed */
-    List<Decision> hedge(ChainValues chain, int businessDay, List<MonthValues> flattened) {
+    /** @param closing ids of single options whose positions are to be closed @param flattened the months of which all are */
+    List<Decision> hedge(ChainValues chain, int businessDay, Set<Integer> closing, List<MonthValues> flattened) {
         List<Decision> decisions = new ArrayList<>();
-        flattened.forEach(month -> month.month().options().forEach(option -> close(decisions, month.month(), option)));
+        for (MonthValues values : chain.months()) {
+            boolean isFlattened = flattened.contains(values);
+            if (isFlattened || !closing.isEmpty()) {
+                values.month().options().stream()
+                        .filter(option -> isFlattened || closing.contains(option.instrumentId()))
+                        .forEach(option -> close(decisions, values.month(), option));
+            }
+        }
         double monthBand = settings.tactics().monthBandLots();
         List<MonthValues> pooled = chain.months().stream()
                 .filter(each -> monthBand > 0

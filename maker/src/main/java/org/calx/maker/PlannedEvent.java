@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
  * How to quote around something that is known to come.
  *
  * @param at an instant such as {@code 2027-03-16T17:00:00Z}, a time of each day in UTC such as {@code 16:00}, or {@code expiry}
- * @param before how much earlier it begins; whole days before a month's last date for an expiry
+ * @param before how much earlier it begins; whole days before the last date of a month, or of an option that ends earlier, for an expiry
  * @param after how much later it ends
  * @param months as {@link Expiry#isAmong} takes them
  * @param widen factor of the distance from the value
@@ -39,10 +39,15 @@ public record PlannedEvent(
             return false;
         }
         if (EXPIRY.equals(at)) {
-            return expiry.lastDay() - picture.businessDay() <= before.toDays();
+            return holdsAtExpiry(picture, expiry, expiry.lastDay());
         }
         Duration since = sinceBeginning(at, before, picture.timeNs());
         return !since.isNegative() && since.compareTo(before.plus(after)) < 0;
+    }
+
+    /** Whether it is an expiry that holds now for what ends on a day, in a month. */
+    boolean holdsAtExpiry(Picture picture, Expiry month, int lastDay) {
+        return EXPIRY.equals(at) && lastDay - picture.businessDay() <= before.toDays() && month.isAmong(months);
     }
 
     private static Duration sinceBeginning(String at, Duration before, long timeNs) {

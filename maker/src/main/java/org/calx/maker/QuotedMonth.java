@@ -1,5 +1,6 @@
 package org.calx.maker;
 
+import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.calx.maker.Picture.Owed;
 import org.calx.model.Side;
@@ -28,6 +29,9 @@ final class QuotedMonth {
     /** Of its first option among the {@link QuoteRows}. */
     int firstRow;
 
+    /** Factor of each option's distance besides the month's {@link #widening}. */
+    final double[] ownWidening;
+
     private final int[] instrumentIds;
     private final Owed[] owed;
     private final long[] owedLots;
@@ -45,6 +49,8 @@ final class QuotedMonth {
         bids = new QuotedSide(Side.BUY, values.month().options(), settings.mostHeldLots());
         asks = new QuotedSide(Side.SELL, values.month().options(), settings.mostHeldLots());
         lots = new long[values.size()];
+        ownWidening = new double[lots.length];
+        Arrays.fill(ownWidening, 1);
         instrumentIds = new int[values.size()];
         owed = new Owed[instrumentIds.length];
         owedLots = new long[instrumentIds.length];
@@ -102,6 +108,14 @@ final class QuotedMonth {
         bids.restrain(action);
         asks.restrain(action);
         isFlattening |= action == Limit.Action.FLATTEN;
+    }
+
+    /** {@link #scale} and {@link #restrain} for one option, without closing it. */
+    void plan(int i, PlannedEvent event) {
+        ownWidening[i] *= event.widen();
+        lots[i] = Math.max(values.option(i).owed().lots(), Math.round(lots[i] * event.size()));
+        bids.restrain(i, event.action());
+        asks.restrain(i, event.action());
     }
 
     /** Stops the side of each option that would take a Greek further from 0; both where that cannot be computed. */

@@ -53,14 +53,19 @@ final class QuotedSide {
     /** Leaves what an action leaves of this side. */
     void restrain(Limit.Action action) {
         for (int i = 0; i < allowedLots.length; i++) {
-            allowedLots[i] = switch (action) {
-                case WARN, STOP_SIDE -> allowedLots[i];
-                case STOP_BIDS -> side == Side.BUY ? 0 : allowedLots[i];
-                case STOP_OFFERS -> side == Side.SELL ? 0 : allowedLots[i];
-                case STOP -> Math.clamp(-heldLots[i], 0, allowedLots[i]);
-                case CANCEL, FLATTEN -> 0;
-            };
+            restrain(i, action);
         }
+    }
+
+    /** The same for one option. */
+    void restrain(int i, Limit.Action action) {
+        allowedLots[i] = switch (action) {
+            case WARN, STOP_SIDE -> allowedLots[i];
+            case STOP_BIDS -> side == Side.BUY ? 0 : allowedLots[i];
+            case STOP_OFFERS -> side == Side.SELL ? 0 : allowedLots[i];
+            case STOP -> Math.clamp(-heldLots[i], 0, allowedLots[i]);
+            case CANCEL, FLATTEN -> 0;
+        };
     }
 
     /** Leaves no quote in an option. */

@@ -55,9 +55,10 @@ final class Quoter {
         for (int i = 0; i < bidPerVega.length; i++) {
             double value = worth.price(i) / tick;
             double vega = worth.vega(i);
-            double hedge = hedgeTicks * Math.abs(worth.delta(i));
-            bidTicks[first + i] = (long) Math.floor(value - atLeast(least, bidPerVega[i] * vega) - hedge - bidAdverse);
-            askTicks[first + i] = (long) Math.ceil(value + atLeast(least, askPerVega[i] * vega) + hedge + askAdverse);
+            double own = month.ownWidening[i];
+            double hedge = own * hedgeTicks * Math.abs(worth.delta(i));
+            bidTicks[first + i] = (long) Math.floor(value - own * atLeast(least, bidPerVega[i] * vega) - hedge - bidAdverse);
+            askTicks[first + i] = (long) Math.ceil(value + own * atLeast(least, askPerVega[i] * vega) + hedge + askAdverse);
         }
     }
 

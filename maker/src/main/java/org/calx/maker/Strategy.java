@@ -81,6 +81,7 @@ public final class Strategy {
         List<Decision> hedges = hedger.hedge(
                 chain,
                 picture.businessDay(),
+                events.closing(),
                 quoted.stream()
                         .filter(QuotedMonth::isFlattening)
                         .map(month -> month.values)

@@ -13,6 +13,7 @@ import org.calx.maker.Picture.Month;
 import org.calx.maker.Picture.Option;
 import org.calx.maker.Picture.Owed;
 import org.calx.maker.Picture.Quote;
+import org.calx.model.Side;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,7 +35,7 @@ class ExerciseTest {
                 true,
                 2_500_000,
                 159_407,
-                Month.NO_PRICE,
+                12,
                 Month.NO_PRICE,
                 new Holding(heldLots, 0),
                 none,
@@ -52,6 +53,27 @@ class ExerciseTest {
         assertThat(decisions).containsAll(new Strategy(SETTINGS).decide(new Chain().picture()));
         assertThat(Chain.quotes(new Strategy(SETTINGS).decide(picture(0, true)), CALL))
                 .containsExactly("BUY 10 at 14", "SELL 10 at 18");
+    }
+
+    /** Its last day is in 15 days, the month's in 91. Twice the least distance of 1.5 ticks around 15.94 is 12 to 19. */
+    @Test
+    void anExpiryComesWithItsOwnLastDayAndLeavesTheMonthAlone() {
+        assertThat(expiry(14, "widen=2", 0)).isEqualTo(new Strategy(SETTINGS).decide(picture(0, false)));
+        assertThat(Chain.quotes(expiry(15, "widen=2", 0), CALL)).containsExactly("BUY 10 at 12", "SELL 10 at 19");
+        assertThat(Chain.quotes(expiry(15, "size=0.5", 0), CALL)).containsExactly("BUY 5 at 14", "SELL 5 at 18");
+        assertThat(Chain.quotes(expiry(15, "action=stop", 2), CALL)).containsExactly("SELL 2 at 18");
+
+        List<Decision> flattened = expiry(15, "action=flatten", 2);
+        assertThat(Chain.quotes(flattened, CALL)).isEmpty();
+        assertThat(flattened)
+                .contains(new Decision.EventChanged("end", true), new Decision.Take(CALL, Side.SELL, 10, 2))
+                .containsAll(new Strategy(SETTINGS).decide(new Chain().picture()));
+    }
+
+    private static List<Decision> expiry(int daysBefore, String how, long heldLots) {
+        MakerSettings settings = Chain.settings(
+                "hedge-cost=0", "events.end.at=expiry", "events.end.before=" + daysBefore + "d", "events.end." + how);
+        return new Strategy(settings).decide(picture(heldLots, false));
     }
 
     /** 100 lots are 53.19 of delta, of which half the band of 3 may stay. */
