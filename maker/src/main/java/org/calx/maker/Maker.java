@@ -85,12 +85,14 @@ public final class Maker {
             return 0;
         }
         boolean hasNews = venue.protection().isFrozen() != isFrozen || changed != null && !months.isEmpty();
-        if (nowNs - nextNs >= 0 || hasNews || venue.isAsked()) {
+        // Where each order waits for its answer, only a picture tells which quotes are free to follow a future.
+        boolean isTick = nowNs - nextTickNs >= 0;
+        if (nowNs - nextNs >= 0 || hasNews || venue.isAsked() || isTick && !venue.isFast() && hasMoved()) {
             nextNs = nowNs + pace.pictureNs();
             nextTickNs = nowNs + pace.tickNs();
             return look(nowNs);
         }
-        if (nowNs - nextTickNs >= 0 && venue.isFast()) {
+        if (isTick && venue.isFast()) {
             nextTickNs = nowNs + pace.tickNs();
             return tick();
         }
@@ -143,6 +145,16 @@ public final class Maker {
             viewer = null;
         }
         return 1;
+    }
+
+    private boolean hasMoved() {
+        for (Month month : months) {
+            if (venue.bestTicks(month.instrumentId(), Side.BUY) != month.bidTicks()
+                    || venue.bestTicks(month.instrumentId(), Side.SELL) != month.askTicks()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Looks at the futures' best prices alone. */

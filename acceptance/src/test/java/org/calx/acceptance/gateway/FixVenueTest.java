@@ -10,6 +10,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.calx.maker.DecisionLog;
+import org.calx.maker.Maker;
+import org.calx.maker.MakerSettings;
+import org.calx.maker.Pace;
 import org.calx.maker.Picture;
 import org.calx.maker.QuoteChanges;
 import org.calx.maker.Venue;
@@ -141,6 +146,34 @@ class FixVenueTest {
             assertThat(call.bid().isBusy()).isFalse();
             assertThat(call.holding().lots()).isEqualTo(2);
         }
+    }
+
+    /** The future rises by ten ticks, a call at the money by about five and its put falls as much; no look is due for an hour. */
+    @Test
+    void quotesFollowTheFutureBetweenTwoLooks() {
+        FixExchange exchange = new FixExchange(Version.FIX44, 0, FixMarketData.THREE);
+        exchange.trade(0, Side.BUY, 249, 10);
+        exchange.trade(0, Side.SELL, 251, 10);
+        try (exchange;
+                Venue venue = begun(door(exchange, Version.FIX44, exchange.port(), FixExchange.PASSWORD))) {
+            Pace pace = new Pace(TimeUnit.HOURS.toNanos(1), 0);
+            Maker maker =
+                    new Maker(MakerSettings.usual(List.of("H100")), List.of(), venue, pace, DecisionLog.NONE, _ -> {});
+            pollUntil(venue, () -> maker.doWork(System.nanoTime()) > 0);
+            pollUntil(venue, () -> options(venue).allMatch(each -> each.bid().lots() > 0 && each.ask().lots() > 0));
+            assertThat(options(venue)).allMatch(each -> each.bid().priceTicks() < 20 && each.ask().priceTicks() > 20);
+
+            exchange.trade(0, Side.SELL, 261, 10);
+            exchange.trade(0, Side.BUY, 259, 20);
+            pollUntil(venue, () -> venue.bestTicks(1, Side.SELL) == 261);
+            assertThat(maker.doWork(System.nanoTime())).isOne();
+            pollUntil(venue, () -> options(venue)
+                    .allMatch(each -> each.isCall() ? each.ask().priceTicks() > 25 : each.bid().priceTicks() < 15));
+        }
+    }
+
+    private static Stream<Picture.Option> options(Venue venue) {
+        return venue.take(0).months().getFirst().options().stream();
     }
 
     private static Picture.Holding held(Venue venue) {
