@@ -30,7 +30,6 @@ final class OwedQuotes implements EventReader {
     private final int accountId;
     private final OrderPort orders;
     private final Map<DutyDay, Progress> progress = new HashMap<>();
-    private final Set<Integer> dutiful = new HashSet<>();
 
     /** Options of the duties in which somebody has asked, and that no look has been free to quote since. */
     private final Set<Integer> asked = new HashSet<>();
@@ -43,9 +42,16 @@ final class OwedQuotes implements EventReader {
 
     @Override
     public void onEvent(long sequence, long timestampNs, boolean lastOfCommand, ExchangeEvent event) {
-        if (event instanceof ExchangeEvent.QuoteRequested request && dutiful.contains(request.instrumentId())) {
+        if (event instanceof ExchangeEvent.QuoteRequested request && isDutiful(request.instrumentId())) {
             asked.add(request.instrumentId());
         }
+    }
+
+    private boolean isDutiful(int instrumentId) {
+        return mirror.duties().of(accountId).stream()
+                .filter(day -> day.terms.options())
+                .flatMap(day -> day.series().stream())
+                .anyMatch(series -> series.instrument.spec.instrumentId() == instrumentId);
     }
 
     /** Whether a look would now answer a request. */
@@ -60,7 +66,6 @@ final class OwedQuotes implements EventReader {
     /** For a look. By instrument; what is not there is not owed. */
     Map<Integer, Owed> take() {
         asked.removeIf(this::isFree);
-        dutiful.clear();
         List<DutyDay> days = mirror.duties().of(accountId);
         progress.keySet().retainAll(days);
         Map<Integer, Owed> owed = new HashMap<>();
@@ -69,7 +74,6 @@ final class OwedQuotes implements EventReader {
                 boolean isBehind = isBehind(day);
                 Owed quote = new Owed(day.terms.minimumLots(), day.terms.spreadTicks(), day.terms.spreadBps());
                 for (DutySeries series : day.series()) {
-                    dutiful.add(series.instrument.spec.instrumentId());
                     if (isBehind || series.isAsked() || isRequested(series.instrument)) {
                         owed.put(series.instrument.spec.instrumentId(), quote);
                     }
