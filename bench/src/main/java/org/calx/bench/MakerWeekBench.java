@@ -70,7 +70,9 @@ final class MakerWeekBench implements Callable<Integer> {
     @Option(names = "--duty-ticks", description = "Widest spread that the duty allows (default: the demo's).")
     private int dutyTicks;
 
-    @Option(names = "--answer", description = "Seconds in which a request is to be answered (default ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--answer",
+            description = "Seconds in which a request is to be answered (default ${DEFAULT-VALUE}).")
     private double answerSeconds = 0.1;
 
     @Option(names = "--shown", description = "Seconds for which an answer is to stand (default ${DEFAULT-VALUE}).")
@@ -78,8 +80,11 @@ final class MakerWeekBench implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (dutyTicks < 0 || !(answerSeconds >= 0.001 && answerSeconds <= HOUR) || !(shownSeconds >= 0 && shownSeconds <= HOUR)) {
-            throw new IllegalArgumentException("--duty-ticks must be 0 or more, --answer 0.001 to 3600, --shown 0 to 3600");
+        if (dutyTicks < 0
+                || !(answerSeconds >= 0.001 && answerSeconds <= HOUR)
+                || !(shownSeconds >= 0 && shownSeconds <= HOUR)) {
+            throw new IllegalArgumentException(
+                    "--duty-ticks must be 0 or more, --answer 0.001 to 3600, --shown 0 to 3600");
         }
         MakerSettings usual = DemoMarket.usualMaker();
         MakerSettings tried = Parameters.change(
@@ -135,7 +140,11 @@ final class MakerWeekBench implements Callable<Integer> {
                 .put("drawdown", spread(weeks, MakerWeek::drawdown))
                 .put("parts", parts(weeks))
                 .put("lostWeeks", weeks.stream().filter(week -> week.mean() < 0).count())
-                .put("duties", duties(weeks.stream().flatMap(week -> week.duties().stream()).toList()))
+                .put(
+                        "duties",
+                        duties(weeks.stream()
+                                .flatMap(week -> week.duties().stream())
+                                .toList()))
                 .put(
                         "brokenLimits",
                         weeks.stream().mapToInt(MakerWeek::brokenLimits).sum()));

@@ -111,9 +111,13 @@ public final class Panic {
     private Map<String, BigDecimal> recordedPositions() {
         Map<String, BigDecimal> held = new HashMap<>();
         for (Month month : months()) {
-            held.put(symbol(month.expiry().name()), BigDecimal.valueOf(month.holding().lots()));
+            held.put(
+                    symbol(month.expiry().name()),
+                    BigDecimal.valueOf(month.holding().lots()));
             month.options()
-                    .forEach(option -> held.put(symbol(month, option), BigDecimal.valueOf(option.holding().lots())));
+                    .forEach(option -> held.put(
+                            symbol(month, option),
+                            BigDecimal.valueOf(option.holding().lots())));
         }
         return held;
     }

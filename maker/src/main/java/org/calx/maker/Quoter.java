@@ -57,8 +57,10 @@ final class Quoter {
             double vega = worth.vega(i);
             double own = month.ownWidening[i];
             double hedge = own * hedgeTicks * Math.abs(worth.delta(i));
-            bidTicks[first + i] = (long) Math.floor(value - own * atLeast(least, bidPerVega[i] * vega) - hedge - bidAdverse);
-            askTicks[first + i] = (long) Math.ceil(value + own * atLeast(least, askPerVega[i] * vega) + hedge + askAdverse);
+            bidTicks[first + i] =
+                    (long) Math.floor(value - own * atLeast(least, bidPerVega[i] * vega) - hedge - bidAdverse);
+            askTicks[first + i] =
+                    (long) Math.ceil(value + own * atLeast(least, askPerVega[i] * vega) + hedge + askAdverse);
         }
     }
 

@@ -118,7 +118,8 @@ public final class RecordingReader {
         QuoteGroupLimits limits =
                 new QuoteGroupLimits(line.whole(), line.whole(), line.whole(), line.whole(), line.id(), 0);
         if (line.hasMore() || !limits.arePossible()) {
-            throw new IllegalArgumentException("a protection has a window, a freeze, and limits of lots, delta and fills");
+            throw new IllegalArgumentException(
+                    "a protection has a window, a freeze, and limits of lots, delta and fills");
         }
         listener.protection(limits);
     }

@@ -160,15 +160,19 @@ class FixVenueTest {
             Maker maker =
                     new Maker(MakerSettings.usual(List.of("H100")), List.of(), venue, pace, DecisionLog.NONE, _ -> {});
             pollUntil(venue, () -> maker.doWork(System.nanoTime()) > 0);
-            pollUntil(venue, () -> options(venue).allMatch(each -> each.bid().lots() > 0 && each.ask().lots() > 0));
-            assertThat(options(venue)).allMatch(each -> each.bid().priceTicks() < 20 && each.ask().priceTicks() > 20);
+            pollUntil(venue, () -> options(venue)
+                    .allMatch(each -> each.bid().lots() > 0 && each.ask().lots() > 0));
+            assertThat(options(venue))
+                    .allMatch(each -> each.bid().priceTicks() < 20 && each.ask().priceTicks() > 20);
 
             exchange.trade(0, Side.SELL, 261, 10);
             exchange.trade(0, Side.BUY, 259, 20);
             pollUntil(venue, () -> venue.bestTicks(1, Side.SELL) == 261);
             assertThat(maker.doWork(System.nanoTime())).isOne();
             pollUntil(venue, () -> options(venue)
-                    .allMatch(each -> each.isCall() ? each.ask().priceTicks() > 25 : each.bid().priceTicks() < 15));
+                    .allMatch(each -> each.isCall()
+                            ? each.ask().priceTicks() > 25
+                            : each.bid().priceTicks() < 15));
         }
     }
 

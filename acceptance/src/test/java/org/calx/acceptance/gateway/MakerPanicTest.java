@@ -54,7 +54,8 @@ class MakerPanicTest {
                 assertThat(errors).singleElement().asString().contains("orders may still be there", "cancel_all");
                 assertThat(counter.resting()).hasSize(2);
 
-                assertThat(panic(file(venue.formatted("panic-key", "panic-secret")))).isTrue();
+                assertThat(panic(file(venue.formatted("panic-key", "panic-secret"))))
+                        .isTrue();
                 assertThat(counter.resting()).isEmpty();
                 assertAllIsTold("H100-31DEC26-2d5-C", "as panic-key");
             }
@@ -139,7 +140,8 @@ class MakerPanicTest {
 
     private Path file(String venue) throws IOException {
         return Files.writeString(
-                folder.resolve("maker.conf"), "ops = \"127.0.0.1:9300\"\nrecordings = seen\nproducts = [H100]\n" + venue);
+                folder.resolve("maker.conf"),
+                "ops = \"127.0.0.1:9300\"\nrecordings = seen\nproducts = [H100]\n" + venue);
     }
 
     private boolean panic(Path file) {
@@ -155,7 +157,9 @@ class MakerPanicTest {
         venue.quote(QuoteChanges.of(call(venue).instrumentId(), 15, 5, 25, 4));
         until(venue, () -> call(venue).bid().lots() == 5 && call(venue).ask().lots() == 4);
         sell.accept(1);
-        until(venue, () -> call(venue).bid().lots() == 4 && call(venue).holding().equals(new Picture.Holding(1, 15)));
+        until(
+                venue,
+                () -> call(venue).bid().lots() == 4 && call(venue).holding().equals(new Picture.Holding(1, 15)));
         Picture last = venue.take(0);
         try (Recording recording = Recording.create(config.recordings().resolve("day.txt"), config.settings())) {
             recording.add(last, List.of());

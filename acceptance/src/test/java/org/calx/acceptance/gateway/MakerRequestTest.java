@@ -29,8 +29,7 @@ class MakerRequestTest {
     private static final int CALL = 3;
     private static final long HOUR_NS = TimeUnit.HOURS.toNanos(1);
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final MakerSettings SETTINGS =
-            Parameters.read(Map.of("products", "H100", "least-half-ticks", "12"));
+    private static final MakerSettings SETTINGS = Parameters.read(Map.of("products", "H100", "least-half-ticks", "12"));
 
     private final GatewayVenue exchange = new GatewayVenue();
     private final VenueMirror mirror = new VenueMirror(Detail.ORDERS);

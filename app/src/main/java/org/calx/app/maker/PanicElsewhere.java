@@ -40,7 +40,8 @@ public final class PanicElsewhere {
     public static boolean run(Map<String, MakerFile> venues, Consumer<String> out, Consumer<String> errors) {
         List<CompletableFuture<Boolean>> all = venues.entrySet().stream()
                 .map(venue -> new PanicElsewhere(venue.getKey(), venue.getValue(), out, errors))
-                .map(panic -> CompletableFuture.supplyAsync(panic::run, task -> Thread.ofPlatform().start(task)))
+                .map(panic -> CompletableFuture.supplyAsync(
+                        panic::run, task -> Thread.ofPlatform().start(task)))
                 .toList();
         CompletableFuture.allOf(all.toArray(CompletableFuture[]::new)).join();
         return all.stream().allMatch(CompletableFuture::join);

@@ -177,9 +177,10 @@ class MakerFileTest {
 
     @Test
     void anEmergencySessionSharesTheVenueButNeitherPasswordNorFolder() throws IOException {
-        String text = "ops = \"127.0.0.1:9300\"\nrecordings = seen\nproducts = [H100]\nvenue { type = fix, version = 4.4,"
-                + " address = \"127.0.0.1:9876\", sender = ME, target = IT, password = mine, account = 7, folder = own\n"
-                + "emergency { sender = HELP, address = \"127.0.0.1:9877\" } }";
+        String text =
+                "ops = \"127.0.0.1:9300\"\nrecordings = seen\nproducts = [H100]\nvenue { type = fix, version = 4.4,"
+                        + " address = \"127.0.0.1:9876\", sender = ME, target = IT, password = mine, account = 7, folder = own\n"
+                        + "emergency { sender = HELP, address = \"127.0.0.1:9877\" } }";
         Path path = Files.writeString(folder.resolve("fix.conf"), text);
         FixDoor door = (FixDoor) MakerFile.read(path).panicDoor().orElseThrow();
         assertThat(door.key()).isEqualTo(new FixDoor.Key("HELP", "IT", "", "", "7"));

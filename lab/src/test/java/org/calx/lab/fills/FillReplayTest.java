@@ -61,11 +61,14 @@ class FillReplayTest {
         Map<String, String> tight = Map.of("protection.lots", "7");
         assertThat(replay(twice, Map.of(), 0).replayedLots()).isEqualTo(10);
         assertThat(replay(twice, tight, 0).replayedLots()).isEqualTo(7);
-        assertThat(replay(twice, Map.of("protection.delta", "3.9"), 0).replayedLots()).isEqualTo(7);
-        assertThat(replay(twice, Map.of("protection.delta", "4"), 0).replayedLots()).isEqualTo(10);
+        assertThat(replay(twice, Map.of("protection.delta", "3.9"), 0).replayedLots())
+                .isEqualTo(7);
+        assertThat(replay(twice, Map.of("protection.delta", "4"), 0).replayedLots())
+                .isEqualTo(10);
 
         String seller = "f HIT 2000000 2 0 SELL 20 6\n";
-        assertThat(replay(twice + "p 1000299 0 0 0 0 0 1\n" + seller, tight, 0).replayedLots()).isEqualTo(7);
+        assertThat(replay(twice + "p 1000299 0 0 0 0 0 1\n" + seller, tight, 0).replayedLots())
+                .isEqualTo(7);
         assertThat(replay(twice + "p 1000300 0 0 0 0 0 1\n" + seller, tight, 0).replayedLots())
                 .isEqualTo(11);
         assertThatIllegalArgumentException()

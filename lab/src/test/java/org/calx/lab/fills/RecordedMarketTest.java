@@ -72,8 +72,7 @@ class RecordedMarketTest {
                         new DemoConfig(DAY_NS, 1, DemoConfig.DEFAULT.commandsPerSecond()),
                         new DemoPace(DAY_NS),
                         notice -> {});
-                CalxVenue venue =
-                        new CalxVenue(client, mirror, VISITOR, settings.products(), PROTECTION);
+                CalxVenue venue = new CalxVenue(client, mirror, VISITOR, settings.products(), PROTECTION);
                 Recording recording = Recording.create(file, settings)) {
             venue.keepFlow();
             Maker maker = new Maker(settings, List.of(), venue, new Pace(30 * STEP_NS, 0), recording, told -> {});

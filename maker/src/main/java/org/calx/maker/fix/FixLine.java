@@ -46,7 +46,9 @@ final class FixLine implements EmergencyLine {
     public void cancelAll() {
         questions.logOn();
         before = askForOrders();
-        Question all = questions.ask("OrderMassCancelRequest (q)", Outgoing.massCancel(), Tag.CL_ORD_ID, answers -> answers.getLast().is(Tag.MSG_TYPE, "r"));
+        Question all = questions.ask(
+                "OrderMassCancelRequest (q)", Outgoing.massCancel(), Tag.CL_ORD_ID, answers -> answers.getLast()
+                        .is(Tag.MSG_TYPE, "r"));
         boolean isAccepted = all.isAnswered() && !all.answers().getLast().is(Tag.MASS_CANCEL_RESPONSE, "0");
         if (isAccepted && !before.isAnswered()) {
             // Its word is all there is.
@@ -68,7 +70,8 @@ final class FixLine implements EmergencyLine {
                 Outgoing.massStatus(door.key().account()),
                 Tag.MASS_STATUS_REQ_ID,
                 reports -> isAll(reports.size(), reports.getLast(), Tag.TOT_NUM_REPORTS)
-                        || reports.getLast().is(Tag.ORD_STATUS, "8") && !reports.getLast().has(Tag.TOT_NUM_REPORTS));
+                        || reports.getLast().is(Tag.ORD_STATUS, "8")
+                                && !reports.getLast().has(Tag.TOT_NUM_REPORTS));
     }
 
     private static boolean isAll(long count, Fields last, Tag total) {
@@ -86,15 +89,12 @@ final class FixLine implements EmergencyLine {
                 .setIfAny(Tag.ORIG_CL_ORD_ID, order.text(Tag.CL_ORD_ID))
                 .setIfAny(Tag.ACCOUNT, door.key().account())
                 .setTime();
-        for (Tag tag : List.of(
-                Tag.ORDER_ID, Tag.SYMBOL, Tag.SECURITY_ID, Tag.SECURITY_ID_SOURCE, Tag.SIDE, Tag.ORDER_QTY)) {
+        for (Tag tag :
+                List.of(Tag.ORDER_ID, Tag.SYMBOL, Tag.SECURITY_ID, Tag.SECURITY_ID_SOURCE, Tag.SIDE, Tag.ORDER_QTY)) {
             request.setIfAny(tag, order.text(tag));
         }
-        return questions.ask(
-                "OrderCancelRequest (F)",
-                request,
-                Tag.CL_ORD_ID,
-                answers -> !answers.getLast().is(Tag.EXEC_TYPE, "6"));
+        return questions.ask("OrderCancelRequest (F)", request, Tag.CL_ORD_ID, answers -> !answers.getLast()
+                .is(Tag.EXEC_TYPE, "6"));
     }
 
     @Override
@@ -132,13 +132,15 @@ final class FixLine implements EmergencyLine {
             throw new VenueRefusal("this venue is not asked for them", null);
         }
         Reports kind = new Reports("AP", Tag.TOTAL_NUM_POS_REPORTS, Tag.POS_REQ_RESULT, Set.of("", "0", "2"));
-        List<Fields> reports = ask(
-                "RequestForPositions (AN)", Outgoing.positions(door.key().account()), Tag.POS_REQ_ID, kind);
+        List<Fields> reports =
+                ask("RequestForPositions (AN)", Outgoing.positions(door.key().account()), Tag.POS_REQ_ID, kind);
         return exactly(() -> {
             market.clearPositions();
             reports.forEach(market::setPosition);
             Map<String, BigDecimal> held = new HashMap<>();
-            market.all().forEach(each -> held.put(each.symbol(), BigDecimal.valueOf(each.holding().lots())));
+            market.all()
+                    .forEach(each -> held.put(
+                            each.symbol(), BigDecimal.valueOf(each.holding().lots())));
             return held;
         });
     }

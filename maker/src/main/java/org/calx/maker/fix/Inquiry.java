@@ -108,13 +108,15 @@ final class Inquiry {
             case LISTINGS -> list();
             case POSITIONS -> {
                 if (door.asksForPositions()) {
-                    stepNumber = session.send(Outgoing.positions(door.key().account()).set(Tag.POS_REQ_ID, nextId()));
+                    stepNumber = session.send(
+                            Outgoing.positions(door.key().account()).set(Tag.POS_REQ_ID, nextId()));
                 } else {
                     enter(Step.ORDERS);
                 }
             }
             case ORDERS ->
-                stepNumber = session.send(Outgoing.massStatus(door.key().account()).set(Tag.MASS_STATUS_REQ_ID, nextId()));
+                stepNumber =
+                        session.send(Outgoing.massStatus(door.key().account()).set(Tag.MASS_STATUS_REQ_ID, nextId()));
             case DOUBTS -> orders.endSnapshot();
             default -> {
                 // Nothing is asked.
@@ -124,8 +126,7 @@ final class Inquiry {
 
     private void list() {
         listedNs = nowNs;
-        stepNumber = session.send(
-                Outgoing.securityList().set(Tag.SECURITY_REQ_ID, nextId()));
+        stepNumber = session.send(Outgoing.securityList().set(Tag.SECURITY_REQ_ID, nextId()));
     }
 
     private void subscribe(Listed instrument) {
