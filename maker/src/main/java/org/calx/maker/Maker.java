@@ -7,7 +7,7 @@ import org.calx.model.Side;
 
 /**
  * A maker at work: takes a picture of the venue at a steady pace, decides and sends; between two pictures each move of a future moves the
- * quotes of its options, and it looks at once when their protection freezes them or lets them go. It begins by cancelling what an earlier life has left in the market. One thread at a time.
+ * quotes of its options, and it looks at once when their protection freezes them or lets them go, or when somebody asks for prices that it owes. It begins by cancelling what an earlier life has left in the market. One thread at a time.
  */
 public final class Maker {
     private final Venue venue;
@@ -16,6 +16,7 @@ public final class Maker {
     private final DecisionLog log;
     private final Consumer<Decision> told;
     private boolean hasBegun;
+    private boolean hasLooked;
     private boolean isFrozen;
     private MakerSettings settings;
     private MakerSettings changed;
@@ -46,7 +47,7 @@ public final class Maker {
         this.log = log;
         this.told = told;
         strategy = new Strategy(settings, rules);
-        venue.protection().valueBy(strategy::delta);
+        venue.protection().valueBy(strategy);
     }
 
     /** Whether it has begun to send. */
@@ -84,12 +85,14 @@ public final class Maker {
             return 0;
         }
         boolean hasNews = venue.protection().isFrozen() != isFrozen || changed != null && !months.isEmpty();
-        if (nowNs - nextNs >= 0 || hasNews) {
+        // Where each order waits for its answer, only a picture tells which quotes are free to follow a future.
+        boolean isTick = nowNs - nextTickNs >= 0;
+        if (nowNs - nextNs >= 0 || hasNews || venue.isAsked() || isTick && !venue.isFast() && hasMoved()) {
             nextNs = nowNs + pace.pictureNs();
             nextTickNs = nowNs + pace.tickNs();
             return look(nowNs);
         }
-        if (nowNs - nextTickNs >= 0 && venue.isFast()) {
+        if (isTick && venue.isFast()) {
             nextTickNs = nowNs + pace.tickNs();
             return tick();
         }
@@ -108,6 +111,10 @@ public final class Maker {
         }
         if (months.isEmpty()) {
             return 0;
+        }
+        if (!hasLooked) {
+            hasLooked = true;
+            log.addProtection(venue.protection().limits());
         }
         if (changed != null) {
             log.addSettings(changed);
@@ -138,6 +145,16 @@ public final class Maker {
             viewer = null;
         }
         return 1;
+    }
+
+    private boolean hasMoved() {
+        for (Month month : months) {
+            if (venue.bestTicks(month.instrumentId(), Side.BUY) != month.bidTicks()
+                    || venue.bestTicks(month.instrumentId(), Side.SELL) != month.askTicks()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Looks at the futures' best prices alone. */

@@ -21,7 +21,6 @@ final class MonthValues {
     private static final double LOG_FURTHER = 0.009950330853168083;
 
     private final Month month;
-    private final boolean isFitted;
     private final ChainSurface[] surfaces;
     private final double atTheMoney;
     private final long widestSpreadTicks;
@@ -34,7 +33,6 @@ final class MonthValues {
     MonthValues(Month month, Surfaces all, MakerSettings settings, VanillaKernel kernel) {
         this.month = month;
         widestSpreadTicks = settings.widestSpreadTicks();
-        isFitted = all.of(month).isFitted();
         forward = forward(month.bidTicks(), month.askTicks());
         atTheMoney = all.of(month).volatility(month.years(), 1, settings, 0);
         int size = month.options().size();
@@ -72,13 +70,13 @@ final class MonthValues {
     }
 
     /** What a hedge in the future costs: half the spread of its book, of the widest one that has a middle where this has none. */
-    double halfSpreadTicks(long bidTicks, long askTicks) {
+    double halfSpreadTicksAt(long bidTicks, long askTicks) {
         return (hasMiddle(bidTicks, askTicks) ? askTicks - bidTicks : widestSpreadTicks) / 2.0;
     }
 
     /** The same in the picture. */
     double halfSpreadTicks() {
-        return halfSpreadTicks(month.bidTicks(), month.askTicks());
+        return halfSpreadTicksAt(month.bidTicks(), month.askTicks());
     }
 
     private boolean hasMiddle(long bidTicks, long askTicks) {
@@ -90,12 +88,7 @@ final class MonthValues {
         return month;
     }
 
-    /** Whether the venue's marks tell its volatilities. */
-    boolean isFitted() {
-        return isFitted;
-    }
-
-    /** Whether they tell that of an option. */
+    /** Whether the venue's marks tell the volatility of an option. */
     boolean isFitted(int i) {
         return surfaces[i].isFitted();
     }

@@ -3,6 +3,7 @@ package org.calx.maker;
 import static org.calx.api.client.QuoteColumns.BLOCK;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import org.calx.api.client.QuoteColumns;
 import org.calx.maker.Picture.Option;
 import org.calx.maker.Picture.Quote;
@@ -69,6 +70,9 @@ final class QuoteRows {
         }
         month.firstRow = firstRow;
         month.owedRows = Arrays.copyOf(owed, owing);
+        month.widened = IntStream.range(0, keys.length)
+                .filter(i -> month.ownWidening[i] != 1)
+                .toArray();
     }
 
     private void set(int row, QuotedMonth month, int i) {
@@ -85,7 +89,7 @@ final class QuoteRows {
     private void set(SideRows side, int row, QuotedMonth month, QuotedSide wanted, int i) {
         Quote quote = quote(side, row);
         side.stand(row, quote.priceTicks(), quote.isWorking() ? quote.lots() : 0);
-        if (quote.isBusy() || !month.isQuoted()) {
+        if (quote.isBusy()) {
             side.hold(row);
         } else {
             long lots = Math.min(month.lots(i), wanted.allowedLots(i));

@@ -1,5 +1,6 @@
 package org.calx.maker;
 
+import java.util.Arrays;
 import java.util.List;
 import org.calx.maker.Picture.Option;
 import org.calx.model.Side;
@@ -18,6 +19,12 @@ final class QuotedMonth {
     /** Those in which quotes are owed. */
     int[] owedRows;
 
+    /** Factor of each option's distance besides the month's {@link #widening}. */
+    final double[] ownWidening;
+
+    /** Numbers of the options in which that is not 1. */
+    int[] widened;
+
     private final long[] lots;
     private double widening = 1;
     private boolean isFlattening;
@@ -33,9 +40,12 @@ final class QuotedMonth {
         bids = new QuotedSide(Side.BUY, options, mostHeldLots, weight * markouts.lossTicks(id, Side.BUY, quoteLots));
         asks = new QuotedSide(Side.SELL, options, mostHeldLots, weight * markouts.lossTicks(id, Side.SELL, quoteLots));
         lots = new long[values.size()];
+        ownWidening = new double[lots.length];
+        Arrays.fill(ownWidening, 1);
+        boolean canHedge = values.month().isOpen();
         double highestStrike = 0;
         for (int i = 0; i < lots.length; i++) {
-            if (!values.isFitted(i) || Double.isNaN(values.values().price(i))) {
+            if (!canHedge || !values.isFitted(i) || Double.isNaN(values.values().price(i))) {
                 bids.stop(i);
                 asks.stop(i);
             }
@@ -78,6 +88,14 @@ final class QuotedMonth {
         isFlattening |= action == Limit.Action.FLATTEN;
     }
 
+    /** {@link #scale} and {@link #restrain} for one option, without closing it. */
+    void plan(int i, PlannedEvent event) {
+        ownWidening[i] *= event.widen();
+        lots[i] = Math.max(owedLots(i), Math.round(lots[i] * event.size()));
+        bids.restrain(i, event.action());
+        asks.restrain(i, event.action());
+    }
+
     /** Stops the side of each option that would take a Greek further from 0; both where that cannot be computed. */
     void stopAdding(Sensitivity greek, double held) {
         for (int i = 0; i < lots.length; i++) {
@@ -109,11 +127,6 @@ final class QuotedMonth {
     /** Behind its last row. */
     int endRow() {
         return firstRow + lots.length;
-    }
-
-    /** Whether anything may be sent in it. */
-    boolean isQuoted() {
-        return values.month().isOpen() && values.isFitted();
     }
 
     /** Lots that are owed on both sides, 0 for none. */

@@ -28,14 +28,23 @@ final class Quoter {
         kernel.value(rows.values, from, to, values.forward() / values.tickSize(), forwardTicks);
         double errorTicks = TickKernel.PRICE_ERROR * (forwardTicks + month.highestStrikeTicks);
         width.least = (float) Math.max(errorTicks, month.widening() * settings.leastHalfTicks() / 2.0);
-        width.perDelta = (float) (month.widening() * settings.hedgeCost() * values.halfSpreadTicks(bidTicks, askTicks));
+        width.perDelta = (float) (month.widening() * settings.hedgeCost() * values.halfSpreadTicksAt(bidTicks, askTicks));
         width.slackTicks = Math.clamp(settings.slackTicks(), 0, SideRows.MOST);
         width.constant = (float) month.bids.adverseTicks;
-        pass.quote(rows.bids, rows.values, width, from, to);
+        quote(month, rows, rows.bids);
         width.constant = (float) month.asks.adverseTicks;
-        pass.quote(rows.asks, rows.values, width, from, to);
+        quote(month, rows, rows.asks);
         for (int row : month.owedRows) {
             narrow(rows, row, width.slackTicks);
+        }
+    }
+
+    /** The few options with an event of their own follow by themselves. */
+    private void quote(QuotedMonth month, QuoteRows rows, SideRows side) {
+        pass.quote(side, rows.values, width, month.firstRow, month.endRow());
+        for (int i : month.widened) {
+            int row = rows.listedRows[month.firstRow + i];
+            side.quote(row, side.price(row, rows.values, width, (float) month.ownWidening[i]), width.slackTicks);
         }
     }
 

@@ -21,6 +21,7 @@ final class Chain {
     long[] strikesMicros = {2_250_000, 2_500_000, 2_750_000};
     long futureBidTicks = 249;
     long futureAskTicks = 251;
+    boolean isOpen = true;
     long futureLots;
     long futurePaidTicks;
     long callLots;
@@ -66,7 +67,7 @@ final class Chain {
                 MONTH,
                 1,
                 years,
-                true,
+                isOpen,
                 10_000,
                 730,
                 2_500_000,

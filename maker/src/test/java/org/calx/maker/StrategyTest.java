@@ -142,6 +142,16 @@ class StrategyTest {
                 .anyMatch(Place.class::isInstance);
     }
 
+    @Test
+    void quotesAreTakenAwayWhileTheirFutureDoesNotTrade() {
+        chain.callBid = new Quote(7, 29, 10, false);
+        chain.isOpen = false;
+        assertThat(strategy.decide(chain.picture())).containsExactly(new Cancel(Chain.CALL_AT_THE_MONEY, Side.BUY, 7));
+
+        chain.isOpen = true;
+        assertThat(strategy.decide(chain.picture())).anyMatch(Place.class::isInstance);
+    }
+
     /** A lost quarter of a million closes everything, and stays until the next date, whatever comes back. */
     @Test
     void theLossOfTheDayFlattensUntilTheNext() {

@@ -30,7 +30,7 @@ public class QuotePass {
     public void quote(SideRows side, TickColumns values, Width width, int from, int to) {
         for (int row = from; row < to; row++) {
             side.settle(row);
-            side.quote(row, side.price(row, values, width), width.slackTicks);
+            side.quote(row, side.price(row, values, width, 1), width.slackTicks);
         }
     }
 

@@ -79,11 +79,12 @@ public final class SideRows {
         }
     }
 
-    /** The price that is wanted, rounded away from the value. */
-    int price(int row, TickColumns values, Width width) {
+    /** The price that is wanted, rounded away from the value. @param widening factor of the distance but for its constant */
+    public int price(int row, TickColumns values, Width width, float widening) {
         float forVega = Float.intBitsToFloat(cells[place(row) + PER_VEGA]) * values.get(row, TickColumns.VEGA);
-        float forDelta = Math.fma(Math.abs(values.get(row, TickColumns.DELTA)), width.perDelta, width.constant);
-        float distance = (forVega > width.least ? forVega : width.least) + forDelta;
+        float delta = Math.abs(values.get(row, TickColumns.DELTA));
+        float forDelta = Math.fma(delta, widening * width.perDelta, width.constant);
+        float distance = widening * (forVega > width.least ? forVega : width.least) + forDelta;
         float value = values.get(row, TickColumns.PRICE);
         return side == Side.BUY ? (int) (value - distance) : (int) Math.nextDown(value + distance) + 1;
     }
