@@ -28,7 +28,8 @@ final class Quoter {
         kernel.value(rows.values, from, to, values.forward() / values.tickSize(), forwardTicks);
         double errorTicks = TickKernel.PRICE_ERROR * (forwardTicks + month.highestStrikeTicks);
         width.least = (float) Math.max(errorTicks, month.widening() * settings.leastHalfTicks() / 2.0);
-        width.perDelta = (float) (month.widening() * settings.hedgeCost() * values.halfSpreadTicksAt(bidTicks, askTicks));
+        width.perDelta =
+                (float) (month.widening() * settings.hedgeCost() * values.halfSpreadTicksAt(bidTicks, askTicks));
         width.slackTicks = Math.clamp(settings.slackTicks(), 0, SideRows.MOST);
         width.constant = (float) month.bids.adverseTicks;
         quote(month, rows, rows.bids);

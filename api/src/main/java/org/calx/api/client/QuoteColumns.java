@@ -24,7 +24,7 @@ public final class QuoteColumns {
 
     /** With room for so many rows, and the rest of their last block. */
     public QuoteColumns(int rows) {
-        cells = new int[COLUMNS * BLOCK * Math.ceilDiv(rows, BLOCK)];
+        cells = new int[COLUMNS * (rows + BLOCK - 1 & -BLOCK)];
     }
 
     /** Where a row stands in its block's first column. */
