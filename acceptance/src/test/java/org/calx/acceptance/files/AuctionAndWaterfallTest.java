@@ -63,6 +63,33 @@ class AuctionAndWaterfallTest {
         assertThat(auction(orders)).startsWith("{\"price\":" + price + ",\"volume\":" + volume + ",");
     }
 
+    /** "Eurex trader exam, Questions and answers", version 5.3 of December 2024, section 2.4: "7 contracts at 12,499". */
+    @Test
+    void eurexsExampleHasItsPrice() throws IOException {
+        assertThat(auction("2@ 5@12500 10@12497 | 5@ 15@12499")).startsWith("{\"price\":12499,\"volume\":7,");
+    }
+
+    /** Deutsche Börse, "Xetra Release 13.0, Market Model Equities" of 15 October 2012, section 12.1.2; the reference price is ours where it names none. */
+    @ParameterizedTest(name = "example {0}")
+    @CsvSource({
+        "1,  200@202 200@201 300@200 | 100@200 200@198 400@197, 198, 200,  700, 0",
+        "2,  400@202 200@201 | 300@199 200@198,                 198, 201,  500, 100",
+        "3,  300@202 200@201 | 400@199 200@198,                 202, 199,  500, 100",
+        "4a, 100@ 100@199 | 100@ 100@202,                       199, 199,  100, 100",
+        "4b, 100@ 100@199 | 100@ 100@202,                       200, 199,  100, 100",
+        "5a, 300@202 200@201 | 300@199 200@198,                 200, 201,  500, 0",
+        "5b, 300@202 200@201 | 300@199 200@198,                 202, 201,  500, 0",
+        "5c, 300@202 200@201 | 300@199 200@198,                 198, 199,  500, 0",
+        "6,  900@ | 800@,                                       200, 200,  800, 100",
+        "7,  80@200 80@199 | 80@201,                            200, null, 0,   0"
+    })
+    void xetrasExamplesHaveTheirPrices(
+            String example, String orders, String reference, String price, long volume, long surplus)
+            throws IOException {
+        assertThat(auction(orders, "--reference", reference))
+                .startsWith("{\"price\":" + price + ",\"volume\":" + volume + ",\"surplus\":" + surplus + ",");
+    }
+
     @Test
     void pressureAndThenTheReferencePriceDecide() throws IOException {
         assertThat(auction("10@12 | 5@10")).isEqualTo("{\"price\":12,\"volume\":5,\"surplus\":5,\"side\":\"buy\"}");

@@ -30,6 +30,8 @@ class ProRataTest {
         "published without one,             50, 2, 0,     5 9 57 4 28 300,    3 0 7 0 3 37",
         // CME Globex, complex match example: 21 lots come in, the top order gets 10, and order 2 the two that are left.
         "published with a small top order,  21, 1, 10,    10 40 20 30,        10 6 2 3",
+        // Eurex trader exam, questions and answers 5.3, has 6 5 14; here the 2 that rounding leaves go by time.
+        "Eurex's book by our rule,          25, 1, 0,     20 20 50,           7 5 13",
         "top order above its most,          50, 1, 20,    60 30 30,           32 9 9",
         "one lot goes to the oldest,        1,  1, 0,     7 7 7,              1 0 0",
         "nothing reaches the smallest,      5,  3, 0,     4 4 4,              4 1 0",
