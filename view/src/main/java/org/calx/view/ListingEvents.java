@@ -41,7 +41,7 @@ final class ListingEvents {
             case ExchangeEvent.SettlementPriceSet e -> touch(e.instrumentId()).settle(e.businessDay(), e.priceMicros());
             case ExchangeEvent.FundingPaid e -> touch(e.instrumentId()).fundings.add(e);
             case ExchangeEvent.InstrumentExpired e ->
-                touch(e.instrumentId()).expire(e.businessDay(), e.priceMicros(), e.fixings());
+                listings.expire(touch(e.instrumentId()), e.businessDay(), e.priceMicros(), e.fixings());
             case ExchangeEvent.FixingPublished e -> fix(e.fixing(), timestampNs);
             case ExchangeEvent.MarketDefined e -> {
                 listings.define(e.market());

@@ -24,6 +24,7 @@ public final class Listings {
     private final Map<Integer, MarketView> markets = new ConcurrentSkipListMap<>();
     private final Map<Integer, ProductView> products = new ConcurrentSkipListMap<>();
     private final Map<Integer, InstrumentView> instruments = new ConcurrentSkipListMap<>();
+    private final Map<Integer, InstrumentView> live = new ConcurrentSkipListMap<>();
     private final Map<String, InstrumentView> bySymbol = new ConcurrentHashMap<>();
 
     private final Map<Integer, Map<Integer, InstrumentView>> optionsByFuture = new ConcurrentHashMap<>();
@@ -59,6 +60,7 @@ public final class Listings {
                         instruments.get(spec.spread().secondLegId()));
             }
             instruments.put(spec.instrumentId(), view);
+            live.put(spec.instrumentId(), view);
             bySymbol.put(spec.symbol(), view);
             if (spec.option() != null) {
                 optionsByFuture
@@ -66,6 +68,11 @@ public final class Listings {
                         .put(spec.instrumentId(), view);
             }
         }
+    }
+
+    void expire(InstrumentView instrument, int businessDay, long finalMicros, int fixings) {
+        live.remove(instrument.spec.instrumentId());
+        instrument.expire(businessDay, finalMicros, fixings);
     }
 
     /** The listed month of whose days a future has the last ones, else null. */
@@ -132,9 +139,7 @@ public final class Listings {
 
     /** Instruments that have not expired. */
     public List<InstrumentView> live() {
-        return instruments.values().stream()
-                .filter(instrument -> !instrument.isExpired())
-                .toList();
+        return List.copyOf(live.values());
     }
 
     /** Those of them that can be held, which have marks, risk arrays and settlements: all but spreads. */

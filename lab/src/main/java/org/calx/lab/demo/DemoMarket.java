@@ -46,6 +46,7 @@ public final class DemoMarket implements AutoCloseable {
     private final VenueMirror venue = new VenueMirror(Detail.ORDERS);
     private final DemoStatistics statistics = new DemoStatistics();
     private final ExchangeClient operator;
+    private final ExchangeClient publisher;
     private final ReferencePrices prices;
     private final DemoConfig config;
     private final VenueConductor conductor;
@@ -83,7 +84,7 @@ public final class DemoMarket implements AutoCloseable {
     /**
      * A market that has sent nothing yet.
      *
-     * @param connector gives the clients, one for the operator and one for each program
+     * @param connector gives the clients, one each for the operator, its publisher of marks and every program
      * @param prices what the benchmarks are made of
      * @param roster the guests besides the programs
      * @param pace how fast its days pass
@@ -105,8 +106,11 @@ public final class DemoMarket implements AutoCloseable {
         operator = connector.connect(DemoRoster.OPERATOR_SENDER, roster.keys().operator());
         operator.addReader(venue);
         operator.addReader(statistics);
+        publisher = connector.connect(DemoRoster.MARKS_SENDER, null);
+        clients.add(publisher);
         conductor = new VenueConductor(
                 operator,
+                publisher,
                 venue,
                 products(prices),
                 roster,
@@ -187,7 +191,10 @@ public final class DemoMarket implements AutoCloseable {
             work += client.poll();
         }
         work += operator.poll();
-        work += conductor.doWork(nowNs);
+        // It plans by the operator's picture, and would publish again what that does not show yet.
+        if (publisher.lastEventSequence() <= operator.lastEventSequence()) {
+            work += conductor.doWork(nowNs);
+        }
         if (conductor.isSetUp() && isUpToDate()) {
             if (pacer == null) {
                 pacer = new Pacer(config.commandsPerSecond(), nowNs);

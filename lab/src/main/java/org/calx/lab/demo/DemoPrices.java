@@ -9,10 +9,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.calx.api.client.ExchangeClient;
 import org.calx.model.FixingStatus;
 import org.calx.model.InstrumentSpec;
 import org.calx.model.ProductClass;
 import org.calx.model.ProductParameters;
+import org.calx.model.SenderRole;
 import org.calx.operations.day.DayStep;
 import org.calx.operations.day.DayWork;
 import org.calx.view.FixingHistory;
@@ -25,27 +27,31 @@ import org.calx.view.VenueMirror;
 final class DemoPrices implements DayWork {
     private final VenueMirror venue;
     private final List<DemoProduct> products;
+    private final ExchangeClient publisher;
     private final OptionMarks options = new OptionMarks();
 
     /** The date of an instrument's last mark: an array tells it where there is one, and after a restart it is marked once more. */
     private final Map<Integer, LocalDate> markedWithoutArray = new HashMap<>();
 
-    DemoPrices(VenueMirror venue, List<DemoProduct> products) {
+    /** @param publisher sends as {@link DemoRoster#MARKS_SENDER} */
+    DemoPrices(VenueMirror venue, List<DemoProduct> products, ExchangeClient publisher) {
         this.venue = venue;
         this.products = products;
+        this.publisher = publisher;
     }
 
-    /** Before and while it trades, the date's preliminary fixing, marks and arrays; afterwards, the final fixings. */
+    /** The date's fixing, preliminary until its trading is over, and its marks and arrays, also if it has passed without opening. */
     @Override
     public List<DayStep> due(MarketView market, boolean isOver) {
         List<DayStep> due = new ArrayList<>();
+        List<InstrumentView> toMark = venue.listings().held().stream()
+                .filter(instrument -> isMarked(instrument) && !(isOver && isDone(instrument)))
+                .toList();
         for (DemoProduct product : products) {
             ProductView view = venue.listings().product(product.spec().productId());
             if (view.market == market) {
                 fixings(due, product, view, isOver ? FixingStatus.FINAL : FixingStatus.PRELIMINARY);
-                if (!isOver) {
-                    marks(due, product, view);
-                }
+                marks(due, product, view, toMark);
             }
         }
         return due;
@@ -84,11 +90,11 @@ final class DemoPrices implements DayWork {
                 : fixings.last().filter(last -> last.fixing().day() >= day).isPresent();
     }
 
-    private void marks(List<DayStep> due, DemoProduct product, ProductView view) {
+    private void marks(List<DayStep> due, DemoProduct product, ProductView view, List<InstrumentView> toMark) {
         LocalDate date = date(view.market);
-        for (InstrumentView instrument : venue.listings().held()) {
+        for (InstrumentView instrument : toMark) {
             InstrumentSpec spec = instrument.spec;
-            if (instrument.product != view || !isMarked(instrument)) {
+            if (instrument.product != view) {
                 continue;
             }
             boolean hasArray = !product.isByPercentage();
@@ -103,17 +109,33 @@ final class DemoPrices implements DayWork {
                 long markMicros = spec.isOption() ? options.markMicros(instrument, monthMicros) : monthMicros;
                 due.add(step(view.market, "mark of " + spec.symbol(), client -> {
                     markedWithoutArray.put(spec.instrumentId(), date);
-                    return client.setMark(spec.instrumentId(), markMicros);
+                    return sender(client).setMark(spec.instrumentId(), markMicros);
                 }));
                 if (isOld && hasArray) {
                     long[] losses = losses(product, instrument, first, date, monthMicros);
                     due.add(step(
                             view.market,
                             "risk array of " + spec.symbol(),
-                            client -> client.setRiskArray(spec.instrumentId(), date.toEpochDay(), losses)));
+                            client -> sender(client).setRiskArray(spec.instrumentId(), date.toEpochDay(), losses)));
                 }
             }
         }
+    }
+
+    /** The operator signs them where the publisher is not let in: an older venue may have two operators, or that sender for somebody else. */
+    private ExchangeClient sender(ExchangeClient operator) {
+        return venue.senders()
+                        .find(publisher.senderId())
+                        .filter(sender -> sender.role() == SenderRole.PUBLISHER)
+                        .isPresent()
+                ? publisher
+                : operator;
+    }
+
+    /** Whether no settlement of the date is left that a mark would count for. */
+    private static boolean isDone(InstrumentView instrument) {
+        int day = instrument.product.market.businessDay();
+        return instrument.settledDay() >= day || instrument.spec.lastTradingDay() < day;
     }
 
     /** The mean mark of so many months in a row. */

@@ -33,7 +33,7 @@ import org.calx.operations.calendar.StripsAhead;
  * @param spec the product
  * @param index the benchmark behind it
  * @param curve where its marks come from
- * @param monthsListed contract months listed at any time, the front month included; 0 for a perpetual; a product with a year has all up to that year's end
+ * @param monthsListed contract months listed at any time, the front month included; 0 for a perpetual; a product with quarters or a year has all up to their end
  */
 record DemoProduct(ProductSpec spec, IndexReplay index, ForwardCurve curve, int monthsListed) implements ProductMonths {
 
@@ -45,13 +45,13 @@ record DemoProduct(ProductSpec spec, IndexReplay index, ForwardCurve curve, int 
     static final int COMPUTE_MONTHS = 6;
     static final int POWER_MONTHS = 3;
 
-    /** Two months of two products have options at three strikes, and more as the money moves: few, for the whole market has two cores. */
+    /** Two months of two products have options at ten strikes on each side of the money, and more as it moves. */
     static final Map<String, OptionStrikes> OPTIONS =
-            Map.of("B200", new OptionStrikes(2, 1, 500_000), "H100", new OptionStrikes(2, 1, 250_000));
+            Map.of("B200", new OptionStrikes(2, 10, 100_000), "H100", new OptionStrikes(2, 10, 50_000));
 
     /** The month after the front one has European options that are exercised into it. */
     static final Map<String, FutureOptions> FUTURE_OPTIONS =
-            Map.of("H100", new FutureOptions(new OptionStrikes(1, 1, 250_000), ExerciseStyle.EUROPEAN));
+            Map.of("H100", new FutureOptions(new OptionStrikes(1, 10, 50_000), ExerciseStyle.EUROPEAN));
 
     /** Base power that pays dollars for what its index says in euros, so that it can trade against computing. */
     static final String QUANTO_POWER = PowerIndex.BASE + ".USD";
@@ -73,6 +73,7 @@ record DemoProduct(ProductSpec spec, IndexReplay index, ForwardCurve curve, int 
     static final int YUAN_A_DOLLAR = 7;
 
     private static final int COMPUTE_UNITS_PER_LOT = 730;
+    private static final int MONTHS_A_QUARTER = 3;
     private static final int PEAK_HOURS = 12;
     private static final long CENT_MICROS = 10_000;
     private static final long PERPETUAL_TICK_MICROS = 1_000;
@@ -157,10 +158,21 @@ record DemoProduct(ProductSpec spec, IndexReplay index, ForwardCurve curve, int 
     @Override
     public List<YearMonth> on(LocalDate businessDate) {
         YearMonth front = YearMonth.from(businessDate);
-        long toEndOfNextYear = front.until(YearMonth.of(front.getYear() + 2, Month.JANUARY), ChronoUnit.MONTHS);
-        return LongStream.range(0, hasYears(spec.code()) ? toEndOfNextYear : monthsListed)
+        long toEndOfStrips = front.until(afterStrips(businessDate), ChronoUnit.MONTHS);
+        return LongStream.range(0, Math.max(monthsListed, toEndOfStrips))
                 .mapToObj(front::plusMonths)
                 .toList();
+    }
+
+    /** The month after its last quarter or year. Two business dates before one begins it has turned into its parts, and the next is due. */
+    private YearMonth afterStrips(LocalDate businessDate) {
+        YearMonth soon = YearMonth.from(CALENDAR.next(CALENDAR.next(businessDate)));
+        if (hasYears(spec.code())) {
+            return YearMonth.of(soon.getYear() + 1 + strips().years(), Month.JANUARY);
+        }
+        return strips().quarters() == 0
+                ? YearMonth.from(businessDate)
+                : soon.with(soon.getMonth().firstMonthOfQuarter()).plusMonths(MONTHS_A_QUARTER * (1L + strips().quarters()));
     }
 
     @Override

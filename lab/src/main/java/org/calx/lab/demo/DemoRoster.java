@@ -24,6 +24,8 @@ public record DemoRoster(List<DemoParticipant> guests, List<ApiKey> apiKeys, Dem
     public static final int PUBLISHER_SENDER = 91;
     /** The sender of people who take a hand in the day: the conductor is the operator, and a sender has one speaker. */
     public static final int SERVICE_SENDER = 92;
+    /** The sender of the demo's own marks and risk arrays: a publisher, because these come by the hundred and a publisher does not sign. */
+    static final int MARKS_SENDER = 93;
     /** How many gateways may run. */
     public static final int MOST_GATEWAYS = 8;
 

@@ -24,8 +24,8 @@ import org.calx.view.VenueMirror;
 final class VenueConductor implements DayListener {
 
     /**
-     * At ten seconds a day, some 35 are listed in three and a half minutes, most of them options. These may take half of the room, which is
-     * two days; the months are listed for weeks after that.
+     * At a minute a day, some 160 are listed in 22 minutes, most of them options. These may take half of the room, which is a day and a
+     * half; the months are listed for more than a week after that.
      */
     private static final int MAX_INSTRUMENTS = 32_768;
 
@@ -56,12 +56,14 @@ final class VenueConductor implements DayListener {
     /**
      * A conductor that has ordered nothing yet.
      *
+     * @param publisher sends marks and risk arrays
      * @param venue is told the operator's events
      * @param dayNs real length of a day, by which auctions and marks last
      * @param pace how fast days pass now
      */
     VenueConductor(
             ExchangeClient operator,
+            ExchangeClient publisher,
             VenueMirror venue,
             List<DemoProduct> products,
             DemoRoster roster,
@@ -87,7 +89,7 @@ final class VenueConductor implements DayListener {
                                 .collect(Collectors.toMap(
                                         product -> product.spec().code(), Function.identity())),
                         dayNs),
-                new DemoPrices(venue, products).and(new DutyTiers(venue, null)));
+                new DemoPrices(venue, products, publisher).and(new DutyTiers(venue, null)));
         days = new DayRunner(operator, venue, plan, clock::now, this);
         appendOpening();
         steps.then("read the state", batch -> batch.add("image", operator.requestImage()));

@@ -219,8 +219,10 @@ final class VenueSetup {
                 batch.add("gateway " + (i + 1), operator.registerSender(sender, SenderRole.GATEWAY, 0));
             }
         }
-        if (!hasSender(DemoRoster.PUBLISHER_SENDER)) {
-            batch.add("publisher", operator.registerSender(DemoRoster.PUBLISHER_SENDER, SenderRole.PUBLISHER, 0));
+        for (int sender : List.of(DemoRoster.PUBLISHER_SENDER, DemoRoster.MARKS_SENDER)) {
+            if (!hasSender(sender)) {
+                batch.add("publisher " + sender, operator.registerSender(sender, SenderRole.PUBLISHER, 0));
+            }
         }
         for (DemoParticipant participant : participants()) {
             if (participant.senderId() != 0 && !hasSender(participant.senderId())) {

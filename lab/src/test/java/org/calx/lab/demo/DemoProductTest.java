@@ -23,6 +23,16 @@ class DemoProductTest {
         assertThat(h100.on(date.plusDays(1)).getFirst()).isEqualTo(YearMonth.of(2026, 8));
     }
 
+    /** The fourth quarter trades until Monday, 28 September. */
+    @Test
+    void theMonthsOfTheNextQuarterAreThereOnTheDayAfterOneHasEnded() {
+        DemoProduct h200 = DemoProduct.compute(3, prices.compute("H200"));
+
+        assertThat(h200.on(LocalDate.of(2026, 9, 28))).endsWith(YearMonth.of(2027, 2));
+        assertThat(h200.on(LocalDate.of(2026, 9, 29))).endsWith(YearMonth.of(2027, 3));
+        assertThat(h100.on(LocalDate.of(2026, 9, 29))).endsWith(YearMonth.of(2027, 2));
+    }
+
     @Test
     void monthFutureIsNamedByItsLastBusinessDayAndFixesOverTheWholeMonth() {
         InstrumentSpec october = h100.instrument(7, YearMonth.of(2026, 10), 3_000_000);

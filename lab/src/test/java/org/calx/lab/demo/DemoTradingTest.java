@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.SequencedClient;
@@ -15,7 +17,9 @@ import org.calx.model.BlockKind;
 import org.calx.model.CancelReason;
 import org.calx.model.MarketPhase;
 import org.calx.model.MatchingAlgorithm;
+import org.calx.model.Privilege;
 import org.calx.view.Detail;
+import org.calx.view.InstrumentView;
 import org.calx.view.VenueMirror;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -74,11 +78,37 @@ class DemoTradingTest {
     }
 
     @Test
-    void europeanOptionsOnAugustEndWithJuly() {
-        assertThat(report.instruments())
-                .filteredOn(row -> row.symbol().equals("H100.AUG26-31JUL26-3d25-C"))
-                .singleElement()
-                .matches(row -> row.markMicros() > 0);
+    void europeanOptionsOnAugustEndWithJulyAndTradeWithTheirMaker() {
+        assertThat(told(ExchangeEvent.Trade.class)
+                        .filter(trade -> trade.restingAccountId() == DemoRoster.OPTIONS.accountId())
+                        .map(trade -> VENUE.listings().instrument(trade.instrumentId()).spec.symbol()))
+                .anyMatch(symbol -> symbol.startsWith("H100.AUG26-31JUL26-"));
+    }
+
+    @Test
+    void everyChainHasTenStrikesOnEachSideOfTheMoney() {
+        Map<String, List<InstrumentView>> chains = VENUE.listings().live().stream()
+                .filter(instrument -> instrument.spec.symbol().endsWith("-C"))
+                .collect(Collectors.groupingBy(call -> call.spec.symbol().replaceAll("-[^-]+-C", "")));
+
+        assertThat(chains)
+                .containsOnlyKeys("B200-31JUL26", "B200-31AUG26", "H100-31JUL26", "H100-31AUG26", "H100.AUG26-31JUL26");
+        assertThat(chains.values()).allSatisfy(calls -> {
+            long moneyMicros = calls.getFirst().underlying().markMicros();
+            assertThat(calls.stream().filter(call -> call.spec.option().strikeMicros() < moneyMicros))
+                    .hasSizeGreaterThanOrEqualTo(10);
+            assertThat(calls.stream().filter(call -> call.spec.option().strikeMicros() > moneyMicros))
+                    .hasSizeGreaterThanOrEqualTo(10);
+        });
+    }
+
+    /** Nobody signs them, or they would be most of the demo's work. */
+    @Test
+    void marksComeFromAPublisher() {
+        assertThat(told(ExchangeEvent.MarkSet.class)).isNotEmpty();
+        assertThat(told(ExchangeEvent.PrivilegeUsed.class).map(ExchangeEvent.PrivilegeUsed::privilege))
+                .contains(Privilege.SETTLE_INSTRUMENT)
+                .doesNotContain(Privilege.SET_MARK, Privilege.SET_RISK_ARRAY);
     }
 
     @Test

@@ -114,7 +114,7 @@ public final class AccountMargin {
 
     /** Instruments of the product that count, by id. */
     public List<InstrumentView> instruments(ProductView product) {
-        return listings.instruments().stream()
+        return listings.live().stream()
                 .filter(instrument ->
                         instrument.product == product && !instrument.spec.kind().hasLegs() && counts(instrument))
                 .toList();
@@ -204,8 +204,7 @@ public final class AccountMargin {
     }
 
     private boolean counts(InstrumentView instrument) {
-        return !instrument.isExpired()
-                && (lots(instrument) != 0 || !orders(instrument).isEmpty());
+        return lots(instrument) != 0 || !orders(instrument).isEmpty();
     }
 
     private long lots(InstrumentView instrument) {
