@@ -19,7 +19,7 @@ import { createOptionsService } from './options/optionsService';
 import { createQuotesService } from './quotes/quotesService';
 import { createTickersService } from './tickers/tickersService';
 import { createTradesService } from './trades/tradesService';
-import { createVenueService, venueNow } from './venue/venueService';
+import { createVenueService, stageOf, venueNow } from './venue/venueService';
 
 export interface LinkInfo {
   state: LinkState;
@@ -75,9 +75,7 @@ export function createExchange(url: string) {
   const reloadInstruments = oneAtATime(instruments.reload);
   // A new business day may list and expire contracts; it has listed them all only when its phase changes.
   venue.store.subscribe((state, before) => {
-    const stage = ({ businessDates, phases }: typeof state) =>
-      [businessDates, phases].flatMap((of) => Object.values(of)).join();
-    if (stage(before) !== '' && stage(state) !== stage(before)) reloadInstruments();
+    if (stageOf(before) !== '' && stageOf(state) !== stageOf(before)) reloadInstruments();
   });
 
   return {

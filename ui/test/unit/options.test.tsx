@@ -1,6 +1,7 @@
 import { act, render, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import OptionChain from '../../src/screens/options/OptionChain';
+import { ROW_PX } from '../../src/screens/options/useRowsInView';
 import { ticket } from '../../src/screens/ticket/ticketStore';
 import { parseInstrument, shortName } from '../../src/services/instruments/Instrument';
 import { chainsOf } from '../../src/services/options/chain';
@@ -27,6 +28,13 @@ const listed = [
   option('31AUG26', 3.25, 'put'),
 ];
 
+async function showChain(exchange: ReturnType<typeof stubExchange>) {
+  await act(async () => {
+    render(<OptionChain instrument={h100} />, { wrapper: exchange.wrapper });
+    await Promise.resolve();
+  });
+}
+
 it('options stand by month and strike, the call beside its put', () => {
   expect(chainsOf(listed).map(({ month, strikes }) => [month, strikes.map((line) => line.strike)])).toEqual([
     ['31AUG26', [3.25, 3.5]],
@@ -39,10 +47,7 @@ it('options stand by month and strike, the call beside its put', () => {
 it('the chain shows live quotes and Greeks, and a price turns desk and ticket to its option', async () => {
   const exchange = stubExchange();
   exchange.list(listed);
-  await act(async () => {
-    render(<OptionChain instrument={h100} />, { wrapper: exchange.wrapper });
-    await Promise.resolve();
-  });
+  await showChain(exchange);
   // As the gateway of a running demo has told them.
   const greeks = { delta: 0.65834, gamma: 1.18801, vega: 0.00187, theta: -0.00676 };
   const quote = parseOptionQuote({ best_bid_price: 0.19, best_ask_price: 0.22, mark_iv: 60.67316, greeks });
@@ -56,4 +61,32 @@ it('the chain shows live quotes and Greeks, and a price turns desk and ticket to
   act(() => screen.getByLabelText('Sell Call 3.25 0.19').click());
   expect(exchange.select).toHaveBeenCalledExactlyOnceWith('H100-31AUG26-3d25-C');
   expect(ticket.getState().side).toBe('sell');
+});
+
+it('a chain opens at the money, and then stays where its reader has scrolled it', async () => {
+  const exchange = stubExchange();
+  const calls = Array.from({ length: 21 }, (_, step) => option('31AUG26', 1 + step, 'call'));
+  exchange.list(calls);
+  await showChain(exchange);
+  const scrolled = screen.getByRole('region');
+  Object.defineProperty(scrolled, 'clientHeight', { value: 10 * ROW_PX });
+  act(() => exchange.quote(calls[3]!, parseOptionQuote({ underlying_price: 11.5 })));
+  // Eight rows fit under the head: the strikes 8 to 15.
+  expect(scrolled.scrollTop).toBe(7 * ROW_PX);
+  scrolled.scrollTop = 0;
+  act(() => exchange.quote(calls[3]!, parseOptionQuote({ underlying_price: 15.5 })));
+  expect(scrolled.scrollTop).toBe(0);
+});
+
+it('strikes that are listed after the date has changed appear when the market opens', async () => {
+  const exchange = stubExchange();
+  exchange.list([listed[2]!]);
+  await showChain(exchange);
+  exchange.list([listed[2]!, listed[1]!]);
+  expect(screen.queryByText('3.50')).toBeNull();
+  await act(async () => {
+    exchange.phases({ compute: 'auction' });
+    await Promise.resolve();
+  });
+  expect(screen.queryByText('3.50')).not.toBeNull();
 });

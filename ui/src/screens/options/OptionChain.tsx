@@ -15,6 +15,7 @@ import { FIGURES, type Figures } from './figures';
 import { Smile } from './Smile';
 import { StrikeRow } from './StrikeRow';
 import { useChains } from './useChains';
+import { useOpenAtTheMoney } from './useOpenAtTheMoney';
 import { ROW_PX, useRowsInView } from './useRowsInView';
 
 const VIEWS = ['prices', 'greeks'] as const satisfies readonly Figures[];
@@ -32,11 +33,17 @@ export default function OptionChain({ instrument }: { instrument: Instrument }) 
   const shown = month ?? monthPart(instrument.contract);
   const chain = chains?.find((known) => known.month === shown) ?? chains?.[0];
   const some = chain?.strikes[0]?.call ?? chain?.strikes[0]?.put ?? null;
-  const underlying = useStore(options.store, ({ quotes }) => quotes[some?.name ?? '']?.underlying ?? null);
   const selected = useStore(instruments.store, (state) => state.selected);
   const askQuotes = useAskQuotes();
   const scrolled = useRef<HTMLDivElement>(null);
   const [from, to] = useRowsInView(scrolled, chain?.strikes.length ?? 0);
+  const drawn = chain?.strikes.slice(from, to) ?? [];
+  // Only what is drawn is quoted.
+  const underlying = useStore(options.store, ({ quotes }) => {
+    const prices = drawn.map(({ call, put }) => quotes[(call ?? put)?.name ?? '']?.underlying ?? null);
+    return prices.find((price) => price !== null) ?? null;
+  });
+  useOpenAtTheMoney(scrolled, `${product} ${chain?.month}`, chain?.strikes ?? [], underlying);
   if (chains === null) return <Empty>{t('options.loading')}</Empty>;
   if (!chain || !some) return <Empty>{t('options.none', { product })}</Empty>;
 
@@ -96,7 +103,7 @@ export default function OptionChain({ instrument }: { instrument: Instrument }) 
           </thead>
           <tbody onClick={onClick}>
             {gap(from)}
-            {chain.strikes.slice(from, to).map((line) => (
+            {drawn.map((line) => (
               <StrikeRow
                 key={line.strike}
                 line={line}

@@ -3,12 +3,13 @@ import { useStore } from 'zustand';
 import { useExchange, useLinkState } from '../../services/context';
 import type { Instrument } from '../../services/instruments/Instrument';
 import { chainsOf, type Chain } from '../../services/options/chain';
+import { stageOf } from '../../services/venue/venueService';
 
-/** The option chains of a product, asked for anew each business date; null until they are there. */
+/** The option chains of a product, asked for anew with each date and phase, since strikes are listed between the two; null until they are there. */
 export function useChains(product: string): Chain[] | null {
   const { options, venue } = useExchange();
   const live = useLinkState() === 'live';
-  const dates = useStore(venue.store, ({ businessDates }) => Object.values(businessDates).join());
+  const stage = useStore(venue.store, stageOf);
   const [listed, setListed] = useState<{ product: string; list: Instrument[] } | null>(null);
 
   useEffect(() => {
@@ -19,7 +20,7 @@ export function useChains(product: string): Chain[] | null {
     return () => {
       current = false;
     };
-  }, [options, product, live, dates]);
+  }, [options, product, live, stage]);
 
   const list = listed?.product === product ? listed.list : null;
   return useMemo(() => list && chainsOf(list), [list]);

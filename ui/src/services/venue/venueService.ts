@@ -64,6 +64,10 @@ const UNKNOWN: VenueState = {
   pace: null,
 };
 
+/** A text that changes with every market's business date and phase. */
+export const stageOf = ({ businessDates, phases }: VenueState) =>
+  [businessDates, phases].flatMap((of) => Object.values(of)).join();
+
 export interface DemoPace {
   /** Real length of a business day. */
   dayMs: number;
