@@ -7,14 +7,14 @@ const HEAD_PX = 2 * ROW_PX;
 
 /** Scrolls a chain so that the future's price is in the middle: once for each `shown`, then the scrolling is the reader's. */
 export function useOpenAtTheMoney(
-  scrolled: RefObject<HTMLElement | null>,
+  scrolledRef: RefObject<HTMLElement | null>,
   shown: string,
   strikes: readonly Strike[],
   underlying: number | null,
 ): void {
   const opened = useRef<string>(null);
   useEffect(() => {
-    const element = scrolled.current;
+    const element = scrolledRef.current;
     if (!element || underlying === null || opened.current === shown) return;
     opened.current = shown;
     const below = strikes.filter(({ strike }) => strike < underlying).length;
