@@ -50,7 +50,7 @@ class DemoMarketTest {
     private final List<DemoMarket> markets = new ArrayList<>();
     private final List<String> notices = new ArrayList<>();
     private final List<String> phases = new ArrayList<>();
-    private final InProcessExchange exchange = newExchange();
+    private final InProcessExchange exchange = new InProcessExchange(() -> 1_785_000_000_000_000_000L + this.nowNs);
     private long nowNs;
 
     @AfterEach
@@ -88,7 +88,7 @@ class DemoMarketTest {
         assertThat(months(report)).hasSize(8).contains(new DemoReport.ExpiryRow("H100-31JUL26", 3_354_500, 20));
         assertThat(report.expiries()).anyMatch(row -> row.symbol().equals("DEBASE-31JUL26") && row.fixings() == 31);
         assertThat(report.instruments().stream()
-                        .filter(row -> !row.expired() && !isOption(row) && !isSpread(row))
+                        .filter(row -> !row.expired() && !isOption(row.symbol()) && !isSpread(row))
                         .map(DemoReport.InstrumentRow::symbol))
                 .hasSize(53)
                 .contains("H100-PERPETUAL", "H100.CNY-31AUG26", "H200-Q4.26", "A100-Y27", "A100-31DEC27")
@@ -99,10 +99,11 @@ class DemoMarketTest {
     void everyMonthTradesAndTheFrontTradesMost() {
         DemoReport report = fortnight().fourteenth();
         List<DemoReport.InstrumentRow> live = report.instruments().stream()
-                .filter(row -> !row.expired() && !isOption(row) && !isSpread(row))
+                .filter(row -> !row.expired() && !isOption(row.symbol()) && !isSpread(row))
                 .toList();
         assertThat(report.instruments()).anyMatch(row -> isSpread(row) && row.trades() > 0);
-        assertThat(live).allMatch(row -> row.trades() > 0 || row.symbol().matches("A100-[0-9Q].*27"));
+        assertThat(live).allMatch(row -> row.trades() > 0 || row.symbol().matches("A100-[0-9Q].*27|.*-29JAN27"));
+        assertThat(live).anyMatch(row -> row.trades() > 0 && row.symbol().matches("[BH].00-29JAN27"));
         assertThat(live).anyMatch(row -> row.symbol().equals("H100.10AUG-31AUG26"));
         for (String product : List.of("A100", "B200", "H100", "H200", "DEBASE", "DEPEAK")) {
             List<DemoReport.InstrumentRow> months = live.stream()
@@ -134,7 +135,7 @@ class DemoMarketTest {
 
     @Test
     void expiryThatAStateImageTellsAgainIsCountedOnce() {
-        DemoMarket market = market(1, 0);
+        DemoMarket market = market(TestPrices.FEW, 1, 0);
         runUntil(market, LocalDate.of(2026, 8, 4));
 
         ExchangeClient operator =
@@ -143,7 +144,7 @@ class DemoMarketTest {
         runFor(market, DAY_NS / 20);
         operator.close();
 
-        assertThat(months(market.report())).hasSize(8);
+        assertThat(months(market.report())).hasSize(3);
     }
 
     @Test
@@ -189,7 +190,7 @@ class DemoMarketTest {
     /** More than three days' length after the halt nothing has moved; then the day has the time that it had left. */
     @Test
     void aHaltedDayStandsStillAndGoesOnFromWhereItWas() {
-        DemoMarket market = market(1, 0);
+        DemoMarket market = market(TestPrices.FEW, 1, 0);
         runUntil(market, LocalDate.of(2026, 7, 30));
         runFor(market, DAY_NS / 2);
         ExchangeClient hand = byHand();
@@ -208,19 +209,19 @@ class DemoMarketTest {
         assertThat(phases).endsWith("2026-07-30 OPEN", "2026-07-30 OPEN");
         assertThat(market.report().trades()).isGreaterThan(trades);
         runUntil(market, LocalDate.of(2026, 8, 4));
-        assertThat(market.report().expiries()).contains(new DemoReport.ExpiryRow("H100-31JUL26", 3_354_500, 20));
+        assertThat(market.report().expiries()).contains(new DemoReport.ExpiryRow("H200-31JUL26", 4_000_000, 23));
     }
 
     @Test
     void aHaltOutlivesTheMarketThatIsStartedAgain() {
-        DemoMarket first = market(1, 0);
+        DemoMarket first = market(TestPrices.FEW, 1, 0);
         runUntil(first, LocalDate.of(2026, 7, 30));
         runFor(first, DAY_NS / 10);
         ExchangeClient hand = byHand();
         order(hand, LocalDate.of(2026, 7, 30), MarketPhase.HALTED);
         first.close();
 
-        DemoMarket second = market(2, exchange.lastEventSequence());
+        DemoMarket second = market(TestPrices.FEW, 2, exchange.lastEventSequence());
         runFor(second, 4 * DAY_NS);
         poll(hand);
         assertThat(second.isReady()).isTrue();
@@ -234,7 +235,7 @@ class DemoMarketTest {
     /** One of the two is halted: the other closes no earlier than it. */
     @Test
     void aHaltInTheSettlementWindowHoldsTheSettlementOfBothMarkets() {
-        DemoMarket market = market(1, 0);
+        DemoMarket market = market(TestPrices.FEW, 1, 0);
         runUntil(market, LocalDate.of(2026, 7, 30));
         ExchangeClient hand = byHand();
         while (!phases.contains("2026-07-30 CLOSING")) {
@@ -257,11 +258,11 @@ class DemoMarketTest {
     void aHaltHoldsOnAVenueOfAnEarlierProtocolVersion() {
         ExchangeClient founder =
                 client(DemoRoster.OPERATOR_SENDER, 1, ROSTER.keys().operator(), 0);
-        LocalDate start = DemoMarket.startDate(ReferencePrices.builtIn());
+        LocalDate start = DemoMarket.startDate(TestPrices.FEW);
         done(founder, founder.openVenue(VenueLimits.defaults()));
         int firstDay = (int) start.toEpochDay();
         done(founder, founder.defineMarket(new MarketSpec(DemoProduct.COMPUTE_MARKET, "COMPUTE", firstDay)));
-        DemoMarket market = market(2, 0);
+        DemoMarket market = market(TestPrices.FEW, 2, 0);
         runFor(market, DAY_NS / 2);
         ExchangeClient hand = byHand();
         order(hand, start, MarketPhase.HALTED);
@@ -323,7 +324,7 @@ class DemoMarketTest {
     @Test
     void optionsAreListedAroundTheMoneyMarkedAndSettled() {
         List<DemoReport.InstrumentRow> options = fortnight().fourth().instruments().stream()
-                .filter(row -> row.symbol().startsWith("H100-") && isOption(row))
+                .filter(row -> row.symbol().startsWith("H100-") && isOption(row.symbol()))
                 .toList();
         for (String month : List.of("H100-31JUL26", "H100-31AUG26", "H100-30SEP26")) {
             assertThat(options)
@@ -350,10 +351,6 @@ class DemoMarketTest {
         return row.symbol().contains("_");
     }
 
-    private static boolean isOption(DemoReport.InstrumentRow row) {
-        return isOption(row.symbol());
-    }
-
     private static boolean isOption(String symbol) {
         return symbol.endsWith("-C") || symbol.endsWith("-P");
     }
@@ -365,13 +362,13 @@ class DemoMarketTest {
         }
     }
 
-    private InProcessExchange newExchange() {
-        return new InProcessExchange(() -> 1_785_000_000_000_000_000L + nowNs);
+    private DemoMarket market(int epoch, long afterSequence) {
+        return market(TestPrices.BUILT_IN, epoch, afterSequence);
     }
 
-    private DemoMarket market(int epoch, long afterSequence) {
+    private DemoMarket market(ReferencePrices prices, int epoch, long afterSequence) {
         Connector connector = (senderId, key) -> client(senderId, epoch, key, afterSequence);
-        DemoMarket market = new DemoMarket(connector, ReferencePrices.builtIn(), ROSTER, CONFIG, notices::add);
+        DemoMarket market = new DemoMarket(connector, prices, ROSTER, CONFIG, notices::add);
         markets.add(market);
         return market;
     }

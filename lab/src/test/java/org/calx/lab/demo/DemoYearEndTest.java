@@ -2,10 +2,8 @@ package org.calx.lab.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.LocalDate;
+import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +12,6 @@ import java.util.stream.Collectors;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.SequencedClient;
 import org.calx.cluster.InProcessExchange;
-import org.calx.index.ReferencePrices;
 import org.calx.model.Side;
 import org.calx.view.Detail;
 import org.calx.view.InstrumentView;
@@ -23,7 +20,6 @@ import org.calx.view.VenueMirror;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A demo whose prices end with December: it begins on the 29th, the last date of the next year. An A100 costs 2.00 until then, and 3.00 afterwards. */
 class DemoYearEndTest {
@@ -40,16 +36,11 @@ class DemoYearEndTest {
     private long nowNs;
 
     @BeforeEach
-    void open(@TempDir Path folder) throws IOException {
-        String rows = START.withDayOfMonth(1)
-                .datesUntil(LocalDate.of(2027, 1, 1))
-                .flatMap(day -> List.of("a", "b", "c").stream()
-                        .map(source -> day + ",A100," + source + "," + (day.isAfter(START) ? 3 : 2) + ",USD/GPUh\n"))
-                .collect(Collectors.joining("", "start,product,source,price,unit\n", ""));
+    void open() {
         visitor.addReader(venue);
         market = new DemoMarket(
                 (senderId, key) -> new SequencedClient(senderId, 1, key, exchange, exchange.feed(0)),
-                ReferencePrices.withFile(Files.writeString(folder.resolve("prices.csv"), rows), _ -> {}),
+                TestPrices.of("A100", YearMonth.from(START), day -> day.isAfter(START) ? 3 : 2),
                 new DemoRoster(List.of(), List.of(), DemoKeys.generate()),
                 new DemoConfig(DAY_NS, 7, 180),
                 notices::add);
