@@ -113,10 +113,8 @@ final class DemoPrices implements DayWork {
                 }));
                 if (isOld && hasArray) {
                     long[] losses = losses(product, instrument, first, date, monthMicros);
-                    due.add(step(
-                            view.market,
-                            "risk array of " + spec.symbol(),
-                            client -> sender(client).setRiskArray(spec.instrumentId(), date.toEpochDay(), losses)));
+                    due.add(step(view.market, "risk array of " + spec.symbol(), client -> sender(client)
+                            .setRiskArray(spec.instrumentId(), date.toEpochDay(), losses)));
                 }
             }
         }

@@ -172,7 +172,8 @@ record DemoProduct(ProductSpec spec, IndexReplay index, ForwardCurve curve, int 
         }
         return strips().quarters() == 0
                 ? YearMonth.from(businessDate)
-                : soon.with(soon.getMonth().firstMonthOfQuarter()).plusMonths(MONTHS_A_QUARTER * (1L + strips().quarters()));
+                : soon.with(soon.getMonth().firstMonthOfQuarter())
+                        .plusMonths(MONTHS_A_QUARTER * (1L + strips().quarters()));
     }
 
     @Override

@@ -81,7 +81,10 @@ class DemoTradingTest {
     void europeanOptionsOnAugustEndWithJulyAndTradeWithTheirMaker() {
         assertThat(told(ExchangeEvent.Trade.class)
                         .filter(trade -> trade.restingAccountId() == DemoRoster.OPTIONS.accountId())
-                        .map(trade -> VENUE.listings().instrument(trade.instrumentId()).spec.symbol()))
+                        .map(trade -> VENUE.listings()
+                                .instrument(trade.instrumentId())
+                                .spec
+                                .symbol()))
                 .anyMatch(symbol -> symbol.startsWith("H100.AUG26-31JUL26-"));
     }
 

@@ -64,7 +64,8 @@ class DemoYearEndTest {
 
         assertThat(market.report().businessDate()).isEqualTo("2026-12-30");
         assertThat(positions())
-                .containsOnlyKeys("A100-29JAN27", "A100-26FEB27", "A100-31MAR27", "A100-Q2.27", "A100-Q3.27", "A100-Q4.27");
+                .containsOnlyKeys(
+                        "A100-29JAN27", "A100-26FEB27", "A100-31MAR27", "A100-Q2.27", "A100-Q3.27", "A100-Q4.27");
         assertThat(positions().values()).containsOnly(2L);
     }
 

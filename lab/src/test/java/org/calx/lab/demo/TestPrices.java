@@ -25,7 +25,8 @@ final class TestPrices {
         String rows = month.atDay(1)
                 .datesUntil(month.plusMonths(1).atDay(1))
                 .flatMap(day -> Stream.of("a", "b", "c")
-                        .map(source -> day + "," + model + "," + source + "," + dollars.applyAsInt(day) + ",USD/GPUh\n"))
+                        .map(source ->
+                                day + "," + model + "," + source + "," + dollars.applyAsInt(day) + ",USD/GPUh\n"))
                 .collect(Collectors.joining("", "start,product,source,price,unit\n", ""));
         try {
             Path file = Files.createTempFile("prices", ".csv");
