@@ -11,6 +11,7 @@ import org.agrona.CloseHelper;
 import org.calx.api.client.AeronExchangeClient;
 import org.calx.api.client.EventFeed;
 import org.calx.api.client.ExchangeClient;
+import org.calx.api.client.ExchangeConnection;
 import org.calx.cluster.ClusterNode;
 import org.calx.cluster.ClusterNodeConfig;
 import org.calx.cluster.IdleMode;
@@ -49,6 +50,7 @@ final class AllInOne implements DemoVenue {
     private final DemoPace pace;
     private ExchangeClient gatewayClient;
     private GatewayServer gateway;
+    private ExchangeConnection marketConnection;
     private DemoMarket market;
     private Thread marketThread;
 
@@ -112,8 +114,9 @@ final class AllInOne implements DemoVenue {
     }
 
     private void openMarket(DemoSettings settings, Consumer<String> notices) {
+        marketConnection = ExchangeConnection.open(node.endpoint(), firstSequence);
         market = new DemoMarket(
-                (sender, key) -> AeronExchangeClient.connect(node.endpoint(), sender, key, firstSequence),
+                marketConnection::client,
                 settings.prices().get(),
                 new DemoRoster(DemoGuests.participants(), DemoGuests.keys(), DemoKeys.open(settings.folder())),
                 settings.market(),
@@ -164,7 +167,7 @@ final class AllInOne implements DemoVenue {
             join(marketThread);
             market.close();
         }
-        CloseHelper.quietCloseAll(gateway, gatewayClient);
+        CloseHelper.quietCloseAll(marketConnection, gateway, gatewayClient);
     }
 
     @Override

@@ -180,7 +180,7 @@ class DemoMarketTest {
         first.close();
 
         DemoMarket second = market(2, exchange.lastEventSequence());
-        runUntil(second, LocalDate.of(2026, 8, 4));
+        runUntil(second, LocalDate.of(2026, 8, 3));
 
         assertThat(second.report().instruments())
                 .filteredOn(row -> row.symbol().equals("H100-31JUL26"))
