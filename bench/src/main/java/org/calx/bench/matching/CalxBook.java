@@ -15,7 +15,7 @@ public final class CalxBook extends ReplayedBook {
     private static final int INSTRUMENT = 1;
 
     private final Orders orders;
-    private final OrderBook book;
+    private final LadderOrderBook book;
     private final long[] orderIds;
     private final BookListener listener = this::onFill;
     private long orderSequence;
@@ -41,10 +41,7 @@ public final class CalxBook extends ReplayedBook {
         if (left > 0) {
             int slot = orders.allocate(++orderSequence, (int) user, INSTRUMENT, side, price, lots);
             orderIds[(int) id] = orders.orderId(slot);
-            if (left < lots) {
-                orders.amend(slot, price, left);
-            }
-            book.rest(slot);
+            book.rest(slot, price, left);
         }
         return true;
     }
@@ -122,11 +119,11 @@ public final class CalxBook extends ReplayedBook {
     }
 
     private void enterAgain(int slot, long price, long lots) {
+        int side = orders.side(slot);
         book.cancel(slot);
-        long left = book.match(orders.side(slot), price, lots, Integer.MAX_VALUE, listener);
+        long left = book.match(side, price, lots, Integer.MAX_VALUE, listener);
         if (left > 0) {
-            orders.amend(slot, price, left);
-            book.rest(slot);
+            book.rest(slot, price, left);
         } else {
             orders.release(slot);
         }

@@ -5,7 +5,7 @@ package org.calx.core.book;
  *
  * <p>Best prices are fields. Cancelling, reducing and filling look nothing up; resting finds its level by the page of its
  * price. No operation allocates memory but the growth of page arrays by doubling. The pages of all books over one pool
- * are shared, 1.5 kB each, and given back to the others when their last order leaves. The structures it was chosen over
+ * are shared, 1 kB each, and given back to the others when their last order leaves. The structures it was chosen over
  * are in ADR 0003.
  */
 public final class LadderOrderBook implements OrderBook {
@@ -70,11 +70,20 @@ public final class LadderOrderBook implements OrderBook {
 
     @Override
     public void rest(int slot) {
-        if (orders.isResting(slot) || orders.remainingLots(slot) <= 0) {
+        rest(slot, orders.priceTicks(slot), orders.remainingLots(slot));
+    }
+
+    @Override
+    public void rest(int slot, long priceTicks, long remainingLots) {
+        if (orders.isResting(slot) || remainingLots <= 0) {
             throw new IllegalStateException("order in slot " + slot + " already rests or has no lots remaining");
         }
         int side = orders.side(slot);
-        orders.enqueue(slot, side(side).enter(orders.priceTicks(slot) ^ flip(side)));
+        orders.setPriceTicks(slot, priceTicks);
+        orders.setRemainingLots(slot, remainingLots);
+        int level = side(side).enter(priceTicks ^ flip(side));
+        orders.setLevel(slot, level);
+        queues.append(level, slot, remainingLots);
     }
 
     @Override
@@ -87,9 +96,11 @@ public final class LadderOrderBook implements OrderBook {
     private void remove(int slot) {
         int side = orders.side(slot);
         int level = orders.level(slot);
-        long key = orders.priceTicks(slot) ^ flip(side);
-        long bitmap = orders.dequeue(slot);
-        side(side).leave(level, bitmap, key);
+        orders.setLevel(slot, Orders.NONE);
+        long bitmap = queues.remove(level, slot, orders.remainingLots(slot));
+        if (side(side).leave(level, bitmap)) {
+            side(side).close(level, bitmap, orders.priceTicks(slot) ^ flip(side));
+        }
     }
 
     @Override
@@ -142,8 +153,11 @@ public final class LadderOrderBook implements OrderBook {
 
     @Override
     public int ordersAt(int side, long priceTicks) {
-        int level = side(side).levelOf(priceTicks ^ flip(side));
-        return level == Orders.NONE ? 0 : queues.count(level);
+        int count = 0;
+        for (int slot = firstAt(side, priceTicks); slot != Orders.NONE; slot = queues.next(slot)) {
+            count++;
+        }
+        return count;
     }
 
     @Override

@@ -92,17 +92,20 @@ final class LadderSide {
         return level;
     }
 
-    /** Counts an order that has left the queue of a level. @param bitmap of the level's page without it */
-    void leave(int level, long bitmap, long key) {
+    /**
+     * Counts an order that has left the queue of a level.
+     *
+     * @param bitmap of the level's page without it
+     * @return whether {@link #close} must follow
+     */
+    boolean leave(int level, long bitmap) {
         orderCount--;
         // The second term is 0 when the level is the best one and empty now.
-        if (bitmap == 0 || (level ^ bestLevel | bitmap >>> level & 1) == 0) {
-            close(level, bitmap, key);
-        }
+        return bitmap == 0 || (level ^ bestLevel | (int) (bitmap >>> level) & 1) == 0;
     }
 
     /** After a level became empty that was the best, or the last of its page. */
-    private void close(int level, long bitmap, long key) {
+    void close(int level, long bitmap, long key) {
         if (bitmap == 0) {
             pages.remove(key >> 6);
             queues.givePage(level >> 6);
@@ -124,17 +127,10 @@ final class LadderSide {
         long left = quantityLots;
         int fillsLeft = maxFills;
         for (long key = bestKey; key <= limitKey && key != NO_KEY && left > 0 && fillsLeft > 0; key = keyAfter(key)) {
-            int level = levelOf(key);
-            if (queues.lots(level) <= left && queues.count(level) <= fillsLeft) {
-                left -= queues.lots(level);
-                fillsLeft -= queues.count(level);
-            } else {
-                for (int slot = queues.first(level);
-                        slot != NONE && left > 0 && fillsLeft > 0;
-                        slot = queues.next(slot)) {
-                    left -= Math.min(left, orders.remainingLots(slot));
-                    fillsLeft--;
-                }
+            int slot = queues.first(levelOf(key));
+            for (; slot != NONE && left > 0 && fillsLeft > 0; slot = queues.next(slot)) {
+                left -= Math.min(left, orders.remainingLots(slot));
+                fillsLeft--;
             }
         }
         return quantityLots - left;

@@ -172,7 +172,13 @@ public final class NaiveOrderBook implements OrderBook {
         levels(orders.side(slot))
                 .computeIfAbsent(orders.priceTicks(slot), price -> new ArrayDeque<>())
                 .addLast(slot);
-        orders.setPlace(slot, 0, orders.side(slot));
+        orders.setLevel(slot, 0);
+    }
+
+    @Override
+    public void rest(int slot, long priceTicks, long remainingLots) {
+        orders.amend(slot, priceTicks, remainingLots);
+        rest(slot);
     }
 
     @Override
@@ -183,7 +189,7 @@ public final class NaiveOrderBook implements OrderBook {
         if (queue.isEmpty()) {
             levels(orders.side(slot)).remove(orders.priceTicks(slot));
         }
-        orders.setPlace(slot, Orders.NONE, orders.side(slot));
+        orders.setLevel(slot, Orders.NONE);
     }
 
     @Override

@@ -33,22 +33,35 @@ public final class Orders {
 
     private static final long SLOT_MASK = MAX_CAPACITY - 1L;
 
-    // What a cancellation reads comes first: an array need not begin where a cache line does.
-    private static final int STRIDE_BITS = 3;
-    private static final int ID = 0;
-    private static final int PRICE = 1;
-    private static final int REMAINING = 2;
-    private static final int PLACE = 3;
-    private static final int OWNER = 4;
-    private static final int ORIGINAL = 5;
-    private static final int FIRST_WORD = 6;
+    /** Largest id of an account or an instrument. */
+    public static final int MAX_ID = (1 << 17) - 1;
 
-    private static final long NO_LEVEL = -1L << 1;
+    // What a book reads, two orders a cache line where an array and its header of two words begin with one, as large ones do.
+    private static final int STRIDE_BITS = 2;
+    private static final int ID = 2;
+    private static final int PRICE = 3;
+    private static final int REMAINING = 4;
+    private static final int PLACE = 5;
+
+    // A place is level, account, instrument and side in one word.
+    private static final int INSTRUMENT_SHIFT = 1;
+    private static final int ACCOUNT_SHIFT = 18;
+    private static final int LEVEL_SHIFT = 35;
+    private static final long NO_LEVEL = -1L << LEVEL_SHIFT;
+
+    /** How many levels a place can tell apart. */
+    static final int MAX_LEVELS = 1 << Long.SIZE - 1 - LEVEL_SHIFT;
+
+    // What only its callers read.
+    private static final int TERMS = 3;
+    private static final int ORIGINAL = 0;
+    private static final int FIRST_WORD = 1;
 
     private static final long FREE_ID = -1;
 
     private final int capacity;
     private final long[] fields;
+    private final long[] terms;
     private final Queues queues;
     private final AccountLists accounts;
     private final FreeSlots free;
@@ -58,17 +71,18 @@ public final class Orders {
      * A pool with all its memory taken at once.
      *
      * @param capacity most live orders, from 1 to {@link #MAX_CAPACITY}
-     * @param accountCapacity accounts are numbered from 0 to this - 1
+     * @param accountCapacity accounts are numbered from 0 to this - 1; at most {@link #MAX_ID}
      */
     public Orders(int capacity, int accountCapacity) {
         if (capacity < 1 || capacity > MAX_CAPACITY) {
             throw new IllegalArgumentException("order capacity " + capacity + " is not in 1.." + MAX_CAPACITY);
         }
-        if (accountCapacity < 1) {
-            throw new IllegalArgumentException("account capacity " + accountCapacity + " is not positive");
+        if (accountCapacity < 1 || accountCapacity > MAX_ID) {
+            throw new IllegalArgumentException("account capacity " + accountCapacity + " is not in 1.." + MAX_ID);
         }
         this.capacity = capacity;
-        fields = new long[capacity << STRIDE_BITS];
+        fields = new long[(capacity << STRIDE_BITS) + ID];
+        terms = new long[capacity * TERMS];
         Arrays.fill(fields, FREE_ID);
         queues = new Queues(capacity);
         accounts = new AccountLists(capacity, accountCapacity);
@@ -89,6 +103,7 @@ public final class Orders {
      * Takes the lowest free slot and writes a new order into it, not resting anywhere yet.
      *
      * @param orderSequence from 0 to {@link #MAX_SEQUENCE}, never used before
+     * @param instrumentId from 0 to {@link #MAX_ID}
      * @param quantityLots original and remaining lots, more than 0
      * @return its slot, or {@link #NONE} when the pool is full
      */
@@ -98,7 +113,7 @@ public final class Orders {
         if (slot != NONE) {
             long orderId = orderId(orderSequence, slot);
             write(slot, orderId, accountId, instrumentId, side, priceTicks, quantityLots, quantityLots);
-            linkToAccount(slot);
+            accounts.append(accountId, slot);
         }
         return slot;
     }
@@ -138,9 +153,8 @@ public final class Orders {
         fields[at + ID] = orderId;
         fields[at + PRICE] = priceTicks;
         fields[at + REMAINING] = remainingLots;
-        fields[at + ORIGINAL] = originalLots;
-        fields[at + PLACE] = NO_LEVEL | side;
-        fields[at + OWNER] = (long) accountId << 32 | instrumentId;
+        fields[at + PLACE] = NO_LEVEL | (long) accountId << ACCOUNT_SHIFT | instrumentId << INSTRUMENT_SHIFT | side;
+        setOriginalLots(slot, originalLots);
         size++;
     }
 
@@ -173,7 +187,7 @@ public final class Orders {
     /** Slot of the live order with this id, or {@link #NONE}; any {@code long} may be asked for. */
     public int slotOf(long orderId) {
         int slot = (int) (orderId & SLOT_MASK);
-        return slot < capacity && orderId >= 0 && fields[slot << STRIDE_BITS] == orderId ? slot : NONE;
+        return slot < capacity && orderId >= 0 && orderId(slot) == orderId ? slot : NONE;
     }
 
     /** Most live orders. */
@@ -191,16 +205,16 @@ public final class Orders {
     }
 
     public int accountId(int slot) {
-        return (int) (fields[(slot << STRIDE_BITS) + OWNER] >> 32);
+        return (int) (place(slot) >> ACCOUNT_SHIFT) & MAX_ID;
     }
 
     public int instrumentId(int slot) {
-        return (int) fields[(slot << STRIDE_BITS) + OWNER];
+        return (int) place(slot) >> INSTRUMENT_SHIFT & MAX_ID;
     }
 
     /** {@link BookSide#BID} or {@link BookSide#ASK}. */
     public int side(int slot) {
-        return (int) fields[(slot << STRIDE_BITS) + PLACE] & 1;
+        return (int) place(slot) & 1;
     }
 
     public long priceTicks(int slot) {
@@ -214,12 +228,12 @@ public final class Orders {
 
     /** Lots the order came in with, or was last amended to. */
     public long originalLots(int slot) {
-        return fields[(slot << STRIDE_BITS) + ORIGINAL];
+        return terms[slot * TERMS + ORIGINAL];
     }
 
     /** Whether the order stands in a book's queue. */
     public boolean isResting(int slot) {
-        return fields[(slot << STRIDE_BITS) + PLACE] >= 0;
+        return place(slot) >= 0;
     }
 
     /**
@@ -239,7 +253,7 @@ public final class Orders {
 
     /** Sets the original lots; for an amended quantity. */
     public void setOriginalLots(int slot, long originalLots) {
-        fields[(slot << STRIDE_BITS) + ORIGINAL] = originalLots;
+        terms[slot * TERMS + ORIGINAL] = originalLots;
     }
 
     /** Slot of the account's oldest live order, or {@link #NONE}. */
@@ -258,12 +272,16 @@ public final class Orders {
      * @param word 0 or 1
      */
     public long word(int slot, int word) {
-        return fields[(slot << STRIDE_BITS) + FIRST_WORD + word];
+        return terms[slot * TERMS + FIRST_WORD + word];
     }
 
-    /** Keeps one of two words of the caller's beside the order's own fields, where it costs no memory. */
+    /** Keeps one of two words of the caller's beside the order's original lots. */
     public void setWord(int slot, int word, long value) {
-        fields[(slot << STRIDE_BITS) + FIRST_WORD + word] = value;
+        terms[slot * TERMS + FIRST_WORD + word] = value;
+    }
+
+    void setPriceTicks(int slot, long priceTicks) {
+        fields[(slot << STRIDE_BITS) + PRICE] = priceTicks;
     }
 
     void setRemainingLots(int slot, long remainingLots) {
@@ -272,26 +290,15 @@ public final class Orders {
 
     /** The level this order stands in; {@link #NONE} while it does not rest. */
     int level(int slot) {
-        return (int) (fields[(slot << STRIDE_BITS) + PLACE] >> 1);
+        return (int) (place(slot) >> LEVEL_SHIFT);
     }
 
-    void setPlace(int slot, int level, int side) {
-        fields[(slot << STRIDE_BITS) + PLACE] = (long) level << 1 | side;
+    void setLevel(int slot, int level) {
+        fields[(slot << STRIDE_BITS) + PLACE] = place(slot) & ~NO_LEVEL | (long) level << LEVEL_SHIFT;
     }
 
-    /** Appends an order that stands in no queue to that of a level. */
-    void enqueue(int slot, int level) {
-        long lots = remainingLots(slot);
-        setPlace(slot, level, side(slot));
-        queues.append(level, slot, lots);
-    }
-
-    /** Takes an order out of its queue. @return the bitmap of its level's page without it */
-    long dequeue(int slot) {
-        int level = level(slot);
-        long lots = remainingLots(slot);
-        setPlace(slot, NONE, side(slot));
-        return queues.remove(level, slot, lots);
+    private long place(int slot) {
+        return fields[(slot << STRIDE_BITS) + PLACE];
     }
 
     Queues queues() {

@@ -52,9 +52,9 @@ final class PageDirectory {
 
     /** The page of this number, or {@link #NONE}. */
     int find(long number) {
-        int line = (int) number & CACHE_MASK;
-        if (cachedNumbers[line] == number) {
-            return cachedPages[line];
+        // Masked by their own lengths, the arrays need no check of bounds.
+        if (cachedNumbers[(int) number & cachedNumbers.length - 1] == number) {
+            return cachedPages[(int) number & cachedPages.length - 1];
         }
         return cached == size ? NONE : search(number);
     }

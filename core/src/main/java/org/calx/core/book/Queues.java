@@ -5,8 +5,8 @@ import java.util.Arrays;
 /**
  * The queues of all ladder books over one pool of orders: pages of sixty-four price levels, and the links through them.
  *
- * <p>A queue is a ring: its level and its orders are nodes of one array of links, where a node below the capacity of the
- * pool is an order and one above is a level. The ring of an empty level is the level alone. So linking and unlinking
+ * <p>A queue is a ring: its level and its orders are nodes of one array of links, the orders first. A node is known by where
+ * its two links stand, to the next and to the previous one. The ring of an empty level is the level alone. So linking and unlinking
  * take no decision, and branches that no processor can foresee, first or last, alone or not, do not exist.
  */
 final class Queues {
@@ -17,21 +17,22 @@ final class Queues {
     /** Orders of the pool for each page there is to begin with; growth copies the links, so it should be rare. */
     private static final int ORDERS_PER_PAGE = 1024;
 
-    private static final int LOTS = 0;
-    private static final int COUNT = 1;
+    private static final int PREVIOUS = 1;
 
-    private final int capacity;
+    /** The node of level 0. */
+    private final int firstLevel;
+
     private int[] links;
-    private long[] levels;
+    private long[] lots;
     private long[] bitmaps;
     private int[] freePages;
     private int freeCount;
 
     Queues(int capacity) {
-        this.capacity = capacity;
+        firstLevel = capacity << 1;
         int pages = Math.max(LEAST_PAGES, capacity / ORDERS_PER_PAGE);
-        links = new int[(capacity + (pages << PAGE_BITS)) << 1];
-        levels = new long[pages << PAGE_BITS << 1];
+        links = new int[head(pages << PAGE_BITS)];
+        lots = new long[pages << PAGE_BITS];
         bitmaps = new long[pages];
         freePages = new int[pages];
         addFreePages(0, pages);
@@ -41,9 +42,9 @@ final class Queues {
         for (int page = to - 1; page >= from; page--) {
             freePages[freeCount++] = page;
         }
-        for (int node = capacity + (from << PAGE_BITS); node < capacity + (to << PAGE_BITS); node++) {
-            links[node << 1] = node;
-            links[(node << 1) + 1] = node;
+        for (int node = head(from << PAGE_BITS); node < head(to << PAGE_BITS); node += 2) {
+            links[node] = node;
+            links[node + PREVIOUS] = node;
         }
     }
 
@@ -51,9 +52,12 @@ final class Queues {
     int takePage() {
         if (freeCount == 0) {
             int old = bitmaps.length;
-            int grown = old << 1;
-            links = Arrays.copyOf(links, (capacity + (grown << PAGE_BITS)) << 1);
-            levels = Arrays.copyOf(levels, grown << PAGE_BITS << 1);
+            int grown = Math.min(old << 1, Orders.MAX_LEVELS >> PAGE_BITS);
+            if (grown == old) {
+                throw new IllegalStateException("all " + old + " pages of prices are in use");
+            }
+            links = Arrays.copyOf(links, head(grown << PAGE_BITS));
+            lots = Arrays.copyOf(lots, grown << PAGE_BITS);
             bitmaps = Arrays.copyOf(bitmaps, grown);
             freePages = Arrays.copyOf(freePages, grown);
             addFreePages(old, grown);
@@ -72,49 +76,49 @@ final class Queues {
     }
 
     long lots(int level) {
-        return levels[(level << 1) + LOTS];
-    }
-
-    int count(int level) {
-        return (int) levels[(level << 1) + COUNT];
+        return lots[level];
     }
 
     /** Slot at the front of a level that holds orders. */
     int first(int level) {
-        return links[(capacity + level) << 1];
+        return links[head(level)] >> 1;
     }
 
     /** Slot behind this one, or {@link Orders#NONE}. */
     int next(int slot) {
         int node = links[slot << 1];
-        return node < capacity ? node : Orders.NONE;
+        return node < firstLevel ? node >> 1 : Orders.NONE;
     }
 
-    void append(int level, int slot, long lots) {
-        int head = capacity + level;
-        int last = links[(head << 1) + 1];
-        links[slot << 1] = head;
-        links[(slot << 1) + 1] = last;
-        links[last << 1] = slot;
-        links[(head << 1) + 1] = slot;
-        levels[(level << 1) + LOTS] += lots;
-        levels[(level << 1) + COUNT]++;
+    void append(int level, int slot, long orderLots) {
+        lots[level] += orderLots;
         bitmaps[level >> PAGE_BITS] |= 1L << level;
+        int node = slot << 1;
+        int head = head(level);
+        int last = links[head + PREVIOUS];
+        links[head + PREVIOUS] = node;
+        links[last] = node;
+        links[node] = head;
+        links[node + PREVIOUS] = last;
     }
 
     /** Unlinks an order and returns the bitmap of the page as it is then. */
-    long remove(int level, int slot, long lots) {
+    long remove(int level, int slot, long orderLots) {
+        lots[level] -= orderLots;
         int next = links[slot << 1];
-        int previous = links[(slot << 1) + 1];
-        links[previous << 1] = next;
-        links[(next << 1) + 1] = previous;
-        levels[(level << 1) + LOTS] -= lots;
-        long count = --levels[(level << 1) + COUNT];
-        // The shifted bit is 1 when the count is 0: no branch.
-        return bitmaps[level >> PAGE_BITS] &= ~((count - 1 >>> 63) << level);
+        int previous = links[(slot << 1) + PREVIOUS];
+        links[previous] = next;
+        links[next + PREVIOUS] = previous;
+        // 1 when both neighbours are the level itself: no branch.
+        long isEmpty = (next ^ previous) - 1L >>> 63;
+        return bitmaps[level >> PAGE_BITS] ^= isEmpty << level;
     }
 
     void reduce(int level, long byLots) {
-        levels[(level << 1) + LOTS] -= byLots;
+        lots[level] -= byLots;
+    }
+
+    private int head(int level) {
+        return firstLevel + (level << 1);
     }
 }

@@ -30,14 +30,20 @@ public final class TriggerBook implements PriceQueues {
     /** Lets an order wait that stands in no queue. */
     public void add(int slot, long triggerTicks) {
         int side = sideOf(slot);
-        orders.enqueue(slot, side(side).enter(triggerTicks ^ flip(side)));
+        int level = side(side).enter(triggerTicks ^ flip(side));
+        orders.setLevel(slot, level);
+        queues.append(level, slot, orders.remainingLots(slot));
     }
 
     /** Takes an order out; its slot stays allocated. */
     public void remove(int slot, long triggerTicks) {
         int side = sideOf(slot);
         int level = orders.level(slot);
-        side(side).leave(level, orders.dequeue(slot), triggerTicks ^ flip(side));
+        long bitmap = queues.remove(level, slot, orders.remainingLots(slot));
+        orders.setLevel(slot, Orders.NONE);
+        if (side(side).leave(level, bitmap)) {
+            side(side).close(level, bitmap, triggerTicks ^ flip(side));
+        }
     }
 
     private int sideOf(int slot) {

@@ -23,7 +23,7 @@ public final class OrderTable {
     private final ExitStops exitStops;
     private final CallOrders callOrders;
     private final KeptPlaces keptPlaces;
-    private final OrderBook[] books;
+    private final LadderOrderBook[] books;
     private final TriggerBooks waiting;
     private final BookCursor cursor;
     private final int[] countOfAccount;
@@ -38,7 +38,7 @@ public final class OrderTable {
         rareTerms = new RareTerms(limits.maxOrders());
         reducing = new ReducingOrders(limits.maxAccounts());
         keptPlaces = new KeptPlaces(orders, rareTerms, limits.maxAccounts());
-        books = new OrderBook[limits.maxInstruments() + 1];
+        books = new LadderOrderBook[limits.maxInstruments() + 1];
         exitStops = new ExitStops(orders, rareTerms);
         callOrders = new CallOrders(limits.maxInstruments());
         waiting = new TriggerBooks(orders, rareTerms, limits.maxInstruments());
@@ -162,8 +162,8 @@ public final class OrderTable {
 
     /** Puts what is left of an order at the back of its price; the book gets no more of it than it is to show. */
     public void rest(int slot, long remainingLots) {
-        orders.amend(slot, orders.priceTicks(slot), rareTerms.areAny() ? show(slot, remainingLots) : remainingLots);
-        books[orders.instrumentId(slot)].rest(slot);
+        long shownLots = rareTerms.areAny() ? show(slot, remainingLots) : remainingLots;
+        books[orders.instrumentId(slot)].rest(slot, orders.priceTicks(slot), shownLots);
     }
 
     private long show(int slot, long remainingLots) {
