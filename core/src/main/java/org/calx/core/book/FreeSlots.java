@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /**
  * The free slots of a pool as a bitmap of bitmaps, so that the lowest one is found in four steps whatever the capacity,
- * and in one while the word that has it is not used up. A set bit means free, or on the upper levels that the word below
+ * and in two while it is among the same 4,096 as the last one. A set bit means free, or on the upper levels that the word below
  * has a free slot.
  */
 final class FreeSlots {
@@ -14,7 +14,7 @@ final class FreeSlots {
     private final long[] blocks;
     private long summary;
 
-    /** The lowest word with a free slot, or one below it that has none any more. */
+    /** The lowest of {@link #words} with a free slot, or one below it that has none any more. */
     private int lowest;
 
     FreeSlots(int capacity) {
@@ -35,16 +35,16 @@ final class FreeSlots {
 
     /** Takes the lowest free slot, or returns {@link Orders#NONE}. */
     int takeLowest() {
-        if (summary == 0) {
-            return Orders.NONE;
-        }
-        if (slots[lowest] == 0) {
+        if (words[lowest] == 0) {
+            if (summary == 0) {
+                return Orders.NONE;
+            }
             int block = Long.numberOfTrailingZeros(summary);
-            int word = block << 6 | Long.numberOfTrailingZeros(blocks[block]);
-            lowest = word << 6 | Long.numberOfTrailingZeros(words[word]);
+            lowest = block << 6 | Long.numberOfTrailingZeros(blocks[block]);
         }
-        int slot = lowest << 6 | Long.numberOfTrailingZeros(slots[lowest]);
-        clear(slot);
+        int slotWord = lowest << 6 | Long.numberOfTrailingZeros(words[lowest]);
+        int slot = slotWord << 6 | Long.numberOfTrailingZeros(slots[slotWord]);
+        clear(lowest, slotWord, slot);
         return slot;
     }
 
@@ -52,7 +52,7 @@ final class FreeSlots {
     boolean take(int slot) {
         boolean isFree = (slots[slot >>> 6] & 1L << slot) != 0;
         if (isFree) {
-            clear(slot);
+            clear(slot >>> 12, slot >>> 6, slot);
         }
         return isFree;
     }
@@ -71,7 +71,7 @@ final class FreeSlots {
     void give(int slot) {
         int slotWord = slot >>> 6;
         slots[slotWord] |= 1L << slot;
-        lowest = Math.min(lowest, slotWord);
+        lowest = Math.min(lowest, slot >>> 12);
         long before = words[slot >>> 12];
         words[slot >>> 12] = before | 1L << slotWord;
         if (before == 0) {
@@ -80,14 +80,12 @@ final class FreeSlots {
         }
     }
 
-    private void clear(int slot) {
-        int slotWord = slot >>> 6;
-        int word = slot >>> 12;
-        int block = slot >>> 18;
-        if ((slots[slotWord] &= ~(1L << slot)) == 0
-                && (words[word] &= ~(1L << slotWord)) == 0
-                && (blocks[block] &= ~(1L << word)) == 0) {
-            summary &= ~(1L << block);
+    private void clear(int word, int slotWord, int slot) {
+        long left = slots[slotWord] &= ~(1L << slot);
+        // 1 when nothing is left: no branch, as a free slot is alone in its word as often as not.
+        long isUsedUp = Long.numberOfTrailingZeros(left) >> 6;
+        if ((words[word] ^= isUsedUp << slotWord) == 0 && (blocks[word >>> 6] &= ~(1L << word)) == 0) {
+            summary &= ~(1L << (word >>> 6));
         }
     }
 }

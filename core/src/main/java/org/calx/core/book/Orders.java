@@ -109,6 +109,7 @@ public final class Orders {
      */
     public int allocate(
             long orderSequence, int accountId, int instrumentId, int side, long priceTicks, long quantityLots) {
+        checkInstrument(instrumentId);
         int slot = free.takeLowest();
         if (slot != NONE) {
             long orderId = orderId(orderSequence, slot);
@@ -132,12 +133,19 @@ public final class Orders {
             long priceTicks,
             long remainingLots,
             long originalLots) {
+        checkInstrument(instrumentId);
         int slot = (int) (orderId & SLOT_MASK);
         if (slot >= capacity || !free.take(slot)) {
             throw new IllegalStateException("slot " + slot + " of order " + orderId + " is taken or out of range");
         }
         write(slot, orderId, accountId, instrumentId, side, priceTicks, remainingLots, originalLots);
         return slot;
+    }
+
+    private static void checkInstrument(int instrumentId) {
+        if (instrumentId < 0 || instrumentId > MAX_ID) {
+            throw new IllegalArgumentException("instrument " + instrumentId + " is not in 0.." + MAX_ID);
+        }
     }
 
     private void write(

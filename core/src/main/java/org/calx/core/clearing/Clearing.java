@@ -1,11 +1,11 @@
 package org.calx.core.clearing;
 
+import org.calx.core.reference.Instrument;
 import java.util.function.ObjIntConsumer;
 import org.calx.core.event.ExchangeEvents;
 import org.calx.core.ledger.HouseAccount;
 import org.calx.core.ledger.Ledger;
 import org.calx.core.margin.Backlog;
-import org.calx.core.margin.ContractRates;
 import org.calx.core.margin.Holdings;
 import org.calx.core.margin.Margins;
 import org.calx.core.margin.OrderMargin;
@@ -45,7 +45,6 @@ public final class Clearing {
     private final Positions positions;
     private final Margins margins;
     private final Holdings holdings;
-    private final ContractRates rates;
     private final Funds funds;
     private final DefaultFund defaultFund;
     private final Payments payments;
@@ -77,7 +76,6 @@ public final class Clearing {
         positions = new Positions(limits.maxAccounts(), limits.maxInstruments());
         margins = new Margins(limits, products, instruments, accounts, positions, workingOrders, events, step);
         holdings = margins.holdings();
-        rates = margins.rates();
         CollateralRegister register = new CollateralRegister(limits.maxAccounts(), ledger, margins, events);
         funds = new Funds(ledger, margins, register, new PaymentTerms(events));
         collateral = new Collateral(products, accounts, register, ledger, funds, margins, events);
@@ -85,7 +83,7 @@ public final class Clearing {
         payments = new Payments(accounts, ledger, funds, events);
         fees = new Fees(limits.maxAccounts(), products, instruments, accounts, events);
         variation = new Variation(instruments, positions, margins, funds, ledger, events);
-        corrections = new Corrections(instruments, positions, holdings, rates, ledger, events);
+        corrections = new Corrections(instruments, positions, holdings, margins.rates(), ledger, events);
         transfers = new Transfers(instruments, positions, margins, funds, ledger, events);
         takeovers = new Takeovers(instruments, positions, transfers, ledger);
         audit = new ClearingAudit(limits.maxAccounts(), instruments, positions, ledger, margins, funds, payments);
@@ -128,11 +126,12 @@ public final class Clearing {
 
     /** Adds what an order of these lots may cost to the account's margin. */
     public void reserve(int accountId, int instrumentId, Side side, long priceTicks, long lots) {
-        if (instruments.spreads().isSpread(instrumentId)) {
+        Instrument instrument = instruments.row(instrumentId);
+        if (instrument.isSpread()) {
             margins.spreads().add(accountId, instrumentId, side, priceTicks, lots);
             return;
         }
-        holdings.addOrder(holdings.obtainRow(accountId, instrumentId), side, priceTicks, lots);
+        holdings.addOrder(holdings.obtainRow(accountId, instrumentId), instrument, side, priceTicks, lots);
     }
 
     /** Makes ready for fills of an order that is not reserved. */
@@ -142,11 +141,12 @@ public final class Clearing {
 
     /** Takes it out again: cancelled lots, or the old terms of an amended order. */
     public void release(int accountId, int instrumentId, Side side, long priceTicks, long lots) {
-        if (instruments.spreads().isSpread(instrumentId)) {
+        Instrument instrument = instruments.row(instrumentId);
+        if (instrument.isSpread()) {
             margins.spreads().add(accountId, instrumentId, side, priceTicks, -lots);
             return;
         }
-        holdings.addOrder(positions.find(accountId, instrumentId), side, priceTicks, -lots);
+        holdings.addOrder(positions.find(accountId, instrumentId), instrument, side, priceTicks, -lots);
     }
 
     /** Pairs of orders of which one cancels the other. */
@@ -184,23 +184,24 @@ public final class Clearing {
             int restingAccountId,
             long restingLimitTicks,
             long restingFeeMicros) {
-        long value = rates.valueMicros(instrumentId, lots, priceTicks * instruments.tickMicros(instrumentId));
-        fillSide(aggressorAccountId, instrumentId, aggressorSide, aggressorLimitTicks, lots, value, aggressorFeeMicros);
+        Instrument instrument = instruments.row(instrumentId);
+        long value = instrument.valueMicros(lots, priceTicks * instrument.tickMicros());
+        fillSide(aggressorAccountId, instrument, aggressorSide, aggressorLimitTicks, lots, value, aggressorFeeMicros);
         Side restingSide = aggressorSide.opposite();
-        fillSide(restingAccountId, instrumentId, restingSide, restingLimitTicks, lots, value, restingFeeMicros);
+        fillSide(restingAccountId, instrument, restingSide, restingLimitTicks, lots, value, restingFeeMicros);
     }
 
     private void fillSide(
-            int accountId, int instrumentId, Side side, long limitTicks, long lots, long value, long fee) {
-        int row = positions.find(accountId, instrumentId);
+            int accountId, Instrument instrument, Side side, long limitTicks, long lots, long value, long fee) {
+        int row = positions.find(accountId, instrument.id());
         if (limitTicks == NOT_RESERVED) {
             holdings.addPosition(row, side.sign() * lots, side.sign() * value);
         } else {
             holdings.fill(row, side, limitTicks, lots, value);
         }
-        events.positionChanged(accountId, instrumentId, positions.lots(row), positions.openValueMicros(row));
-        Currency currency = rates.currency(instrumentId);
-        if (instruments.isPremiumStyle(instrumentId)) {
+        events.positionChanged(accountId, instrument.id(), positions.lots(row), positions.openValueMicros(row));
+        Currency currency = instrument.currency();
+        if (instrument.isPremiumStyle()) {
             long premium = -side.sign() * value;
             ledger.postSigned(JournalKind.PREMIUM, HouseAccount.CLEARING, accountId, currency, premium);
             positions.addPaid(row, premium);
@@ -350,8 +351,8 @@ public final class Clearing {
     }
 
     /** Whether the order surely raises it by no more than this, found without counting it; no says nothing. */
-    public boolean isAddedAtMost(long micros, int accountId, int instrumentId, Side side, long priceTicks, long lots) {
-        return margins.isAddedAtMost(micros, accountId, instrumentId, side, priceTicks, lots);
+    public boolean isAddedAtMost(long micros, int accountId, Instrument instrument, Side side, long priceTicks, long lots) {
+        return margins.isAddedAtMost(micros, accountId, instrument, side, priceTicks, lots);
     }
 
     /** What the product's margin with one more order is made of; holds until the next call. */

@@ -34,7 +34,7 @@ public final class Fees {
 
     /** What the account pays as the aggressor of these lots, micros. */
     public long takerMicros(int accountId, int instrumentId, long lots) {
-        ProductParameters parameters = products.parameters(instruments.productId(instrumentId));
+        ProductParameters parameters = instruments.row(instrumentId).product().parameters();
         long fee = parameters.takerFeeMicrosPerLot();
         FeeTier own = find(accountId, parameters.productId());
         return lots * (own == null ? fee : Math.min(fee, own.takerFeeMicrosPerLot()));
@@ -42,7 +42,7 @@ public final class Fees {
 
     /** What it pays as the resting side of these lots, micros; negative for a rebate. */
     public long makerMicros(int accountId, int instrumentId, long lots) {
-        ProductParameters parameters = products.parameters(instruments.productId(instrumentId));
+        ProductParameters parameters = instruments.row(instrumentId).product().parameters();
         long fee = parameters.makerFeeMicrosPerLot();
         FeeTier own = find(accountId, parameters.productId());
         return lots * (own == null ? fee : Math.min(fee, own.makerFeeMicrosPerLot()));

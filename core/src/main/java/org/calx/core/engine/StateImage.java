@@ -46,7 +46,12 @@ final class StateImage {
 
     /** Tells the next slice, at the end of a command. */
     void advance() {
-        commandsSinceBegin++;
+        if (++commandsSinceBegin >= INTERVAL_COMMANDS || isQueued || section != IDLE) {
+            tellSlice();
+        }
+    }
+
+    private void tellSlice() {
         isQueued |= commandsSinceBegin >= INTERVAL_COMMANDS;
         int told = 0;
         if (section == IDLE && isQueued) {

@@ -21,20 +21,27 @@ final class AccountTotals {
 
     private static final int END = 0;
 
+    private static final int UNTOUCHED = 0;
+
+    /** An index of account 0, which does not exist. */
+    private static final int HEAD = 1;
+
     private final long[] unrealised;
     private final long[] told;
     private final long[] highest;
-    private final boolean[] touched;
-    private final int[] touchedIndexes;
-    private int touchedCount;
+
+    /** The touched ones in a ring that begins and ends at {@link #HEAD}; {@link #UNTOUCHED} for the others. */
+    private final int[] nextTouched;
+
+    private int lastTouched = HEAD;
 
     AccountTotals(int maxAccounts) {
         int size = (maxAccounts + 1) << CURRENCY_BITS;
         unrealised = new long[size];
         told = new long[size];
         highest = new long[size];
-        touched = new boolean[size];
-        touchedIndexes = new int[size];
+        nextTouched = new int[size];
+        nextTouched[HEAD] = HEAD;
     }
 
     /** Value of the positions at their valuation prices minus what they have cost since the last settlement. */
@@ -78,53 +85,58 @@ final class AccountTotals {
 
     /** Whether the requirement may be another than the one last told. */
     boolean isTouched(int accountId, Currency currency) {
-        return touched[index(accountId, currency)];
+        return nextTouched[index(accountId, currency)] != UNTOUCHED;
     }
 
     /** Remembers that the account's requirement in the currency may have changed. */
     void touch(int accountId, Currency currency) {
         int index = index(accountId, currency);
-        if (!touched[index]) {
-            touched[index] = true;
-            touchedIndexes[touchedCount++] = index;
+        if (nextTouched[index] == UNTOUCHED) {
+            nextTouched[index] = HEAD;
+            nextTouched[lastTouched] = index;
+            lastTouched = index;
         }
     }
 
     /** Shows what was touched, in the order in which it was. */
     void forEachTouched(ObjIntConsumer<Currency> visitor) {
-        for (int i = 0; i < touchedCount; i++) {
-            visitor.accept(Currency.of(touchedIndexes[i] & CURRENCY_MASK), touchedIndexes[i] >> CURRENCY_BITS);
+        for (int index = nextTouched[HEAD]; index != HEAD; index = nextTouched[index]) {
+            visitor.accept(Currency.of(index & CURRENCY_MASK), index >> CURRENCY_BITS);
         }
     }
 
     /** Tells of each touched requirement that is not the one last told, and forgets what was touched. Stale ones are told when revalued. */
     void tell(Requirements requirements, StaleAccounts stale, ExchangeEvents events) {
-        for (int i = 0; i < touchedCount; i++) {
-            int index = touchedIndexes[i];
+        while (lastTouched != HEAD) {
+            int index = takeTouched();
             int accountId = index >> CURRENCY_BITS;
             if (stale.has(accountId)) {
-                touched[index] = false;
                 continue;
             }
             Currency currency = Currency.of(index & CURRENCY_MASK);
-            long requirement = requirements.micros(accountId, currency);
-            touched[index] = false;
+            long requirement = requirements.countMicros(accountId, currency);
             if (requirement != told[index]) {
                 told[index] = requirement;
                 events.requirementChanged(accountId, currency, requirement);
             }
         }
-        touchedCount = 0;
     }
 
     /** Takes what is required now as told and forgets what was touched. */
     void acknowledge(Requirements requirements) {
-        for (int i = 0; i < touchedCount; i++) {
-            int index = touchedIndexes[i];
-            told[index] = requirements.micros(index >> CURRENCY_BITS, Currency.of(index & CURRENCY_MASK));
-            touched[index] = false;
+        while (lastTouched != HEAD) {
+            int index = takeTouched();
+            told[index] = requirements.countMicros(index >> CURRENCY_BITS, Currency.of(index & CURRENCY_MASK));
         }
-        touchedCount = 0;
+    }
+
+    /** Takes the first one out of the ring. */
+    private int takeTouched() {
+        int index = nextTouched[HEAD];
+        nextTouched[HEAD] = nextTouched[index];
+        nextTouched[index] = UNTOUCHED;
+        lastTouched = index == lastTouched ? HEAD : lastTouched;
+        return index;
     }
 
     /** Writes the highest equities that are not 0, in the form of the version. */

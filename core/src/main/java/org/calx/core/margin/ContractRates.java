@@ -1,5 +1,6 @@
 package org.calx.core.margin;
 
+import org.calx.core.reference.Instrument;
 import org.calx.core.reference.Accounts;
 import org.calx.core.reference.Instruments;
 import org.calx.core.reference.Products;
@@ -63,12 +64,16 @@ public final class ContractRates {
 
     /** What one lot loses at once if it fills at this limit. */
     long lossAtOnceMicros(int instrumentId, int sign, long priceTicks) {
+        return lossAtOnceMicros(instruments.row(instrumentId), sign, priceTicks);
+    }
+
+    long lossAtOnceMicros(Instrument instrument, int sign, long priceTicks) {
         return ScanningRisk.lossAtOnceMicros(
                 sign,
-                priceTicks * instruments.tickMicros(instrumentId),
-                instruments.prices().fillReferenceMicros(instrumentId),
-                instruments.unitsPerLot(instrumentId),
-                parameters(instrumentId).highestFeeMicrosPerLot());
+                priceTicks * instrument.tickMicros(),
+                instruments.prices().fillReferenceMicros(instrument.id()),
+                instrument.unitsPerLot(),
+                instrument.product().highestFeeMicrosPerLot());
     }
 
     /** Whether both legs of a spread are scanned in one product, so that one's gain is taken off the other's loss. */
@@ -81,6 +86,6 @@ public final class ContractRates {
 
     /** Value of signed lots at a price in micros per unit. */
     public long valueMicros(int instrumentId, long lots, long priceMicros) {
-        return Math.multiplyExact(lots * instruments.unitsPerLot(instrumentId), priceMicros);
+        return instruments.row(instrumentId).valueMicros(lots, priceMicros);
     }
 }

@@ -1,5 +1,6 @@
 package org.calx.core.margin;
 
+import org.calx.core.reference.Instrument;
 import org.calx.core.position.Positions;
 import org.calx.core.reference.Instruments;
 import org.calx.core.reference.Spreads;
@@ -23,14 +24,17 @@ final class Contributions {
 
     /** Adds an order's contribution to the scanning vectors of its row, or takes it away with negative lots. */
     void addOrder(int row, Side side, long priceTicks, long lots) {
-        int instrumentId = positions.instrumentId(row);
-        int marginRow = positions.marginRow(row);
-        long lossAtOnce = rates.lossAtOnceMicros(instrumentId, side.sign(), priceTicks);
-        int offset = rates.arrayOffset(positions.accountId(row), instrumentId);
-        table.addOrder(marginRow, rates.losses(), offset, side.sign(), lossAtOnce, lots);
-        if (instruments.isSpecial(instrumentId)) {
+        addOrder(table.rows().of(row), row, instruments.row(positions.instrumentId(row)), side, priceTicks, lots);
+    }
+
+    /** The same where margin row and instrument are at hand. */
+    void addOrder(MarginRow margin, int row, Instrument instrument, Side side, long priceTicks, long lots) {
+        long lossAtOnce = rates.lossAtOnceMicros(instrument, side.sign(), priceTicks);
+        int offset = rates.arrayOffset(margin.accountId, instrument.id());
+        if (instrument.isSpecial()) {
             table.policies().addOrder(row, side.sign(), lossAtOnce, lots);
         }
+        table.addOrder(margin, rates.losses(), offset, side.sign(), lossAtOnce, lots);
     }
 
     /** Lets two orders that are reserved count as a pair of which one cancels the other, or with a sign of −1 apart again. */
@@ -69,10 +73,13 @@ final class Contributions {
 
     /** Adds signed lots to the vector of position losses of their row. */
     void addPosition(int row, long lots) {
-        int instrumentId = positions.instrumentId(row);
-        int offset = rates.arrayOffset(positions.accountId(row), instrumentId);
-        table.addPosition(positions.marginRow(row), rates.losses(), offset, lots);
-        if (instruments.isSpecial(instrumentId)) {
+        addPosition(table.rows().of(row), row, instruments.row(positions.instrumentId(row)), lots);
+    }
+
+    /** The same where margin row and instrument are at hand. */
+    void addPosition(MarginRow margin, int row, Instrument instrument, long lots) {
+        table.addPosition(margin, rates.losses(), rates.arrayOffset(margin.accountId, instrument.id()), lots);
+        if (instrument.isSpecial()) {
             table.policies().addPosition(row, lots);
         }
     }

@@ -1,5 +1,6 @@
 package org.calx.core.margin;
 
+import org.calx.core.reference.Instrument;
 import org.calx.core.position.Positions;
 import org.calx.core.reference.Instruments;
 import org.calx.model.Side;
@@ -54,23 +55,31 @@ public final class Holdings {
 
     /** Adds lots of a working order, or takes them away if negative. */
     public void addOrder(int row, Side side, long priceTicks, long lots) {
+        addOrder(row, instruments.row(positions.instrumentId(row)), side, priceTicks, lots);
+    }
+
+    /** The same where the row's instrument is at hand. */
+    public void addOrder(int row, Instrument instrument, Side side, long priceTicks, long lots) {
+        MarginRow margin = table.rows().of(row);
+        requirements.touch(margin.accountId, margin.currency);
         long oldLow = positions.low(row);
         long oldHigh = positions.high(row);
         positions.addOpenLots(row, side, lots);
-        table.policies().changeReach(row, oldLow, oldHigh);
-        contributions.addOrder(row, side, priceTicks, lots);
-        touch(row);
+        changeReach(margin, row, instrument, oldLow, oldHigh);
+        contributions.addOrder(margin, row, instrument, side, priceTicks, lots);
     }
 
     /** Adds signed lots that cost a signed value to a position. */
     public void addPosition(int row, long lots, long valueMicros) {
+        Instrument instrument = instruments.row(positions.instrumentId(row));
+        MarginRow margin = table.rows().of(row);
+        requirements.touch(margin.accountId, margin.currency);
         long oldLow = positions.low(row);
         long oldHigh = positions.high(row);
         positions.add(row, lots, valueMicros);
-        table.policies().changeReach(row, oldLow, oldHigh);
-        contributions.addPosition(row, lots);
-        addUnrealised(row, lots, valueMicros);
-        touch(row);
+        changeReach(margin, row, instrument, oldLow, oldHigh);
+        contributions.addPosition(margin, row, instrument, lots);
+        addUnrealised(margin, instrument, lots, valueMicros);
     }
 
     /**
@@ -80,29 +89,35 @@ public final class Holdings {
      * @param valueMicros what the lots are worth at the price of the trade, unsigned by side
      */
     public void fill(int row, Side side, long limitTicks, long lots, long valueMicros) {
+        Instrument instrument = instruments.row(positions.instrumentId(row));
+        MarginRow margin = table.rows().of(row);
+        requirements.touch(margin.accountId, margin.currency);
         long oldLow = positions.low(row);
         long oldHigh = positions.high(row);
         long signedLots = side.sign() * lots;
         positions.addOpenLots(row, side, -lots);
         positions.add(row, signedLots, side.sign() * valueMicros);
-        table.policies().changeReach(row, oldLow, oldHigh);
-        contributions.addOrder(row, side, limitTicks, -lots);
-        contributions.addPosition(row, signedLots);
-        addUnrealised(row, signedLots, side.sign() * valueMicros);
-        touch(row);
+        changeReach(margin, row, instrument, oldLow, oldHigh);
+        contributions.addOrder(margin, row, instrument, side, limitTicks, -lots);
+        contributions.addPosition(margin, row, instrument, signedLots);
+        addUnrealised(margin, instrument, signedLots, side.sign() * valueMicros);
     }
 
-    private void addUnrealised(int row, long lots, long valueMicros) {
-        int instrumentId = positions.instrumentId(row);
-        if (!instruments.isPremiumStyle(instrumentId)) {
-            long price = instruments.prices().valuationMicros(instrumentId);
-            long worth = rates.valueMicros(instrumentId, lots, price);
-            totals.addUnrealised(positions.accountId(row), rates.currency(instrumentId), worth - valueMicros);
+    /** Takes over new ends of a row, which had these before it changed. */
+    private void changeReach(MarginRow margin, int row, Instrument instrument, long oldLow, long oldHigh) {
+        if (instrument.isPremiumStyle()) {
+            table.policies().options().changeReach(row, oldLow, oldHigh);
+        } else {
+            table.moveReach(margin, instrument.bucket(), oldLow, oldHigh, positions.low(row), positions.high(row));
+            table.noteLow(margin, row, oldLow);
         }
     }
 
-    private void touch(int row) {
-        requirements.touch(positions.accountId(row), rates.currency(positions.instrumentId(row)));
+    private void addUnrealised(MarginRow margin, Instrument instrument, long lots, long valueMicros) {
+        if (!instrument.isPremiumStyle()) {
+            long worth = instrument.valueMicros(lots, instruments.prices().valuationMicros(instrument.id()));
+            totals.addUnrealised(margin.accountId, margin.currency, worth - valueMicros);
+        }
     }
 
     /** Lets a position have cost what it is worth at a settlement price, when its holder has been paid the difference. */

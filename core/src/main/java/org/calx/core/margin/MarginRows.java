@@ -10,26 +10,18 @@ import org.calx.model.Currency;
  * is kept once it is made.
  */
 final class MarginRows {
-    /** An account in a product. */
-    private static final class Row {
-        int nextOfAccount;
-        int productId;
-        byte currency;
-        int firstPosition;
-    }
-
     private final Positions positions;
     private final Products products;
     private final int[][] rowOf;
-    private final int[] firstOfAccount;
-    private Row[] rows = Rows.grown(new Row[0], MarginTable.INITIAL_ROWS, Row::new);
+    private final MarginRow[] firstOfAccount;
+    private MarginRow[] rows = Rows.grown(new MarginRow[0], MarginTable.INITIAL_ROWS, MarginRow::new);
     private int used = 1;
 
     MarginRows(int maxAccounts, Positions positions, Products products) {
         this.positions = positions;
         this.products = products;
         rowOf = new int[maxAccounts + 1][];
-        firstOfAccount = new int[maxAccounts + 1];
+        firstOfAccount = new MarginRow[maxAccounts + 1];
     }
 
     /** The row, or {@link MarginTable#NONE}. */
@@ -47,23 +39,45 @@ final class MarginRows {
         if (row == rows.length) {
             grow();
         }
+        rows[row].number = row;
+        rows[row].accountId = accountId;
         rows[row].productId = productId;
-        rows[row].currency = (byte) products.spec(productId).currency().ordinal();
+        rows[row].product = products.row(productId);
+        rows[row].currency = products.spec(productId).currency();
         rows[row].firstPosition = Positions.NONE;
         rows[row].nextOfAccount = firstOfAccount[accountId];
-        firstOfAccount[accountId] = row;
+        firstOfAccount[accountId] = rows[row];
         rowOf[accountId][productId] = row;
         return row;
     }
 
     /** An account's newest row, or {@link MarginTable#NONE}. */
     int first(int accountId) {
+        return numberOf(firstOfAccount[accountId]);
+    }
+
+    /** The same row itself, or null. */
+    MarginRow newest(int accountId) {
         return firstOfAccount[accountId];
+    }
+
+    /** The row of this number. */
+    MarginRow get(int row) {
+        return rows[row];
+    }
+
+    /** The row that a row of {@link Positions} counts in. */
+    MarginRow of(int position) {
+        return rows[positions.marginRow(position)];
     }
 
     /** The same account's row before this one, or {@link MarginTable#NONE}. */
     int next(int row) {
-        return rows[row].nextOfAccount;
+        return numberOf(rows[row].nextOfAccount);
+    }
+
+    private static int numberOf(MarginRow row) {
+        return row == null ? MarginTable.NONE : row.number;
     }
 
     /** The last row of all accounts. */
@@ -73,10 +87,6 @@ final class MarginRows {
 
     int productId(int row) {
         return rows[row].productId;
-    }
-
-    boolean isIn(int row, Currency currency) {
-        return rows[row].currency == currency.ordinal();
     }
 
     /** The first row of {@link Positions} that counts in this one. */
@@ -107,6 +117,6 @@ final class MarginRows {
 
     private void grow() {
         int capacity = rows.length * 2;
-        rows = Rows.grown(rows, capacity, Row::new);
+        rows = Rows.grown(rows, capacity, MarginRow::new);
     }
 }

@@ -16,14 +16,6 @@ import org.calx.model.Currency;
  * kept.
  */
 final class MarginTable {
-    /** What the vectors of a row come to, micros. */
-    private static final class Result {
-        long worstLoss;
-        long requirement;
-        long credit;
-        boolean stale;
-    }
-
     /** No row. It reads as an empty one and is never written. */
     static final int NONE = 0;
 
@@ -33,7 +25,6 @@ final class MarginTable {
     private final MarginRows rows;
     private long[] positionLosses = new long[INITIAL_ROWS * ScanningRisk.ROWS];
     private long[] orderLosses = new long[INITIAL_ROWS * ScanningRisk.ROWS];
-    private Result[] results = Rows.grown(new Result[0], INITIAL_ROWS, Result::new);
     private final SpreadBoxes boxes = new SpreadBoxes(INITIAL_ROWS);
     private final Reaches reaches;
     private final PriceRisks risks;
@@ -44,7 +35,7 @@ final class MarginTable {
     MarginTable(int maxAccounts, Positions positions, Products products, Instruments instruments, Accounts accounts) {
         this.positions = positions;
         this.products = products;
-        reaches = new Reaches(INITIAL_ROWS, positions);
+        reaches = new Reaches(positions);
         risks = new PriceRisks(instruments, accounts, positions);
         rows = new MarginRows(maxAccounts, positions, products);
         policies = new PolicyMargins(products, instruments, accounts, positions, this);
@@ -66,12 +57,20 @@ final class MarginTable {
             return row;
         }
         row = rows.add(accountId, productId);
-        if (row == results.length) {
-            grow();
+        if (row * ScanningRisk.ROWS == orderLosses.length) {
+            grow(2 * row);
         }
-        boxes.keep(row, products.spreads().isBoxed(productId));
-        risks.keep(row, products.spreads().isCredited(productId), Positions.NONE);
+        keep(rows.get(row));
         return row;
+    }
+
+    /** Begins or ends to keep what the row's product has beyond scanning and flat charges. */
+    private void keep(MarginRow row) {
+        row.isBoxed = row.product.isBoxed();
+        if (row.isBoxed) {
+            boxes.keep(row.number);
+        }
+        risks.keep(row.number, products.spreads().isCredited(row.productId), row.firstPosition);
     }
 
     /** How often all positions of a row were looked at for what it requires. */
@@ -95,21 +94,20 @@ final class MarginTable {
 
     /** What spreads with other products take off the row, of {@link Credits}. */
     void setCredit(int row, long micros) {
-        results[row].credit = micros;
+        rows.get(row).credit = micros;
     }
 
     long creditMicros(int row) {
-        return results[row].credit;
+        return rows.get(row).credit;
     }
 
     /** Sums up the row's deltas again: charges or spreads between products are others. */
     void sumDeltas(int row, Instruments instruments, Deltas deltas) {
-        boxes.keep(row, products.spreads().isBoxed(rows.productId(row)));
-        risks.keep(row, products.spreads().isCredited(rows.productId(row)), rows.firstPosition(row));
-        results[row].credit = 0;
-        results[row].stale = true;
+        keep(rows.get(row));
+        rows.get(row).credit = 0;
+        rows.get(row).stale = true;
         for (int at = rows.firstPosition(row);
-                boxes.isKept(row) && at != Positions.NONE;
+                rows.get(row).isBoxed && at != Positions.NONE;
                 at = positions.nextOfMargin(at)) {
             int id = positions.instrumentId(at);
             long low = deltas.low(id, positions.low(at), positions.high(at));
@@ -127,8 +125,8 @@ final class MarginTable {
     }
 
     /** Adds signed lots to the vector of position losses. */
-    void addPosition(int row, long[] losses, int offset, long lots) {
-        sumPosition(row, losses, offset, lots);
+    void addPosition(MarginRow row, long[] losses, int offset, long lots) {
+        sumPosition(row.number, losses, offset, lots);
         invalidate(row);
     }
 
@@ -138,20 +136,26 @@ final class MarginTable {
     }
 
     /** Adds an order to the vector of order losses, or takes it away with negative lots; the reach must have been changed. */
-    void addOrder(int row, long[] losses, int offset, int sign, long lossAtOnce, long lots) {
-        risks.addOrder(row, losses, offset, sign, lots);
-        if (preview.isOf(row, offset, sign, lossAtOnce, lots)) {
-            System.arraycopy(preview.orderLosses, 0, orderLosses, row * ScanningRisk.ROWS, ScanningRisk.ROWS);
-            results[row].worstLoss = preview.worstLossMicros;
-            results[row].requirement = preview.requirementMicros;
-            results[row].stale = preview.requirementMicros == OrderPreview.UNKNOWN && !boxes.isKept(row);
-            boxes.takeOver(row);
-            risks.takeOver(row);
+    void addOrder(MarginRow row, long[] losses, int offset, int sign, long lossAtOnce, long lots) {
+        if (row.isBoxed) {
+            risks.addOrder(row.number, losses, offset, sign, lots);
+        }
+        if (preview.isOf(row.number, offset, sign, lossAtOnce, lots)) {
+            takeOverPreview(row);
         } else {
-            ScanningRisk.addOrder(orderLosses, row * ScanningRisk.ROWS, losses, offset, sign, lossAtOnce, lots);
-            results[row].stale = true;
+            row.stale = true;
+            ScanningRisk.addOrder(orderLosses, row.number * ScanningRisk.ROWS, losses, offset, sign, lossAtOnce, lots);
         }
         preview.forget();
+    }
+
+    private void takeOverPreview(MarginRow row) {
+        System.arraycopy(preview.orderLosses, 0, orderLosses, row.number * ScanningRisk.ROWS, ScanningRisk.ROWS);
+        row.worstLoss = preview.worstLossMicros;
+        row.requirement = preview.requirementMicros;
+        row.stale = preview.requirementMicros == OrderPreview.UNKNOWN && !row.isBoxed;
+        boxes.takeOver(row.number);
+        risks.takeOver(row.number);
     }
 
     /** Takes out what two orders add too much of which one cancels the other, or with a sign of −1 puts it back. */
@@ -184,26 +188,32 @@ final class MarginTable {
         invalidate(row);
     }
 
-    /** Takes over new ends of a future's row of {@link Positions}, which had these before it changed. @param bucket of its instrument */
-    void changeReach(int position, int bucket, long oldLow, long oldHigh) {
-        int row = positions.marginRow(position);
-        moveReach(row, bucket, oldLow, oldHigh, positions.low(position), positions.high(position));
-        risks.noteReach(position, oldLow);
+    /** Takes over a new low end of a future's row of {@link Positions}, which had this one before it changed. */
+    void noteLow(MarginRow row, int position, long oldLow) {
+        if (row.isBoxed) {
+            risks.noteReach(position, oldLow);
+        }
     }
 
     /** Moves the least and the most delta of one of the row's positions. */
-    void moveReach(int row, int bucket, long oldLow, long oldHigh, long newLow, long newHigh) {
-        if (boxes.isKept(row)) {
-            boxes.move(row, bucket, newLow - oldLow, newHigh - oldHigh);
+    void moveReach(MarginRow row, int bucket, long oldLow, long oldHigh, long newLow, long newHigh) {
+        if (row.isBoxed) {
+            boxes.move(row.number, bucket, newLow - oldLow, newHigh - oldHigh);
         }
         reaches.move(row, oldLow, oldHigh, newLow, newHigh);
-        results[row].stale = true;
+        row.stale = true;
     }
 
     /** Something that the row's requirement depends on has changed. */
     void invalidate(int row) {
-        results[row].stale = true;
-        risks.invalidate(row);
+        invalidate(rows.get(row));
+    }
+
+    private void invalidate(MarginRow row) {
+        row.stale = true;
+        if (row.isBoxed) {
+            risks.invalidate(row.number);
+        }
         preview.forget();
     }
 
@@ -215,8 +225,8 @@ final class MarginTable {
     /** What the rows of an account in a currency require. */
     long sumMicros(int accountId, Currency currency) {
         long sum = 0;
-        for (int row = rows.first(accountId); row != NONE; row = rows.next(row)) {
-            if (rows.isIn(row, currency)) {
+        for (MarginRow row = rows.newest(accountId); row != null; row = row.nextOfAccount) {
+            if (row.currency == currency) {
                 sum = Math.addExact(sum, requirementMicros(row));
             }
         }
@@ -225,50 +235,56 @@ final class MarginTable {
 
     /** What the row requires. */
     long requirementMicros(int row) {
-        if (boxes.isKept(row)) {
-            return requirementMicros(row, results[row].credit);
+        return requirementMicros(rows.get(row));
+    }
+
+    private long requirementMicros(MarginRow row) {
+        if (row.isBoxed) {
+            return requirementMicros(row.number, row.credit);
         }
         update(row);
-        return results[row].requirement;
+        return row.requirement;
     }
 
     /** What a row with boxes would require with another credit. */
-    long requirementMicros(int row, long creditMicros) {
+    long requirementMicros(int number, long creditMicros) {
+        MarginRow row = rows.get(number);
         update(row);
-        ProductCharges charges = products.charges(rows.productId(row));
-        long concentration = charges.concentrationMicros(reaches.lots(row));
-        long more = calendarMicros(row, charges) + boxes.chargesMicros(row, charges.spreads());
-        if (policies.isIn(rows.productId(row))) {
-            return policies.requirementMicros(row, charges, more - creditMicros, concentration);
+        ProductCharges charges = row.product.charges();
+        long more = calendarMicros(row) + boxes.chargesMicros(number, charges.spreads());
+        if (policies.isIn(row.productId)) {
+            return policies.requirementMicros(number, charges, more - creditMicros, concentrationMicros(row));
         }
-        long charged = Math.addExact(results[row].worstLoss, more);
-        return Math.addExact(Math.max(charged - creditMicros, atOnceMicros(row)), concentration);
+        long charged = Math.addExact(row.worstLoss, more);
+        return Math.addExact(Math.max(charged - creditMicros, atOnceMicros(number)), concentrationMicros(row));
     }
 
     /** Whether what counts in the row could lose anything, whatever it is credited for. */
-    boolean isExposed(int row) {
-        if (row == NONE) {
+    boolean isExposed(int number) {
+        MarginRow row = rows.get(number);
+        if (number == NONE) {
             return false;
         }
         update(row);
-        long required = boxes.isKept(row) ? requirementMicros(row, 0) : results[row].requirement;
-        return results[row].worstLoss > 0 || required > 0;
+        long required = row.isBoxed ? requirementMicros(number, 0) : row.requirement;
+        return row.worstLoss > 0 || required > 0;
     }
 
-    private void update(int row) {
-        if (results[row].stale) {
-            ProductCharges charges = products.charges(rows.productId(row));
-            results[row].worstLoss = ScanningRisk.worstLoss(positionLosses, orderLosses, row * ScanningRisk.ROWS);
-            results[row].requirement = Math.addExact(
-                    results[row].worstLoss,
-                    calendarMicros(row, charges) + charges.concentrationMicros(reaches.lots(row)));
-            results[row].stale = false;
+    private void update(MarginRow row) {
+        if (row.stale) {
+            row.worstLoss = ScanningRisk.worstLoss(positionLosses, orderLosses, row.number * ScanningRisk.ROWS);
+            row.requirement = Math.addExact(row.worstLoss, calendarMicros(row) + concentrationMicros(row));
+            row.stale = false;
         }
     }
 
-    private long calendarMicros(int row, ProductCharges charges) {
-        boolean free = charges.calendarMicros() == 0;
-        return free ? 0 : charges.calendarMicros(reaches.mostSpreads(row, rows.firstPosition(row)));
+    private long calendarMicros(MarginRow row) {
+        ProductCharges charges = row.product.charges();
+        return charges.calendarMicros() == 0 ? 0 : charges.calendarMicros(reaches.mostSpreads(row));
+    }
+
+    private static long concentrationMicros(MarginRow row) {
+        return row.product.chargesReach() ? row.product.charges().concentrationMicros(row.reach) : 0;
     }
 
     /** What the row's orders may lose at once. */
@@ -346,7 +362,7 @@ final class MarginTable {
         return free
                 ? 0
                 : charges.calendarMicros(
-                        reaches.mostSpreadsWith(row, rows.firstPosition(row), oldLow, oldHigh, newLow, newHigh));
+                        reaches.mostSpreadsWith(rows.get(row), oldLow, oldHigh, newLow, newHigh));
     }
 
     /** The concentration add-on with it. */
@@ -357,7 +373,7 @@ final class MarginTable {
         long low = positions.low(position) - (sign > 0 ? 0 : lots);
         long high = positions.high(position) + (sign > 0 ? lots : 0);
         long oldReach = Math.max(positions.longReach(position), positions.shortReach(position));
-        return charges.concentrationMicros(reaches.lots(row) + Math.max(0, Math.max(high, -low)) - oldReach);
+        return charges.concentrationMicros(rows.get(row).reach + Math.max(0, Math.max(high, -low)) - oldReach);
     }
 
     /** What the row loses in a row of scanning risk. */
@@ -365,12 +381,9 @@ final class MarginTable {
         return positionLosses[row * ScanningRisk.ROWS + scenario] + orderLosses[row * ScanningRisk.ROWS + scenario];
     }
 
-    private void grow() {
-        int capacity = results.length * 2;
+    private void grow(int capacity) {
         boxes.grow(capacity);
         positionLosses = Arrays.copyOf(positionLosses, capacity * ScanningRisk.ROWS);
         orderLosses = Arrays.copyOf(orderLosses, capacity * ScanningRisk.ROWS);
-        reaches.grow(capacity);
-        results = Rows.grown(results, capacity, Result::new);
     }
 }

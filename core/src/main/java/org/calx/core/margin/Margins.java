@@ -1,5 +1,6 @@
 package org.calx.core.margin;
 
+import org.calx.core.reference.Instrument;
 import java.util.function.ObjIntConsumer;
 import org.calx.core.event.ExchangeEvents;
 import org.calx.core.position.Positions;
@@ -140,9 +141,9 @@ public final class Margins {
     }
 
     /** Whether one more order surely raises it by no more than this; no says nothing. Needs no look at the account's positions. */
-    public boolean isAddedAtMost(long micros, int accountId, int instrumentId, Side side, long priceTicks, long lots) {
+    public boolean isAddedAtMost(long micros, int accountId, Instrument instrument, Side side, long priceTicks, long lots) {
         table.forgetPreview();
-        return requirements.isAddedAtMost(micros, accountId, instrumentId, side, priceTicks, lots);
+        return requirements.isAddedAtMost(micros, accountId, instrument, side, priceTicks, lots);
     }
 
     /** What the product's margin with one more order is made of; holds until the next call. */

@@ -46,16 +46,6 @@ final class PolicyMargins {
         percents.clear(position);
     }
 
-    /** Takes over new ends of a row of {@link Positions}, which had these before it changed. */
-    void changeReach(int position, long oldLow, long oldHigh) {
-        int instrumentId = positions.instrumentId(position);
-        if (instruments.isPremiumStyle(instrumentId)) {
-            options.changeReach(position, oldLow, oldHigh);
-        } else {
-            table.changeReach(position, instruments.bucket(instrumentId), oldLow, oldHigh);
-        }
-    }
-
     /** Makes zero what depends on tables. */
     void clear(int row) {
         options.clear(row);

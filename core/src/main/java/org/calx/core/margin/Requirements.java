@@ -1,5 +1,7 @@
 package org.calx.core.margin;
 
+import org.calx.core.reference.Product;
+import org.calx.core.reference.Instrument;
 import org.calx.core.position.Positions;
 import org.calx.core.reference.Instruments;
 import org.calx.core.reference.Products;
@@ -51,9 +53,13 @@ final class Requirements {
 
     /** What the account must hold for its positions and working orders. */
     long micros(int accountId, Currency currency) {
-        if (!totals.isTouched(accountId, currency)) {
-            return totals.toldMicros(accountId, currency);
-        }
+        return totals.isTouched(accountId, currency)
+                ? countMicros(accountId, currency)
+                : totals.toldMicros(accountId, currency);
+    }
+
+    /** The same of one that was touched. */
+    long countMicros(int accountId, Currency currency) {
         credits.update(accountId);
         return table.sumMicros(accountId, currency);
     }
@@ -65,7 +71,7 @@ final class Requirements {
 
     long chargesMicros(int accountId, int productId) {
         int row = table.rows().find(accountId, productId);
-        return table.boxes().isKept(row)
+        return table.rows().get(row).isBoxed
                 ? table.boxes().chargesMicros(row, products.spreads().charges(productId))
                 : 0;
     }
@@ -86,16 +92,15 @@ final class Requirements {
      * Whether one more order surely raises the requirement by no more than this, which needs no look at what the account has: every lot may
      * add its own worst loss and one calendar spread. Where more than that is charged, or less, the answer is no.
      */
-    boolean isAddedAtMost(long micros, int accountId, int instrumentId, Side side, long priceTicks, long lots) {
-        int productId = instruments.productId(instrumentId);
-        ProductCharges charges = products.charges(productId);
-        if (products.spreads().isBoxed(productId) || charges.chargesReach()) {
+    boolean isAddedAtMost(long micros, int accountId, Instrument instrument, Side side, long priceTicks, long lots) {
+        Product product = instrument.product();
+        if (product.isBoxed() || product.chargesReach()) {
             return false;
         }
-        int offset = rates.arrayOffset(accountId, instrumentId);
-        long atOnce = rates.lossAtOnceMicros(instrumentId, side.sign(), priceTicks);
+        int offset = rates.arrayOffset(accountId, instrument.id());
+        long atOnce = rates.lossAtOnceMicros(instrument, side.sign(), priceTicks);
         long worst = Math.max(0, atOnce + instruments.riskArrays().worstMicros(offset, side.sign()));
-        return lots * (worst + charges.calendarMicros()) <= micros;
+        return lots * (worst + product.charges().calendarMicros()) <= micros;
     }
 
     /** What the order's product would require with it. */

@@ -16,7 +16,6 @@ final class SpreadBoxes {
 
     private long[] deltas;
     private long[] results;
-    private boolean[] kept;
     private boolean[] stale;
     private final long[] with = new long[WIDTH];
     private final SpreadBox box = new SpreadBox();
@@ -26,13 +25,11 @@ final class SpreadBoxes {
     SpreadBoxes(int rows) {
         deltas = new long[0];
         results = new long[0];
-        kept = new boolean[rows];
         stale = new boolean[rows];
     }
 
     /** Makes room for so many rows. */
     void grow(int rows) {
-        kept = Arrays.copyOf(kept, rows);
         stale = Arrays.copyOf(stale, rows);
         if (deltas.length != 0) {
             makeRoom();
@@ -40,24 +37,17 @@ final class SpreadBoxes {
     }
 
     private void makeRoom() {
-        deltas = Arrays.copyOf(deltas, kept.length * WIDTH);
-        results = Arrays.copyOf(results, kept.length * RESULTS);
+        deltas = Arrays.copyOf(deltas, stale.length * WIDTH);
+        results = Arrays.copyOf(results, stale.length * RESULTS);
     }
 
-    /** Begins or ends to keep a row, from nothing. */
-    void keep(int row, boolean keep) {
-        kept[row] = keep;
+    /** Begins to keep a row, from nothing. */
+    void keep(int row) {
         stale[row] = true;
-        if (keep) {
-            if (deltas.length == 0) {
-                makeRoom();
-            }
-            Arrays.fill(deltas, row * WIDTH, (row + 1) * WIDTH, 0);
+        if (deltas.length == 0) {
+            makeRoom();
         }
-    }
-
-    boolean isKept(int row) {
-        return kept[row];
+        Arrays.fill(deltas, row * WIDTH, (row + 1) * WIDTH, 0);
     }
 
     /** Moves the ends of a bucket. */

@@ -1,6 +1,5 @@
 package org.calx.core.reference;
 
-import java.util.Arrays;
 import org.calx.core.contract.NumericBounds;
 import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
@@ -19,11 +18,9 @@ public final class GuardTable {
 
     private final Products products;
     private final MarketGuards[] guards = new MarketGuards[Products.CAPACITY + 1];
-    private final long[] maxOrderValueMicros = new long[Products.CAPACITY + 1];
 
     GuardTable(Products products) {
         this.products = products;
-        Arrays.fill(maxOrderValueMicros, NO_LIMIT);
     }
 
     /** Why the guards cannot be set, or {@link RejectReason#NONE}. */
@@ -65,7 +62,7 @@ public final class GuardTable {
     public void set(MarketGuards checked) {
         int id = checked.productId();
         guards[id] = checked.equals(MarketGuards.none(id)) ? null : checked;
-        maxOrderValueMicros[id] = checked.maxOrderValueMicros() == 0 ? NO_LIMIT : checked.maxOrderValueMicros();
+        products.row(id).maxOrderValueMicros = checked.maxOrderValueMicros() == 0 ? NO_LIMIT : checked.maxOrderValueMicros();
     }
 
     /** Whether the product has any. */
@@ -80,7 +77,7 @@ public final class GuardTable {
 
     /** Most that an order may be worth, or {@link #NO_LIMIT}. */
     public long maxOrderValueMicros(int productId) {
-        return maxOrderValueMicros[productId];
+        return products.row(productId).maxOrderValueMicros;
     }
 
     /** Writes the rows of products that have guards. */

@@ -5,8 +5,14 @@ import org.calx.model.Currency;
 import org.calx.model.InstrumentSpec;
 import org.calx.model.OptionType;
 
-/** A row of {@link Instruments}, whose methods say what the fields mean; one that is not listed has no spec. */
-final class Instrument {
+/**
+ * A row of {@link Instruments}, whose methods say what the fields mean; one that is not listed has no spec. What an order reads
+ * again and again it reads here, after one look-up.
+ */
+public final class Instrument {
+    int id;
+    Product product;
+    int marketId;
     InstrumentSpec spec;
     ContractKind kind;
     int productId;
@@ -20,5 +26,84 @@ final class Instrument {
     boolean premiumStyle;
     OptionType right;
     boolean special;
+    boolean spread;
+    int lastTradingDay;
     int finalFixings;
+
+    Instrument() {}
+
+    /** Its id. */
+    public int id() {
+        return id;
+    }
+
+    /** Its product. */
+    public Product product() {
+        return product;
+    }
+
+    /** The market that it follows. */
+    public int marketId() {
+        return marketId;
+    }
+
+    /** The currency of its product. */
+    public Currency currency() {
+        return currency;
+    }
+
+    /** Price step, micros per unit. */
+    public long tickMicros() {
+        return tickMicros;
+    }
+
+    /** Units of the underlying in one lot. */
+    public int unitsPerLot() {
+        return unitsPerLot;
+    }
+
+    /** {@link Instruments#bucket}. */
+    public int bucket() {
+        return bucket;
+    }
+
+    /** {@link Instruments#lowestTicks}. */
+    public long lowestTicks() {
+        return lowestTicks;
+    }
+
+    /** {@link Instruments#highestTicks}. */
+    public long highestTicks() {
+        return highestTicks;
+    }
+
+    /** Whether it was finally settled. */
+    public boolean isExpired() {
+        return expired;
+    }
+
+    /** {@link Instruments#isPremiumStyle}. */
+    public boolean isPremiumStyle() {
+        return premiumStyle;
+    }
+
+    /** {@link Instruments#isSpecial}. */
+    public boolean isSpecial() {
+        return special;
+    }
+
+    /** Whether it is a spread of two others. */
+    public boolean isSpread() {
+        return spread;
+    }
+
+    /** The last business date on which it trades, days since 1970-01-01. */
+    public int lastTradingDay() {
+        return lastTradingDay;
+    }
+
+    /** Value of signed lots at a price in micros per unit. */
+    public long valueMicros(long lots, long priceMicros) {
+        return Math.multiplyExact(lots * unitsPerLot, priceMicros);
+    }
 }

@@ -66,7 +66,12 @@ public final class Instruments implements ListedContracts {
     public void list(InstrumentSpec checked) {
         int id = checked.instrumentId();
         ProductSpec product = products.spec(checked.productId());
+        rows[id].id = id;
         rows[id].spec = checked;
+        rows[id].product = products.row(checked.productId());
+        rows[id].marketId = product.marketId();
+        rows[id].lastTradingDay = checked.lastTradingDay();
+        rows[id].spread = checked.spread() != null;
         rows[id].productId = checked.productId();
         rows[id].currency = product.currency();
         rows[id].tickMicros = product.tickMicros();
@@ -95,6 +100,11 @@ public final class Instruments implements ListedContracts {
     @Override
     public boolean exists(int instrumentId) {
         return instrumentId >= 1 && instrumentId < rows.length && rows[instrumentId].spec != null;
+    }
+
+    /** The instrument's row, which stays the same object. */
+    public Instrument row(int instrumentId) {
+        return rows[instrumentId];
     }
 
     /** The instrument's definition, or null. */

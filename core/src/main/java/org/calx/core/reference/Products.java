@@ -18,12 +18,7 @@ public final class Products {
     /** Most products. */
     public static final int CAPACITY = 256;
 
-    private final ProductSpec[] specs = new ProductSpec[CAPACITY + 1];
-    private final ProductParameters[] parameters = new ProductParameters[CAPACITY + 1];
-    private final RiskRules[] rules = new RiskRules[CAPACITY + 1];
-    private final boolean[] ownRules = new boolean[CAPACITY + 1];
-    private final MarginPolicy[] policies = new MarginPolicy[CAPACITY + 1];
-    private final ProductCharges[] charges = new ProductCharges[CAPACITY + 1];
+    private final Product[] rows = Rows.grown(new Product[0], CAPACITY + 1, Product::new);
     private final SpreadTables spreads = new SpreadTables(this);
     private final GuardTable guards = new GuardTable(this);
 
@@ -46,9 +41,9 @@ public final class Products {
 
     /** Adds a checked product, still without parameters. */
     public void define(ProductSpec product) {
-        specs[product.productId()] = product;
-        rules[product.productId()] = RiskRules.defaults(product.productId());
-        policies[product.productId()] = MarginPolicy.defaults(product.productId());
+        rows[product.productId()].spec = product;
+        rows[product.productId()].rules = RiskRules.defaults(product.productId());
+        rows[product.productId()].policy = MarginPolicy.defaults(product.productId());
     }
 
     /** Why the parameters cannot be set, or {@link RejectReason#NONE}. */
@@ -61,7 +56,7 @@ public final class Products {
                 && isFee(wanted.settlementFeeMicrosPerLot())
                 && wanted.settlementFeeMicrosPerLot() >= 0
                 && wanted.makerFeeMicrosPerLot() + wanted.takerFeeMicrosPerLot() >= 0;
-        long mostTicks = NumericBounds.MAX_LOT_VALUE_MICROS / specs[wanted.productId()].tickMicros();
+        long mostTicks = NumericBounds.MAX_LOT_VALUE_MICROS / rows[wanted.productId()].spec.tickMicros();
         boolean ticks = NumericBounds.isWithin(wanted.bandTicks(), 1, mostTicks)
                 && NumericBounds.isWithin(wanted.protectionTicks(), 0, mostTicks)
                 && NumericBounds.isWithin(wanted.settlementSpreadTicks(), 0, mostTicks);
@@ -79,7 +74,7 @@ public final class Products {
 
     /** Replaces a product's parameters by checked ones. Margin must be re-evaluated: use {@code Clearing}. */
     public void setParameters(ProductParameters checked) {
-        parameters[checked.productId()] = checked;
+        rows[checked.productId()].parameters = checked;
         setCharges(checked.productId());
     }
 
@@ -93,8 +88,8 @@ public final class Products {
 
     /** Replaces a product's rules by checked ones. Margin must be re-evaluated: use {@code Clearing}. */
     public void setRules(RiskRules checked) {
-        rules[checked.productId()] = checked;
-        ownRules[checked.productId()] = !checked.equals(RiskRules.defaults(checked.productId()));
+        rows[checked.productId()].rules = checked;
+        rows[checked.productId()].ownRules = !checked.equals(RiskRules.defaults(checked.productId()));
         setCharges(checked.productId());
     }
 
@@ -112,20 +107,27 @@ public final class Products {
 
     /** Replaces a product's policy by a checked one. Margin must be re-evaluated: use {@code Clearing}. */
     public void setPolicy(MarginPolicy checked) {
-        policies[checked.productId()] = checked;
+        rows[checked.productId()].policy = checked;
         spreads.sort(checked.productId());
         setCharges(checked.productId());
     }
 
     /** How the product's margin is computed: the defaults before it is first set. */
     public MarginPolicy policy(int productId) {
-        return policies[productId];
+        return rows[productId].policy;
     }
 
     void setCharges(int productId) {
-        long calendar = parameters[productId] == null ? 0 : parameters[productId].calendarChargeMicros();
-        charges[productId] =
-                ProductCharges.of(calendar, rules[productId], spreads.charges(productId), policies[productId]);
+        Product row = rows[productId];
+        long calendar = row.parameters == null ? 0 : row.parameters.calendarChargeMicros();
+        row.charges = ProductCharges.of(calendar, row.rules, spreads.charges(productId), row.policy);
+        row.chargesReach = row.charges.chargesReach();
+        row.highestFeeMicrosPerLot = row.parameters == null ? 0 : row.parameters.highestFeeMicrosPerLot();
+    }
+
+    /** The product's row, which stays the same object. */
+    public Product row(int productId) {
+        return rows[productId];
     }
 
     /** Charges by tiers and deliveries, and spreads between products. */
@@ -140,40 +142,40 @@ public final class Products {
 
     /** The product's rules: the defaults before they are first set. */
     public RiskRules riskRules(int productId) {
-        return rules[productId];
+        return rows[productId].rules;
     }
 
     /** Whether the product's rules are not the defaults. */
     public boolean hasOwnRules(int productId) {
-        return ownRules[productId];
+        return rows[productId].ownRules;
     }
 
     /** What the product charges beyond scanning risk; null before its parameters are first set. */
     public ProductCharges charges(int productId) {
-        return charges[productId];
+        return rows[productId].charges;
     }
 
     /** Whether there is a product with this id; any {@code int} may be asked. */
     public boolean exists(int productId) {
-        return productId >= 1 && productId <= CAPACITY && specs[productId] != null;
+        return productId >= 1 && productId <= CAPACITY && rows[productId].spec != null;
     }
 
     /** The product's definition, or null. */
     public ProductSpec spec(int productId) {
-        return specs[productId];
+        return rows[productId].spec;
     }
 
     /** Whether two products trade in one market and are paid in one currency. */
     public boolean arePaidAlike(int productId, int otherProductId) {
-        ProductSpec one = specs[productId];
-        ProductSpec other = specs[otherProductId];
+        ProductSpec one = rows[productId].spec;
+        ProductSpec other = rows[otherProductId].spec;
         return one.marketId() == other.marketId() && one.currency() == other.currency();
     }
 
     /** Whether they have the same tick and unit besides. */
     public boolean areAlike(int productId, int otherProductId) {
-        ProductSpec one = specs[productId];
-        ProductSpec other = specs[otherProductId];
+        ProductSpec one = rows[productId].spec;
+        ProductSpec other = rows[otherProductId].spec;
         return arePaidAlike(productId, otherProductId)
                 && one.tickMicros() == other.tickMicros()
                 && one.unitName().equals(other.unitName());
@@ -181,14 +183,14 @@ public final class Products {
 
     /** The product's parameters, or null before they are first set. */
     public ProductParameters parameters(int productId) {
-        return parameters[productId];
+        return rows[productId].parameters;
     }
 
     /** The product with this code, or 0: a product's code names its index. Not for the order path. */
     public int findByCode(String code) {
-        for (ProductSpec spec : specs) {
-            if (spec != null && spec.code().equals(code)) {
-                return spec.productId();
+        for (Product row : rows) {
+            if (row.spec != null && row.spec.code().equals(code)) {
+                return row.spec.productId();
             }
         }
         return 0;
@@ -202,15 +204,15 @@ public final class Products {
     public void writeTo(SnapshotWriter writer) {
         writer.section("products");
         for (int id = 1; id <= CAPACITY; id++) {
-            writer.writeInt(specs[id] == null ? 0 : id);
-            if (specs[id] != null) {
-                writeSpec(writer, specs[id]);
-                writer.writeInt(parameters[id] == null ? 0 : 1);
-                if (parameters[id] != null) {
-                    writeParameters(writer, parameters[id]);
+            writer.writeInt(rows[id].spec == null ? 0 : id);
+            if (rows[id].spec != null) {
+                writeSpec(writer, rows[id].spec);
+                writer.writeInt(rows[id].parameters == null ? 0 : 1);
+                if (rows[id].parameters != null) {
+                    writeParameters(writer, rows[id].parameters);
                 }
-                RiskRows.write(writer, rules[id]);
-                PolicyRows.write(writer, policies[id]);
+                RiskRows.write(writer, rows[id].rules);
+                PolicyRows.write(writer, rows[id].policy);
             }
         }
         spreads.writeTo(writer);
@@ -221,11 +223,11 @@ public final class Products {
         reader.section("products");
         for (int id = 1; id <= CAPACITY; id++) {
             if (reader.readInt() != 0) {
-                specs[id] = readSpec(reader, id);
+                rows[id].spec = readSpec(reader, id);
                 if (reader.readInt() != 0) {
-                    parameters[id] = readParameters(reader, id);
+                    rows[id].parameters = readParameters(reader, id);
                 }
-                policies[id] = MarginPolicy.defaults(id);
+                rows[id].policy = MarginPolicy.defaults(id);
                 setRules(RiskRows.readRules(reader, id));
                 setPolicy(PolicyRows.read(reader, id));
             }

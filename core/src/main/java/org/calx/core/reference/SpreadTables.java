@@ -16,7 +16,6 @@ import org.calx.model.RejectReason;
 public final class SpreadTables {
     private final Products products;
     private final SpreadCharges[] charges = new SpreadCharges[Products.CAPACITY + 1];
-    private final boolean[] boxed = new boolean[Products.CAPACITY + 1];
     private final boolean[] credited = new boolean[Products.CAPACITY + 1];
     private final boolean[] options = new boolean[Products.CAPACITY + 1];
     private final boolean[] special = new boolean[Products.CAPACITY + 1];
@@ -59,7 +58,7 @@ public final class SpreadTables {
         MarginPolicy policy = products.policy(productId);
         special[productId] = options[productId] || policy != null && policy.kind() != PolicyKind.SPAN;
         credited[productId] = credits.place(productId) >= 0;
-        boxed[productId] = charges[productId] != null || credited[productId] || special[productId];
+        products.row(productId).boxed = charges[productId] != null || credited[productId] || special[productId];
     }
 
     /** Whether the product's margin is more than scanning and charges: it has options, or is not scanned. */
@@ -82,7 +81,7 @@ public final class SpreadTables {
      * so that low and high deltas must be kept.
      */
     public boolean isBoxed(int productId) {
-        return boxed[productId];
+        return products.row(productId).boxed;
     }
 
     /** Why the charges cannot be set, or {@link RejectReason#NONE}. */

@@ -1,5 +1,6 @@
 package org.calx.core.risk;
 
+import org.calx.core.reference.Instrument;
 import org.calx.core.clearing.Clearing;
 import org.calx.core.reference.Accounts;
 import org.calx.core.reference.Instruments;
@@ -7,7 +8,6 @@ import org.calx.core.reference.Markets;
 import org.calx.core.reference.Products;
 import org.calx.model.AccountRisk;
 import org.calx.model.Currency;
-import org.calx.model.ProductSpec;
 import org.calx.model.RejectReason;
 import org.calx.model.RiskRules;
 import org.calx.model.Side;
@@ -33,27 +33,29 @@ final class AccountLimits {
 
     /** The largest long or short position in the instrument that the account's orders may reach. */
     long positionLots(int accountId, int instrumentId) {
-        int productId = instruments.productId(instrumentId);
-        long lots = products.parameters(productId).positionLimitLots();
-        RiskRules rules = products.riskRules(productId);
+        return positionLots(accountId, instruments.row(instrumentId));
+    }
+
+    long positionLots(int accountId, Instrument instrument) {
+        long lots = instrument.product().parameters().positionLimitLots();
+        RiskRules rules = instrument.product().rules();
         if (accounts.risk(accountId).small()) {
             lots = Math.min(lots, rules.smallAccountLimitLots());
         }
-        if (rules.spotMonthDays() > 0 && isSpotMonth(instrumentId, rules.spotMonthDays())) {
+        if (rules.spotMonthDays() > 0 && isSpotMonth(instrument, rules.spotMonthDays())) {
             lots = Math.min(lots, rules.spotMonthLimitLots());
         }
         return lots;
     }
 
-    private boolean isSpotMonth(int instrumentId, int days) {
-        ProductSpec product = products.spec(instruments.productId(instrumentId));
-        int lastDay = instruments.spec(instrumentId).lastTradingDay();
-        return lastDay - markets.businessDay(product.marketId()) < days;
+    private boolean isSpotMonth(Instrument instrument, int days) {
+        return instrument.lastTradingDay() - markets.businessDay(instrument.marketId()) < days;
     }
 
     /** Whether the account may open nothing now: then it counts whether an order does. */
-    boolean isOpeningFrozen(int accountId, int instrumentId) {
-        return hasLostTooMuch(accountId, instrumentId) || isDrawnDown(accountId, instrumentId);
+    boolean isOpeningFrozen(int accountId, Instrument instrument) {
+        return instrument.product().rules().frozenLossBps() != 0 && hasLostTooMuch(accountId, instrument.id())
+                || isDrawnDown(accountId, instrument.id());
     }
 
     private boolean hasLostTooMuch(int accountId, int instrumentId) {

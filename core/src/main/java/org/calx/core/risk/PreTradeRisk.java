@@ -1,5 +1,6 @@
 package org.calx.core.risk;
 
+import org.calx.core.reference.Instrument;
 import org.calx.core.clearing.Clearing;
 import org.calx.core.clearing.Transfers.Leg;
 import org.calx.core.reference.Accounts;
@@ -55,7 +56,8 @@ public final class PreTradeRisk {
             long bestBidTicks,
             long bestAskTicks,
             long nowNs) {
-        ProductParameters parameters = products.parameters(instruments.productId(instrumentId));
+        Instrument instrument = instruments.row(instrumentId);
+        ProductParameters parameters = instrument.product().parameters();
         if (parameters == null) {
             return RejectReason.INSTRUMENT_NOT_TRADING;
         }
@@ -70,7 +72,7 @@ public final class PreTradeRisk {
             return RejectReason.TIME_IN_FORCE_NOT_ALLOWED;
         }
         boolean inside = type == OrderType.MARKET
-                || band.contains(instrumentId, side, priceTicks, bestBidTicks, bestAskTicks, nowNs);
+                || band.contains(instrument, side, priceTicks, bestBidTicks, bestAskTicks, nowNs);
         return inside ? RejectReason.NONE : RejectReason.PRICE_OUT_OF_BAND;
     }
 
@@ -117,25 +119,26 @@ public final class PreTradeRisk {
      * @param lots what is to work
      */
     public RejectReason checkExposure(int accountId, int instrumentId, Side side, long priceTicks, long lots) {
-        if (instruments.spreads().isSpread(instrumentId)) {
+        Instrument instrument = instruments.row(instrumentId);
+        if (instrument.isSpread()) {
             return spreads.check(accountId, instrumentId, side, priceTicks, lots);
         }
-        if (isTooDear(instrumentId, priceTicks, lots)) {
+        if (isTooDear(instrument, priceTicks, lots)) {
             return RejectReason.ORDER_VALUE_LIMIT;
         }
         long reach = clearing.reachLots(accountId, instrumentId, side, lots);
-        if (reach > limits.positionLots(accountId, instrumentId)) {
+        if (reach > limits.positionLots(accountId, instrument)) {
             return RejectReason.POSITION_LIMIT;
         }
         if (!instruments.riskArrays().exists(instrumentId)) {
             return RejectReason.NO_RISK_ARRAY;
         }
-        Currency currency = instruments.currency(instrumentId);
+        Currency currency = instrument.currency();
         long free = clearing.coverMicros(accountId, currency, instrumentId)
                 - clearing.requirementMicros(accountId, currency);
         // Most accounts have much more than any order could ask for.
-        if (!limits.isOpeningFrozen(accountId, instrumentId)
-                && clearing.isAddedAtMost(free, accountId, instrumentId, side, priceTicks, lots)) {
+        if (!limits.isOpeningFrozen(accountId, instrument)
+                && clearing.isAddedAtMost(free, accountId, instrument, side, priceTicks, lots)) {
             return limits.check(accountId, instrumentId, side, lots, false);
         }
         long added = clearing.addedRequirementMicros(accountId, instrumentId, side, priceTicks, lots);
@@ -151,7 +154,7 @@ public final class PreTradeRisk {
      */
     public RejectReason checkLinked(
             int accountId, int instrumentId, Side side, long priceTicks, long lots, long otherTicks, long otherLots) {
-        if (isTooDear(instrumentId, priceTicks, lots)) {
+        if (isTooDear(instruments.row(instrumentId), priceTicks, lots)) {
             return RejectReason.ORDER_VALUE_LIMIT;
         }
         long reach = clearing.reachLots(accountId, instrumentId, side, lots);
@@ -186,7 +189,7 @@ public final class PreTradeRisk {
         if (quoteGroup == 0 || !clearing.quotes().areCapped(accountId, quoteGroup, instrumentId)) {
             return checkExposure(accountId, instrumentId, side, priceTicks, lots);
         }
-        if (isTooDear(instrumentId, priceTicks, lots)) {
+        if (isTooDear(instruments.row(instrumentId), priceTicks, lots)) {
             return RejectReason.ORDER_VALUE_LIMIT;
         }
         long reach = clearing.reachLots(accountId, instrumentId, side, lots);
@@ -222,9 +225,9 @@ public final class PreTradeRisk {
         return spreads;
     }
 
-    private boolean isTooDear(int instrumentId, long priceTicks, long lots) {
-        long most = products.guards().maxOrderValueMicros(instruments.productId(instrumentId));
-        return most != GuardTable.NO_LIMIT && valueMicros(instrumentId, priceTicks, lots) > most;
+    private boolean isTooDear(Instrument instrument, long priceTicks, long lots) {
+        long most = instrument.product().maxOrderValueMicros();
+        return most != GuardTable.NO_LIMIT && valueMicros(instrument.id(), priceTicks, lots) > most;
     }
 
     private long valueMicros(int instrumentId, long priceTicks, long lots) {

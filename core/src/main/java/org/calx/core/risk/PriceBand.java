@@ -1,5 +1,6 @@
 package org.calx.core.risk;
 
+import org.calx.core.reference.Instrument;
 import org.calx.core.reference.InstrumentPrices;
 import org.calx.core.reference.Instruments;
 import org.calx.core.reference.Products;
@@ -23,15 +24,20 @@ final class PriceBand {
 
     /** The reference price, micros per unit. */
     long referenceMicros(int instrumentId, long bestBidTicks, long bestAskTicks, long nowNs) {
-        Spreads spreads = instruments.spreads();
-        if (spreads.isSpread(instrumentId)) {
+        return referenceMicros(instruments.row(instrumentId), bestBidTicks, bestAskTicks, nowNs);
+    }
+
+    private long referenceMicros(Instrument instrument, long bestBidTicks, long bestAskTicks, long nowNs) {
+        int instrumentId = instrument.id();
+        if (instrument.isSpread()) {
+            Spreads spreads = instruments.spreads();
             return referenceMicros(spreads.firstLeg(instrumentId), Long.MIN_VALUE, Long.MAX_VALUE, nowNs)
                     - spreads.prices(instrumentId)
                             .countedMicros(referenceMicros(
                                     spreads.secondLeg(instrumentId), Long.MIN_VALUE, Long.MAX_VALUE, nowNs));
         }
         InstrumentPrices prices = instruments.prices();
-        ProductParameters parameters = products.parameters(instruments.productId(instrumentId));
+        ProductParameters parameters = instrument.product().parameters();
         if (prices.hasFreshMark(instrumentId, nowNs, parameters.markStaleNs())) {
             return prices.markMicros(instrumentId);
         }
@@ -45,14 +51,14 @@ final class PriceBand {
     }
 
     /** Whether the price is inside the band, and one that the instrument can have at all. */
-    boolean contains(int instrumentId, Side side, long priceTicks, long bestBidTicks, long bestAskTicks, long nowNs) {
-        if (priceTicks < instruments.lowestTicks(instrumentId) || priceTicks > instruments.highestTicks(instrumentId)) {
+    boolean contains(Instrument instrument, Side side, long priceTicks, long bestBidTicks, long bestAskTicks, long nowNs) {
+        if (priceTicks < instrument.lowestTicks() || priceTicks > instrument.highestTicks()) {
             return false;
         }
-        long reference = referenceMicros(instrumentId, bestBidTicks, bestAskTicks, nowNs);
-        long tick = instruments.tickMicros(instrumentId);
+        long reference = referenceMicros(instrument, bestBidTicks, bestAskTicks, nowNs);
+        long bandTicks = instrument.product().parameters().bandTicks();
         // What limitTicks says, without its division.
-        return (side.sign() * priceTicks - bandTicks(instrumentId)) * tick <= side.sign() * reference;
+        return (side.sign() * priceTicks - bandTicks) * instrument.tickMicros() <= side.sign() * reference;
     }
 
     /** The last price inside the band on the aggressive side of the order. */

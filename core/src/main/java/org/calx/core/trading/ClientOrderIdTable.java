@@ -27,7 +27,7 @@ public final class ClientOrderIdTable {
     }
 
     /** The order that the same entry made before, {@link #NEW} or {@link #CONFLICT}. */
-    long find(OrderEntry order) {
+    long find(OrderEntry order, boolean hasRareTerms) {
         if (hasNone(order)) {
             return NEW;
         }
@@ -36,14 +36,14 @@ public final class ClientOrderIdTable {
         if (place == ClientOrderIds.NONE) {
             return NEW;
         }
-        return ids.payload(place) == payload(order) ? ids.orderId(place) : CONFLICT;
+        return ids.payload(place) == payload(order, hasRareTerms) ? ids.orderId(place) : CONFLICT;
     }
 
     /** Remembers the order that a new client order id made. */
-    void remember(OrderEntry order, long orderId) {
+    void remember(OrderEntry order, boolean hasRareTerms, long orderId) {
         if (!hasNone(order)) {
             ofAccount[order.accountId].remember(
-                    order.clientOrderIdHigh, order.clientOrderIdLow, payload(order), orderId);
+                    order.clientOrderIdHigh, order.clientOrderIdLow, payload(order, hasRareTerms), orderId);
         }
     }
 
@@ -55,7 +55,7 @@ public final class ClientOrderIdTable {
      * Digest of what the order asks for. Each field is multiplied by an odd number of its own, so that no multiplication
      * waits for another; it tells a client's mistakes and does not resist an adversary, who could fool only himself.
      */
-    private static long payload(OrderEntry order) {
+    private static long payload(OrderEntry order, boolean hasRareTerms) {
         long terms = (long) order.instrumentId << 8
                 | order.side.ordinal() << 6
                 | order.type.ordinal() << 4
@@ -67,7 +67,7 @@ public final class ClientOrderIdTable {
                 + Long.rotateLeft(order.quantityLots * 0x165667B19E3779F9L, 17)
                 + Long.rotateLeft(order.labelHigh * 0x85EBCA77C2B2AE63L, 47)
                 + Long.rotateLeft(order.labelLow * 0x27D4EB2F165667C5L, 7)
-                + (order.hasRareTerms() ? order.digestOfRareTerms() : 0);
+                + (hasRareTerms ? order.digestOfRareTerms() : 0);
         return (sum ^ sum >>> 32) * 0xC2B2AE3D27D4EB4FL;
     }
 

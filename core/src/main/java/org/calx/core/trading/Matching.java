@@ -1,5 +1,6 @@
 package org.calx.core.trading;
 
+import org.calx.model.Side;
 import org.calx.core.book.BookSide;
 import org.calx.core.book.OrderBook;
 import org.calx.core.book.Orders;
@@ -11,13 +12,14 @@ import org.calx.model.TimeInForce;
 
 /**
  * An accepted order meets the book: it trades as far as its limit goes, then what is left rests or is cancelled. The order stands in its
- * slot outside the book, reserved at its limit unless it {@link #tradesPlainly}.
+ * slot outside the book, reserved at its limit unless it crosses a book that {@link #isPlain}.
  */
 final class Matching {
     private final OrderTable table;
     private final Orders orders;
     private final OrderChecks checks;
     private final OrderRemoval removal;
+    private final TouchedOrders touched;
     private final RareAttributes attributes;
     private final LotsAtOnce lotsAtOnce;
     private final OrderQualifiers qualifiers;
@@ -49,6 +51,7 @@ final class Matching {
         this.calls = calls;
         this.checks = checks;
         this.removal = removal;
+        this.touched = touched;
         this.attributes = attributes;
         this.qualifiers = qualifiers;
         this.cuts = cuts;
@@ -82,20 +85,29 @@ final class Matching {
     }
 
     /**
-     * Whether an order that is about to be accepted trades at once, and surely with orders of its own book alone: what fills of it need not
-     * be reserved first. No is always right.
+     * Whether an order without rare terms meets the orders of its own book alone, and nothing else has a say. One that crosses them
+     * trades at once, and what fills of it need not be reserved first; one that does not has nothing to do but rest. No is always right.
      */
-    boolean tradesPlainly(OrderEntry order, long limitTicks) {
-        return !attributes.areAny()
-                && !order.hasRareTerms()
-                && !calls.areAny()
-                && !implied.areIn(order.instrumentId)
-                && order.timeInForce != TimeInForce.FILL_OR_KILL
-                && checks.crosses(order.instrumentId, order.side, limitTicks)
-                && checks.isContinuous(order.instrumentId);
+    boolean isPlain(int instrumentId) {
+        return !attributes.areAny() && !calls.areAny() && !implied.areIn(instrumentId) && checks.isContinuous(instrumentId);
     }
 
-    /** The same of an order that has just been accepted into the slot. @param isReserved false only if it {@link #tradesPlainly} */
+    /** Whether an order would trade at once in a book that {@link #isPlain}. */
+    boolean crossesPlainly(int instrumentId, Side side, long limitTicks) {
+        return table.book(instrumentId).isReached(OrderTable.bookSide(side), limitTicks);
+    }
+
+    /** Rests an order, of which all this is at hand, that does not cross such a book. */
+    void restPlainly(int slot, long orderId, int accountId, int instrumentId, Side side, long priceTicks, long lots) {
+        touched.add(accountId, instrumentId);
+        table.book(instrumentId).rest(slot, priceTicks, lots);
+        events.orderRested(orderId, accountId, instrumentId, side, priceTicks, lots);
+        if (allocations.areIn(instrumentId)) {
+            allocations.tops().rested(slot);
+        }
+    }
+
+    /** The same of an order that has just been accepted into the slot. @param isReserved false only if it {@link #crossesPlainly} */
     void enter(int slot, OrderEntry order, boolean isReserved) {
         match(slot, order.type, order.timeInForce, order.minimumLots, isReserved);
     }

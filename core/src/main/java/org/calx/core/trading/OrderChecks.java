@@ -1,5 +1,6 @@
 package org.calx.core.trading;
 
+import org.calx.core.reference.Instrument;
 import org.calx.core.book.BookSide;
 import org.calx.core.book.OrderBook;
 import org.calx.core.book.Orders;
@@ -7,7 +8,6 @@ import org.calx.core.contract.NumericBounds;
 import org.calx.core.reference.Accounts;
 import org.calx.core.reference.Instruments;
 import org.calx.core.reference.Markets;
-import org.calx.core.reference.Products;
 import org.calx.core.risk.PreTradeRisk;
 import org.calx.model.AuctionOnly;
 import org.calx.model.MarketPhase;
@@ -23,7 +23,6 @@ final class OrderChecks {
     private final TradingTables tables;
     private final OrderTable table;
     private final Markets markets;
-    private final Products products;
     private final Instruments instruments;
     private final Accounts accounts;
     private final PreTradeRisk risk;
@@ -60,18 +59,17 @@ final class OrderChecks {
         this.implied = implied;
         table = tables.orders();
         markets = tables.markets();
-        products = tables.products();
         instruments = tables.instruments();
         accounts = tables.accounts();
         risk = tables.risk();
     }
 
     /** Whether the order's fields are in range and what they name exists. */
-    RejectReason checkFields(OrderEntry order) {
+    RejectReason checkFields(OrderEntry order, boolean hasRareTerms) {
         if (order.side == null
                 || order.type == null
                 || order.timeInForce == null
-                || !order.isConsistent()
+                || !order.isConsistent(hasRareTerms)
                 || isStop(order) && !isPrice(order.triggerTicks)
                 || order.type == OrderType.LIMIT && !isPrice(order.priceTicks)) {
             return RejectReason.INVALID_PARAMETER;
@@ -83,18 +81,18 @@ final class OrderChecks {
     }
 
     /** Whether an order whose {@link #checkFields} passed may work. Changes nothing. */
-    RejectReason check(OrderEntry order, boolean clientOrderIdTaken, long nowNs) {
+    RejectReason check(OrderEntry order, boolean hasRareTerms, boolean clientOrderIdTaken, long nowNs) {
         if (killSwitches.isPulled(order.accountId)) {
             return RejectReason.KILL_SWITCH;
         }
         RejectReason reason = checkTrading(order.instrumentId);
-        if (reason == RejectReason.NONE && order.hasRareTerms()) {
+        if (reason == RejectReason.NONE && hasRareTerms) {
             reason = attributes.check(order, nowNs);
         }
         if (reason == RejectReason.NONE) {
             reason = checkTerms(order, nowNs);
         }
-        if (reason == RejectReason.NONE && !Brackets.areInRange(instruments, order)) {
+        if (reason == RejectReason.NONE && hasRareTerms && !Brackets.areInRange(instruments, order)) {
             reason = RejectReason.PRICE_OUT_OF_BAND;
         }
         if (reason == RejectReason.NONE && !isStop(order)) {
@@ -156,13 +154,14 @@ final class OrderChecks {
 
     /** Whether the instrument trades at present. */
     RejectReason checkTrading(int instrumentId) {
-        if (instruments.isExpired(instrumentId)) {
+        Instrument instrument = instruments.row(instrumentId);
+        if (instrument.isExpired()) {
             return RejectReason.INSTRUMENT_EXPIRED;
         }
-        int marketId = tables.marketOf(instrumentId);
+        int marketId = instrument.marketId();
         boolean isOver =
-                markets.businessDay(marketId) > instruments.spec(instrumentId).lastTradingDay();
-        if (isOver || products.parameters(instruments.productId(instrumentId)) == null) {
+                markets.businessDay(marketId) > instrument.lastTradingDay();
+        if (isOver || instrument.product().parameters() == null) {
             return RejectReason.INSTRUMENT_NOT_TRADING;
         }
         return switch (markets.phase(marketId)) {
@@ -274,7 +273,7 @@ final class OrderChecks {
      */
     RejectReason checkAmendment(int slot, long priceTicks, long quantityLots, boolean postOnly, long nowNs) {
         Orders orders = table.orders();
-        if (hasStopAt(slot, priceTicks) || !Brackets.allow(table, slot, priceTicks)) {
+        if (attributes.areAny() && (hasStopAt(slot, priceTicks) || !Brackets.allow(table, slot, priceTicks))) {
             return RejectReason.INVALID_PARAMETER;
         }
         if (killSwitches.isPulled(orders.accountId(slot))) {

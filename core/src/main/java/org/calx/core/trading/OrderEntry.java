@@ -153,7 +153,11 @@ public final class OrderEntry {
      * once; only what may rest can hide lots or end at a date, and only a limit order that makes no conditions can be cancelled with its
      * quote group between two fills.
      */
-    boolean isConsistent() {
+    boolean isConsistent(boolean hasRareTerms) {
+        return StopPrices.fits(this) && Exits.fits(this) && (!hasRareTerms || areRareTermsConsistent());
+    }
+
+    private boolean areRareTermsConsistent() {
         boolean isStop = triggerTicks != NO_TRIGGER;
         boolean isMinimum = minimumLots > 0 && minimumLots <= quantityLots && !isStop && !postOnly;
         boolean isDisplay =
@@ -163,8 +167,6 @@ public final class OrderEntry {
                 type == OrderType.LIMIT && timeInForce.mayRest() && !isStop && (minimumLots | linkedOrderId) == 0;
         return !(isStop && postOnly)
                 && BookPrices.fits(this)
-                && StopPrices.fits(this)
-                && Exits.fits(this)
                 && AuctionOrders.fits(this)
                 && Brackets.fits(this)
                 && (quoteGroup == 0 || isQuote)

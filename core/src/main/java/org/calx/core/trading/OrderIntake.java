@@ -1,5 +1,7 @@
 package org.calx.core.trading;
 
+import org.calx.model.TimeInForce;
+import org.calx.model.OrderType;
 import org.calx.core.book.Orders;
 import org.calx.core.clearing.Clearing;
 import org.calx.core.event.ExchangeEvents;
@@ -55,15 +57,16 @@ public final class OrderIntake {
 
     /** Takes an order in and matches it, or says why not. */
     public RejectReason enter(int senderId, OrderEntry order, long nowNs) {
-        RejectReason reason = checks.checkFields(order);
-        long known = reason == RejectReason.NONE ? clientOrderIds.find(order) : ClientOrderIdTable.NEW;
+        boolean hasRareTerms = order.hasRareTerms();
+        RejectReason reason = checks.checkFields(order, hasRareTerms);
+        long known = reason == RejectReason.NONE ? clientOrderIds.find(order, hasRareTerms) : ClientOrderIdTable.NEW;
         isRepeated = known > 0;
         orderId = isRepeated ? known : 0;
         if (isRepeated) {
             return RejectReason.NONE;
         }
         if (reason == RejectReason.NONE) {
-            reason = checks.check(order, known == ClientOrderIdTable.CONFLICT, nowNs);
+            reason = checks.check(order, hasRareTerms, known == ClientOrderIdTable.CONFLICT, nowNs);
         }
         if (reason == RejectReason.NONE) {
             reason = sessions.admit(senderId, order);
@@ -75,14 +78,23 @@ public final class OrderIntake {
             tellRefusal(order, reason, nowNs);
             return reason;
         }
+        work(order, hasRareTerms, nowNs);
+        return RejectReason.NONE;
+    }
+
+    /** Accepts an order that has been checked, and lets it meet the book. */
+    private void work(OrderEntry order, boolean hasRareTerms, long nowNs) {
         long limitTicks = checks.limitTicks(order, nowNs);
-        boolean isReserved = !matching.tradesPlainly(order, limitTicks);
-        int slot = accept(order, limitTicks, isReserved, nowNs);
+        boolean isPlain = !hasRareTerms && matching.isPlain(order.instrumentId);
+        boolean crosses = isPlain && matching.crossesPlainly(order.instrumentId, order.side, limitTicks);
+        boolean isReserved = !crosses || order.timeInForce == TimeInForce.FILL_OR_KILL;
+        int slot = accept(order, hasRareTerms, limitTicks, isReserved, nowNs);
         orderId = orders.orderId(slot);
-        if (!orders.isResting(slot)) {
+        if (isPlain && !crosses && order.type == OrderType.LIMIT && order.timeInForce.mayRest()) {
+            matching.restPlainly(slot, orderId, order.accountId, order.instrumentId, order.side, limitTicks, order.quantityLots);
+        } else if (!orders.isResting(slot)) {
             matching.enter(slot, order, isReserved);
         }
-        return RejectReason.NONE;
     }
 
     private void tellRefusal(OrderEntry order, RejectReason reason, long nowNs) {
@@ -102,13 +114,13 @@ public final class OrderIntake {
 
     /** Takes an order in that has been checked; it has not met the book yet. @return its slot */
     int accept(OrderEntry order, long nowNs) {
-        return accept(order, checks.limitTicks(order, nowNs), true, nowNs);
+        return accept(order, order.hasRareTerms(), checks.limitTicks(order, nowNs), true, nowNs);
     }
 
-    private int accept(OrderEntry order, long limitTicks, boolean isReserved, long nowNs) {
+    private int accept(OrderEntry order, boolean hasRareTerms, long limitTicks, boolean isReserved, long nowNs) {
         int slot = table.add(order, limitTicks, nowNs);
         long acceptedId = orders.orderId(slot);
-        clientOrderIds.remember(order, acceptedId);
+        clientOrderIds.remember(order, hasRareTerms, acceptedId);
         if (isReserved) {
             clearing.reserve(order.accountId, order.instrumentId, order.side, limitTicks, order.quantityLots);
         } else {
@@ -128,7 +140,7 @@ public final class OrderIntake {
                 order.clientOrderIdLow,
                 order.labelHigh,
                 order.labelLow);
-        if (order.hasRareTerms()) {
+        if (hasRareTerms) {
             attributes.accept(slot, order);
         }
         return slot;

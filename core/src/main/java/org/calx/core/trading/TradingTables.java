@@ -25,6 +25,6 @@ public record TradingTables(
 
     /** The market that the instrument follows. */
     public int marketOf(int instrumentId) {
-        return products.spec(instruments.productId(instrumentId)).marketId();
+        return instruments.row(instrumentId).marketId();
     }
 }

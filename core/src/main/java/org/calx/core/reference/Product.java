@@ -1,0 +1,58 @@
+package org.calx.core.reference;
+
+import org.calx.margin.ProductCharges;
+import org.calx.model.MarginPolicy;
+import org.calx.model.ProductParameters;
+import org.calx.model.ProductSpec;
+import org.calx.model.RiskRules;
+
+/** A row of {@link Products}, as an order reads it through its {@link Instrument}; one that is not defined has no spec. */
+public final class Product {
+    ProductSpec spec;
+    ProductParameters parameters;
+    RiskRules rules;
+    boolean ownRules;
+    MarginPolicy policy;
+    ProductCharges charges;
+    long highestFeeMicrosPerLot;
+    long maxOrderValueMicros = GuardTable.NO_LIMIT;
+    boolean boxed;
+    boolean chargesReach;
+
+    Product() {}
+
+    /** Its parameters, or null before they are first set. */
+    public ProductParameters parameters() {
+        return parameters;
+    }
+
+    /** Its rules: the defaults before they are first set. */
+    public RiskRules rules() {
+        return rules;
+    }
+
+    /** What it charges beyond scanning risk; null before its parameters are first set. */
+    public ProductCharges charges() {
+        return charges;
+    }
+
+    /** {@link ProductParameters#highestFeeMicrosPerLot} of its parameters. */
+    public long highestFeeMicrosPerLot() {
+        return highestFeeMicrosPerLot;
+    }
+
+    /** Most that an order may be worth, or {@link GuardTable#NO_LIMIT}. */
+    public long maxOrderValueMicros() {
+        return maxOrderValueMicros;
+    }
+
+    /** {@link SpreadTables#isBoxed}. */
+    public boolean isBoxed() {
+        return boxed;
+    }
+
+    /** {@link ProductCharges#chargesReach} of its charges. */
+    public boolean chargesReach() {
+        return chargesReach;
+    }
+}
