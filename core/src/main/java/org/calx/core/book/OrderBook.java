@@ -94,12 +94,6 @@ public interface OrderBook extends PriceQueues {
         return bestBidTicks() >= bestAskTicks();
     }
 
-    /** Whether an incoming order of this side and limit would meet one that rests. */
-    default boolean isReached(int side, long limitPriceTicks) {
-        // The complement turns the order of prices round for a sell.
-        return (limitPriceTicks ^ -side) >= (bestTicks(BookSide.opposite(side)) ^ -side);
-    }
-
     /** Lots at the best price of a side; 0 when it is empty. */
     default long bestLots(int side) {
         return lotsAt(side, bestTicks(side));

@@ -36,7 +36,8 @@ public final class Orders {
     /** Largest id of an account or an instrument. */
     public static final int MAX_ID = (1 << 17) - 1;
 
-    // What a book reads, two orders a cache line where an array and its header of two words begin with one, as large ones do.
+    // What a book reads, two orders a cache line where an array and its header of two words begin with one, as large
+    // ones do.
     private static final int STRIDE_BITS = 2;
     private static final int ID = 2;
     private static final int PRICE = 3;
@@ -63,7 +64,7 @@ public final class Orders {
     private final long[] fields;
     private final long[] terms;
     private final Queues queues;
-    private final AccountLists accounts;
+    private final Rings rings;
     private final FreeSlots free;
     private int size;
 
@@ -84,8 +85,8 @@ public final class Orders {
         fields = new long[(capacity << STRIDE_BITS) + ID];
         terms = new long[capacity * TERMS];
         Arrays.fill(fields, FREE_ID);
-        queues = new Queues(capacity);
-        accounts = new AccountLists(capacity, accountCapacity);
+        queues = new Queues(capacity, accountCapacity);
+        rings = queues.rings();
         free = new FreeSlots(capacity);
     }
 
@@ -114,7 +115,7 @@ public final class Orders {
         if (slot != NONE) {
             long orderId = orderId(orderSequence, slot);
             write(slot, orderId, accountId, instrumentId, side, priceTicks, quantityLots, quantityLots);
-            accounts.append(accountId, slot);
+            rings.append(rings.head(accountId), Rings.ofAccount(slot));
         }
         return slot;
     }
@@ -168,7 +169,7 @@ public final class Orders {
 
     /** Puts a restored order at the end of its account's list. */
     public void linkToAccount(int slot) {
-        accounts.append(accountId(slot), slot);
+        rings.append(rings.head(accountId(slot)), Rings.ofAccount(slot));
     }
 
     /** The lowest slot from this one on that has a live order, or {@link #NONE}. */
@@ -186,7 +187,7 @@ public final class Orders {
         if (fields[at + ID] == FREE_ID || isResting(slot)) {
             throw new IllegalStateException("slot " + slot + " is free or its order still rests");
         }
-        accounts.remove(slot);
+        rings.remove(Rings.ofAccount(slot));
         fields[at + ID] = FREE_ID;
         free.give(slot);
         size--;
@@ -266,12 +267,12 @@ public final class Orders {
 
     /** Slot of the account's oldest live order, or {@link #NONE}. */
     public int firstOfAccount(int accountId) {
-        return accounts.first(accountId);
+        return rings.slotAfter(rings.head(accountId));
     }
 
     /** Slot of the same account's next younger live order, or {@link #NONE}. Ask before releasing {@code slot}. */
     public int nextOfAccount(int slot) {
-        return accounts.next(slot);
+        return rings.slotAfter(Rings.ofAccount(slot));
     }
 
     /**

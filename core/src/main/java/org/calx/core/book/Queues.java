@@ -3,11 +3,7 @@ package org.calx.core.book;
 import java.util.Arrays;
 
 /**
- * The queues of all ladder books over one pool of orders: pages of sixty-four price levels, and the links through them.
- *
- * <p>A queue is a ring: its level and its orders are nodes of one array of links, the orders first. A node is known by where
- * its two links stand, to the next and to the previous one. The ring of an empty level is the level alone. So linking and unlinking
- * take no decision, and branches that no processor can foresee, first or last, alone or not, do not exist.
+ * The queues of all ladder books over one pool of orders: pages of sixty-four price levels, each the head of one of the {@link Rings}.
  */
 final class Queues {
 
@@ -17,34 +13,34 @@ final class Queues {
     /** Orders of the pool for each page there is to begin with; growth copies the links, so it should be rare. */
     private static final int ORDERS_PER_PAGE = 1024;
 
-    private static final int PREVIOUS = 1;
+    private final Rings rings;
 
-    /** The node of level 0. */
+    /** The number of level 0 among the heads of the rings. */
     private final int firstLevel;
 
-    private int[] links;
     private long[] lots;
     private long[] bitmaps;
     private int[] freePages;
     private int freeCount;
 
-    Queues(int capacity) {
-        firstLevel = capacity << 1;
+    /** @param otherHeads how many heads of the rings, the first ones, are not levels */
+    Queues(int capacity, int otherHeads) {
         int pages = Math.max(LEAST_PAGES, capacity / ORDERS_PER_PAGE);
-        links = new int[head(pages << PAGE_BITS)];
+        firstLevel = otherHeads;
+        rings = new Rings(capacity, firstLevel + (pages << PAGE_BITS));
         lots = new long[pages << PAGE_BITS];
         bitmaps = new long[pages];
         freePages = new int[pages];
         addFreePages(0, pages);
     }
 
+    Rings rings() {
+        return rings;
+    }
+
     private void addFreePages(int from, int to) {
         for (int page = to - 1; page >= from; page--) {
             freePages[freeCount++] = page;
-        }
-        for (int node = head(from << PAGE_BITS); node < head(to << PAGE_BITS); node += 2) {
-            links[node] = node;
-            links[node + PREVIOUS] = node;
         }
     }
 
@@ -56,7 +52,7 @@ final class Queues {
             if (grown == old) {
                 throw new IllegalStateException("all " + old + " pages of prices are in use");
             }
-            links = Arrays.copyOf(links, head(grown << PAGE_BITS));
+            rings.grow(firstLevel + (grown << PAGE_BITS));
             lots = Arrays.copyOf(lots, grown << PAGE_BITS);
             bitmaps = Arrays.copyOf(bitmaps, grown);
             freePages = Arrays.copyOf(freePages, grown);
@@ -81,37 +77,24 @@ final class Queues {
 
     /** Slot at the front of a level that holds orders. */
     int first(int level) {
-        return links[head(level)] >> 1;
+        return rings.slotAfter(head(level));
     }
 
     /** Slot behind this one, or {@link Orders#NONE}. */
     int next(int slot) {
-        int node = links[slot << 1];
-        return node < firstLevel ? node >> 1 : Orders.NONE;
+        return rings.slotAfter(Rings.inQueue(slot));
     }
 
     void append(int level, int slot, long orderLots) {
         lots[level] += orderLots;
         bitmaps[level >> PAGE_BITS] |= 1L << level;
-        int node = slot << 1;
-        int head = head(level);
-        int last = links[head + PREVIOUS];
-        links[head + PREVIOUS] = node;
-        links[last] = node;
-        links[node] = head;
-        links[node + PREVIOUS] = last;
+        rings.append(head(level), Rings.inQueue(slot));
     }
 
     /** Unlinks an order and returns the bitmap of the page as it is then. */
     long remove(int level, int slot, long orderLots) {
         lots[level] -= orderLots;
-        int next = links[slot << 1];
-        int previous = links[(slot << 1) + PREVIOUS];
-        links[previous] = next;
-        links[next + PREVIOUS] = previous;
-        // 1 when both neighbours are the level itself: no branch.
-        long isEmpty = (next ^ previous) - 1L >>> 63;
-        return bitmaps[level >> PAGE_BITS] ^= isEmpty << level;
+        return bitmaps[level >> PAGE_BITS] ^= rings.remove(Rings.inQueue(slot)) << level;
     }
 
     void reduce(int level, long byLots) {
@@ -119,6 +102,6 @@ final class Queues {
     }
 
     private int head(int level) {
-        return firstLevel + (level << 1);
+        return rings.head(firstLevel + level);
     }
 }

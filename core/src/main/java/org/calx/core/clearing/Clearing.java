@@ -1,6 +1,5 @@
 package org.calx.core.clearing;
 
-import org.calx.core.reference.Instrument;
 import java.util.function.ObjIntConsumer;
 import org.calx.core.event.ExchangeEvents;
 import org.calx.core.ledger.HouseAccount;
@@ -16,6 +15,7 @@ import org.calx.core.margin.SpreadOrders;
 import org.calx.core.margin.WorkingOrders;
 import org.calx.core.position.Positions;
 import org.calx.core.reference.Accounts;
+import org.calx.core.reference.Instrument;
 import org.calx.core.reference.Instruments;
 import org.calx.core.reference.Products;
 import org.calx.model.Currency;
@@ -351,7 +351,8 @@ public final class Clearing {
     }
 
     /** Whether the order surely raises it by no more than this, found without counting it; no says nothing. */
-    public boolean isAddedAtMost(long micros, int accountId, Instrument instrument, Side side, long priceTicks, long lots) {
+    public boolean isAddedAtMost(
+            long micros, int accountId, Instrument instrument, Side side, long priceTicks, long lots) {
         return margins.isAddedAtMost(micros, accountId, instrument, side, priceTicks, lots);
     }
 

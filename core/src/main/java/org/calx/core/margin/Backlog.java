@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import org.calx.core.position.Positions;
+import org.calx.core.reference.Instrument;
 import org.calx.core.reference.Instruments;
 import org.calx.core.snapshot.AmountRows;
 import org.calx.core.snapshot.SnapshotReader;
@@ -183,15 +184,14 @@ public final class Backlog {
         Rating rating = rates.rating(summed);
         long sum = 0;
         for (int at = table.rows().firstPosition(row); at != Positions.NONE; at = positions.nextOfMargin(at)) {
-            int instrumentId = positions.instrumentId(at);
+            Instrument instrument = instruments.row(positions.instrumentId(at));
             long lots = positions.lots(at);
-            table.sumPosition(row, rates.losses(), instruments.riskArrays().offset(instrumentId, rating), lots);
-            if (instruments.isSpecial(instrumentId)) {
+            table.sumPosition(row, rates.losses(), instruments.riskArrays().offset(instrument.id(), rating), lots);
+            if (instrument.isSpecial()) {
                 table.policies().addPosition(at, lots);
             }
-            if (!instruments.isPremiumStyle(instrumentId)) {
-                long price = instruments.prices().valuationMicros(instrumentId);
-                sum += rates.valueMicros(instrumentId, lots, price) - positions.openValueMicros(at);
+            if (!instrument.isPremiumStyle()) {
+                sum += instrument.valueMicros(lots, instrument.valuationMicros()) - positions.openValueMicros(at);
             }
             units++;
         }

@@ -1,7 +1,7 @@
 package org.calx.core.margin;
 
-import org.calx.core.reference.Instrument;
 import org.calx.core.reference.Accounts;
+import org.calx.core.reference.Instrument;
 import org.calx.core.reference.Instruments;
 import org.calx.core.reference.Products;
 import org.calx.core.reference.Spreads;
@@ -67,11 +67,11 @@ public final class ContractRates {
         return lossAtOnceMicros(instruments.row(instrumentId), sign, priceTicks);
     }
 
-    long lossAtOnceMicros(Instrument instrument, int sign, long priceTicks) {
+    static long lossAtOnceMicros(Instrument instrument, int sign, long priceTicks) {
         return ScanningRisk.lossAtOnceMicros(
                 sign,
                 priceTicks * instrument.tickMicros(),
-                instruments.prices().fillReferenceMicros(instrument.id()),
+                instrument.fillReferenceMicros(),
                 instrument.unitsPerLot(),
                 instrument.product().highestFeeMicrosPerLot());
     }

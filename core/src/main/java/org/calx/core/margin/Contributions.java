@@ -1,7 +1,7 @@
 package org.calx.core.margin;
 
-import org.calx.core.reference.Instrument;
 import org.calx.core.position.Positions;
+import org.calx.core.reference.Instrument;
 import org.calx.core.reference.Instruments;
 import org.calx.core.reference.Spreads;
 import org.calx.model.Side;
@@ -29,7 +29,7 @@ final class Contributions {
 
     /** The same where margin row and instrument are at hand. */
     void addOrder(MarginRow margin, int row, Instrument instrument, Side side, long priceTicks, long lots) {
-        long lossAtOnce = rates.lossAtOnceMicros(instrument, side.sign(), priceTicks);
+        long lossAtOnce = ContractRates.lossAtOnceMicros(instrument, side.sign(), priceTicks);
         int offset = rates.arrayOffset(margin.accountId, instrument.id());
         if (instrument.isSpecial()) {
             table.policies().addOrder(row, side.sign(), lossAtOnce, lots);

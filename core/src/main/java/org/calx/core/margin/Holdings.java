@@ -1,7 +1,7 @@
 package org.calx.core.margin;
 
-import org.calx.core.reference.Instrument;
 import org.calx.core.position.Positions;
+import org.calx.core.reference.Instrument;
 import org.calx.core.reference.Instruments;
 import org.calx.model.Side;
 
@@ -115,7 +115,7 @@ public final class Holdings {
 
     private void addUnrealised(MarginRow margin, Instrument instrument, long lots, long valueMicros) {
         if (!instrument.isPremiumStyle()) {
-            long worth = instrument.valueMicros(lots, instruments.prices().valuationMicros(instrument.id()));
+            long worth = instrument.valueMicros(lots, instrument.valuationMicros());
             totals.addUnrealised(margin.accountId, margin.currency, worth - valueMicros);
         }
     }

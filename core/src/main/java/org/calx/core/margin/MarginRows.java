@@ -3,7 +3,6 @@ package org.calx.core.margin;
 import org.calx.core.position.Positions;
 import org.calx.core.reference.Products;
 import org.calx.core.reference.Rows;
-import org.calx.model.Currency;
 
 /**
  * Which account and product each row of {@link MarginTable} belongs to, and the rows of {@link Positions} that count in it. A row

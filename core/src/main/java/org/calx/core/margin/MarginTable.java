@@ -5,7 +5,6 @@ import org.calx.core.position.Positions;
 import org.calx.core.reference.Accounts;
 import org.calx.core.reference.Instruments;
 import org.calx.core.reference.Products;
-import org.calx.core.reference.Rows;
 import org.calx.margin.ProductCharges;
 import org.calx.margin.ScanningRisk;
 import org.calx.model.Currency;
@@ -361,8 +360,7 @@ final class MarginTable {
         boolean free = charges.calendarMicros() == 0;
         return free
                 ? 0
-                : charges.calendarMicros(
-                        reaches.mostSpreadsWith(rows.get(row), oldLow, oldHigh, newLow, newHigh));
+                : charges.calendarMicros(reaches.mostSpreadsWith(rows.get(row), oldLow, oldHigh, newLow, newHigh));
     }
 
     /** The concentration add-on with it. */

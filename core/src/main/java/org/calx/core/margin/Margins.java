@@ -1,10 +1,10 @@
 package org.calx.core.margin;
 
-import org.calx.core.reference.Instrument;
 import java.util.function.ObjIntConsumer;
 import org.calx.core.event.ExchangeEvents;
 import org.calx.core.position.Positions;
 import org.calx.core.reference.Accounts;
+import org.calx.core.reference.Instrument;
 import org.calx.core.reference.Instruments;
 import org.calx.core.reference.Products;
 import org.calx.core.snapshot.SnapshotReader;
@@ -141,7 +141,8 @@ public final class Margins {
     }
 
     /** Whether one more order surely raises it by no more than this; no says nothing. Needs no look at the account's positions. */
-    public boolean isAddedAtMost(long micros, int accountId, Instrument instrument, Side side, long priceTicks, long lots) {
+    public boolean isAddedAtMost(
+            long micros, int accountId, Instrument instrument, Side side, long priceTicks, long lots) {
         table.forgetPreview();
         return requirements.isAddedAtMost(micros, accountId, instrument, side, priceTicks, lots);
     }

@@ -79,7 +79,8 @@ final class OptionMargins {
         long newHigh = positions.high(position);
         long[] shorts = isCall(instrumentId) ? shortCalls : shortPuts;
         shorts[row] += Math.max(0, -newLow) - Math.max(0, -oldLow);
-        table.moveReach(table.rows().get(row),
+        table.moveReach(
+                table.rows().get(row),
                 instruments.bucket(instrumentId),
                 deltas.low(instrumentId, oldLow, oldHigh),
                 deltas.high(instrumentId, oldLow, oldHigh),

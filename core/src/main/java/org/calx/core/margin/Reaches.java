@@ -1,7 +1,6 @@
 package org.calx.core.margin;
 
 import org.calx.core.position.Positions;
-import org.calx.core.reference.Rows;
 import org.calx.margin.CalendarCharge;
 
 /**

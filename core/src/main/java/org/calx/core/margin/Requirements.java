@@ -1,9 +1,9 @@
 package org.calx.core.margin;
 
-import org.calx.core.reference.Product;
-import org.calx.core.reference.Instrument;
 import org.calx.core.position.Positions;
+import org.calx.core.reference.Instrument;
 import org.calx.core.reference.Instruments;
+import org.calx.core.reference.Product;
 import org.calx.core.reference.Products;
 import org.calx.margin.CreditSpreads;
 import org.calx.margin.ProductCharges;
@@ -98,7 +98,7 @@ final class Requirements {
             return false;
         }
         int offset = rates.arrayOffset(accountId, instrument.id());
-        long atOnce = rates.lossAtOnceMicros(instrument, side.sign(), priceTicks);
+        long atOnce = ContractRates.lossAtOnceMicros(instrument, side.sign(), priceTicks);
         long worst = Math.max(0, atOnce + instruments.riskArrays().worstMicros(offset, side.sign()));
         return lots * (worst + product.charges().calendarMicros()) <= micros;
     }

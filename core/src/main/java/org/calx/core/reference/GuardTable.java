@@ -62,7 +62,8 @@ public final class GuardTable {
     public void set(MarketGuards checked) {
         int id = checked.productId();
         guards[id] = checked.equals(MarketGuards.none(id)) ? null : checked;
-        products.row(id).maxOrderValueMicros = checked.maxOrderValueMicros() == 0 ? NO_LIMIT : checked.maxOrderValueMicros();
+        products.row(id).maxOrderValueMicros =
+                checked.maxOrderValueMicros() == 0 ? NO_LIMIT : checked.maxOrderValueMicros();
     }
 
     /** Whether the product has any. */

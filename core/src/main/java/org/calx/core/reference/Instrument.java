@@ -12,6 +12,7 @@ import org.calx.model.OptionType;
 public final class Instrument {
     int id;
     Product product;
+    InstrumentPrices.Row prices;
     int marketId;
     InstrumentSpec spec;
     ContractKind kind;
@@ -100,6 +101,26 @@ public final class Instrument {
     /** The last business date on which it trades, days since 1970-01-01. */
     public int lastTradingDay() {
         return lastTradingDay;
+    }
+
+    /** {@link InstrumentPrices#valuationMicros}. */
+    public long valuationMicros() {
+        return prices.valuation;
+    }
+
+    /** What a fill's price is compared with: the valuation price; of an option 0, because its whole price is paid at once. */
+    public long fillReferenceMicros() {
+        return prices.fillReference;
+    }
+
+    /** Whether its mark is no older than its product's parameters allow. */
+    public boolean hasFreshMark(long nowNs) {
+        return prices.hasFreshMark(nowNs, product.parameters.markStaleNs());
+    }
+
+    /** {@link InstrumentPrices#markMicros}. */
+    public long markMicros() {
+        return prices.mark;
     }
 
     /** Value of signed lots at a price in micros per unit. */

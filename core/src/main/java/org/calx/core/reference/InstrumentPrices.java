@@ -12,7 +12,7 @@ import org.calx.model.SettlementTier;
  */
 public final class InstrumentPrices {
     /** The prices of one instrument. */
-    private static final class Row {
+    static final class Row {
         long valuation;
         long fillReference;
         boolean premiumPaid;
@@ -25,6 +25,10 @@ public final class InstrumentPrices {
         int fixingCount;
         long closingLots;
         long closingTicksLots;
+
+        boolean hasFreshMark(long nowNs, long staleNs) {
+            return marked && nowNs - markSetNs <= staleNs;
+        }
     }
 
     /** The settlement day of an instrument that was never settled. */
@@ -36,6 +40,11 @@ public final class InstrumentPrices {
 
     InstrumentPrices(int maxInstruments) {
         rows = Rows.grown(new Row[0], maxInstruments + 1, Row::new);
+    }
+
+    /** The instrument's row, which stays the same object. */
+    Row row(int instrumentId) {
+        return rows[instrumentId];
     }
 
     void begin(int instrumentId, long referencePriceMicros, boolean isPremiumPaid) {
@@ -57,11 +66,6 @@ public final class InstrumentPrices {
         rows[instrumentId].fillReference = rows[instrumentId].premiumPaid ? 0 : priceMicros;
     }
 
-    /** What a fill's price is compared with: the valuation price; of an option 0, because its whole price is paid at once. */
-    public long fillReferenceMicros(int instrumentId) {
-        return rows[instrumentId].fillReference;
-    }
-
     /** The last mark; meaningful only if {@link #hasFreshMark} or {@link #hasMark}. */
     public long markMicros(int instrumentId) {
         return rows[instrumentId].mark;
@@ -79,7 +83,7 @@ public final class InstrumentPrices {
 
     /** Whether the mark is no older than {@code staleNs} of log time. */
     public boolean hasFreshMark(int instrumentId, long nowNs, long staleNs) {
-        return rows[instrumentId].marked && nowNs - rows[instrumentId].markSetNs <= staleNs;
+        return rows[instrumentId].hasFreshMark(nowNs, staleNs);
     }
 
     /** Records a mark and the log time at which it was set. */

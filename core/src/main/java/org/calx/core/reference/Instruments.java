@@ -67,6 +67,7 @@ public final class Instruments implements ListedContracts {
         int id = checked.instrumentId();
         ProductSpec product = products.spec(checked.productId());
         rows[id].id = id;
+        rows[id].prices = prices.row(id);
         rows[id].spec = checked;
         rows[id].product = products.row(checked.productId());
         rows[id].marketId = product.marketId();

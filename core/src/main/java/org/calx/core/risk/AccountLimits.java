@@ -1,11 +1,10 @@
 package org.calx.core.risk;
 
-import org.calx.core.reference.Instrument;
 import org.calx.core.clearing.Clearing;
 import org.calx.core.reference.Accounts;
+import org.calx.core.reference.Instrument;
 import org.calx.core.reference.Instruments;
 import org.calx.core.reference.Markets;
-import org.calx.core.reference.Products;
 import org.calx.model.AccountRisk;
 import org.calx.model.Currency;
 import org.calx.model.RejectReason;
@@ -18,14 +17,12 @@ import org.calx.model.Side;
  */
 final class AccountLimits {
     private final Markets markets;
-    private final Products products;
     private final Instruments instruments;
     private final Accounts accounts;
     private final Clearing clearing;
 
-    AccountLimits(Markets markets, Products products, Instruments instruments, Accounts accounts, Clearing clearing) {
+    AccountLimits(Markets markets, Instruments instruments, Accounts accounts, Clearing clearing) {
         this.markets = markets;
-        this.products = products;
         this.instruments = instruments;
         this.accounts = accounts;
         this.clearing = clearing;
@@ -33,13 +30,13 @@ final class AccountLimits {
 
     /** The largest long or short position in the instrument that the account's orders may reach. */
     long positionLots(int accountId, int instrumentId) {
-        return positionLots(accountId, instruments.row(instrumentId));
+        return positionLots(accounts.risk(accountId), instruments.row(instrumentId));
     }
 
-    long positionLots(int accountId, Instrument instrument) {
+    long positionLots(AccountRisk risk, Instrument instrument) {
         long lots = instrument.product().parameters().positionLimitLots();
         RiskRules rules = instrument.product().rules();
-        if (accounts.risk(accountId).small()) {
+        if (risk.small()) {
             lots = Math.min(lots, rules.smallAccountLimitLots());
         }
         if (rules.spotMonthDays() > 0 && isSpotMonth(instrument, rules.spotMonthDays())) {
@@ -53,19 +50,18 @@ final class AccountLimits {
     }
 
     /** Whether the account may open nothing now: then it counts whether an order does. */
-    boolean isOpeningFrozen(int accountId, Instrument instrument) {
-        return instrument.product().rules().frozenLossBps() != 0 && hasLostTooMuch(accountId, instrument.id())
-                || isDrawnDown(accountId, instrument.id());
+    boolean isOpeningFrozen(AccountRisk risk, Instrument instrument) {
+        return hasLostTooMuch(risk.accountId(), instrument) || isDrawnDown(risk, instrument.id());
     }
 
-    private boolean hasLostTooMuch(int accountId, int instrumentId) {
-        long floating = clearing.floatingMicros(accountId, currency(instrumentId));
-        return floating < 0 && -floating > frozenLossMicros(accountId, instrumentId);
+    private boolean hasLostTooMuch(int accountId, Instrument instrument) {
+        // The limit is never below zero, and whether an account has lost at all is a branch that cannot be foreseen.
+        return -clearing.floatingMicros(accountId, instrument.currency()) > frozenLossMicros(accountId, instrument);
     }
 
-    private boolean isDrawnDown(int accountId, int instrumentId) {
-        return accounts.risk(accountId).drawdownBps() != 0
-                && equity(accountId, instrumentId) < floorMicros(accountId, instrumentId);
+    private boolean isDrawnDown(AccountRisk risk, int instrumentId) {
+        return risk.drawdownBps() != 0
+                && equity(risk.accountId(), instrumentId) < floorMicros(risk.accountId(), instrumentId);
     }
 
     /**
@@ -88,10 +84,10 @@ final class AccountLimits {
         if (risk.maxOrderLots() != 0 && lots > risk.maxOrderLots()) {
             return RejectReason.ACCOUNT_ORDER_LIMIT;
         }
-        if (opens && hasLostTooMuch(accountId, instrumentId)) {
+        if (opens && hasLostTooMuch(accountId, instruments.row(instrumentId))) {
             return RejectReason.FLOATING_LOSS;
         }
-        if (opens && isDrawnDown(accountId, instrumentId)) {
+        if (opens && isDrawnDown(risk, instrumentId)) {
             return RejectReason.DRAWDOWN;
         }
         boolean tooMuch = risk.leverage() != 0
@@ -114,7 +110,7 @@ final class AccountLimits {
     long available(RejectReason limit, int accountId, int instrumentId) {
         return switch (limit) {
             case ACCOUNT_ORDER_LIMIT -> accounts.risk(accountId).maxOrderLots();
-            case FLOATING_LOSS -> frozenLossMicros(accountId, instrumentId);
+            case FLOATING_LOSS -> frozenLossMicros(accountId, instruments.row(instrumentId));
             case DRAWDOWN -> equity(accountId, instrumentId);
             case LEVERAGE_LIMIT -> leveragedMicros(accountId, instrumentId);
             default -> throw new IllegalArgumentException("no limit of an account: " + limit);
@@ -126,9 +122,11 @@ final class AccountLimits {
     }
 
     /** The floating loss at which opening is frozen; without a limit the largest number. */
-    private long frozenLossMicros(int accountId, int instrumentId) {
-        int bps = products.riskRules(instruments.productId(instrumentId)).frozenLossBps();
-        return bps == 0 ? Long.MAX_VALUE : share(Math.max(0, equity(accountId, instrumentId)), bps);
+    private long frozenLossMicros(int accountId, Instrument instrument) {
+        int bps = instrument.product().rules().frozenLossBps();
+        return bps == 0
+                ? Long.MAX_VALUE
+                : share(Math.max(0, clearing.equityMicros(accountId, instrument.currency())), bps);
     }
 
     /** The equity below which opening is frozen. */

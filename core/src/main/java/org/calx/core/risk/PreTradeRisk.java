@@ -1,13 +1,14 @@
 package org.calx.core.risk;
 
-import org.calx.core.reference.Instrument;
 import org.calx.core.clearing.Clearing;
 import org.calx.core.clearing.Transfers.Leg;
 import org.calx.core.reference.Accounts;
 import org.calx.core.reference.GuardTable;
+import org.calx.core.reference.Instrument;
 import org.calx.core.reference.Instruments;
 import org.calx.core.reference.Markets;
 import org.calx.core.reference.Products;
+import org.calx.model.AccountRisk;
 import org.calx.model.Currency;
 import org.calx.model.OrderType;
 import org.calx.model.ProductParameters;
@@ -23,6 +24,7 @@ import org.calx.model.TimeInForce;
 public final class PreTradeRisk {
     private final Products products;
     private final Instruments instruments;
+    private final Accounts accounts;
     private final Clearing clearing;
     private final PriceBand band;
     private final AccountLimits limits;
@@ -33,9 +35,10 @@ public final class PreTradeRisk {
             Markets markets, Products products, Instruments instruments, Accounts accounts, Clearing clearing) {
         this.products = products;
         this.instruments = instruments;
+        this.accounts = accounts;
         this.clearing = clearing;
         band = new PriceBand(products, instruments);
-        limits = new AccountLimits(markets, products, instruments, accounts, clearing);
+        limits = new AccountLimits(markets, instruments, accounts, clearing);
         spreads = new SpreadRisk(products, instruments, clearing, limits);
     }
 
@@ -127,7 +130,8 @@ public final class PreTradeRisk {
             return RejectReason.ORDER_VALUE_LIMIT;
         }
         long reach = clearing.reachLots(accountId, instrumentId, side, lots);
-        if (reach > limits.positionLots(accountId, instrument)) {
+        AccountRisk risk = accounts.risk(accountId);
+        if (reach > limits.positionLots(risk, instrument)) {
             return RejectReason.POSITION_LIMIT;
         }
         if (!instruments.riskArrays().exists(instrumentId)) {
@@ -137,7 +141,7 @@ public final class PreTradeRisk {
         long free = clearing.coverMicros(accountId, currency, instrumentId)
                 - clearing.requirementMicros(accountId, currency);
         // Most accounts have much more than any order could ask for.
-        if (!limits.isOpeningFrozen(accountId, instrument)
+        if (!limits.isOpeningFrozen(risk, instrument)
                 && clearing.isAddedAtMost(free, accountId, instrument, side, priceTicks, lots)) {
             return limits.check(accountId, instrumentId, side, lots, false);
         }

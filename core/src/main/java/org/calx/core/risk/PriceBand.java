@@ -1,11 +1,9 @@
 package org.calx.core.risk;
 
 import org.calx.core.reference.Instrument;
-import org.calx.core.reference.InstrumentPrices;
 import org.calx.core.reference.Instruments;
 import org.calx.core.reference.Products;
 import org.calx.core.reference.Spreads;
-import org.calx.model.ProductParameters;
 import org.calx.model.Side;
 
 /**
@@ -36,22 +34,21 @@ final class PriceBand {
                             .countedMicros(referenceMicros(
                                     spreads.secondLeg(instrumentId), Long.MIN_VALUE, Long.MAX_VALUE, nowNs));
         }
-        InstrumentPrices prices = instruments.prices();
-        ProductParameters parameters = instrument.product().parameters();
-        if (prices.hasFreshMark(instrumentId, nowNs, parameters.markStaleNs())) {
-            return prices.markMicros(instrumentId);
+        if (instrument.hasFreshMark(nowNs)) {
+            return instrument.markMicros();
         }
-        long settlement = prices.settlementMicros(instrumentId);
+        long settlement = instruments.prices().settlementMicros(instrumentId);
         if (bestBidTicks == Long.MIN_VALUE || bestAskTicks == Long.MAX_VALUE) {
             return settlement;
         }
         long tick = instruments.tickMicros(instrumentId);
         long mid = (bestBidTicks + bestAskTicks) * tick / 2;
-        return Math.abs(mid - settlement) <= parameters.bandTicks() * tick ? mid : settlement;
+        return Math.abs(mid - settlement) <= bandTicks(instrumentId) * tick ? mid : settlement;
     }
 
     /** Whether the price is inside the band, and one that the instrument can have at all. */
-    boolean contains(Instrument instrument, Side side, long priceTicks, long bestBidTicks, long bestAskTicks, long nowNs) {
+    boolean contains(
+            Instrument instrument, Side side, long priceTicks, long bestBidTicks, long bestAskTicks, long nowNs) {
         if (priceTicks < instrument.lowestTicks() || priceTicks > instrument.highestTicks()) {
             return false;
         }

@@ -131,7 +131,9 @@ public final class Amendments {
         long orderId = orders.orderId(slot);
         if (table.isWaiting(slot)) {
             table.await(slot);
-        } else if (matching.isPlain(instrumentId) && !matching.crossesPlainly(instrumentId, side, priceTicks)) {
+        } else if (!attributes.areAny()
+                && !checks.crosses(instrumentId, side, priceTicks)
+                && !checks.isCall(instrumentId)) {
             matching.restPlainly(slot, orderId, accountId, instrumentId, side, priceTicks, newRemaining);
         } else {
             matching.match(slot, OrderType.LIMIT, table.details().timeInForce(slot));

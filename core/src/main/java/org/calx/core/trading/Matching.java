@@ -1,6 +1,5 @@
 package org.calx.core.trading;
 
-import org.calx.model.Side;
 import org.calx.core.book.BookSide;
 import org.calx.core.book.OrderBook;
 import org.calx.core.book.Orders;
@@ -8,11 +7,12 @@ import org.calx.core.event.ExchangeEvents;
 import org.calx.model.CancelReason;
 import org.calx.model.MarketPhase;
 import org.calx.model.OrderType;
+import org.calx.model.Side;
 import org.calx.model.TimeInForce;
 
 /**
  * An accepted order meets the book: it trades as far as its limit goes, then what is left rests or is cancelled. The order stands in its
- * slot outside the book, reserved at its limit unless it crosses a book that {@link #isPlain}.
+ * slot outside the book, reserved at its limit unless it {@link #tradesPlainly}.
  */
 final class Matching {
     private final OrderTable table;
@@ -85,19 +85,18 @@ final class Matching {
     }
 
     /**
-     * Whether an order without rare terms meets the orders of its own book alone, and nothing else has a say. One that crosses them
-     * trades at once, and what fills of it need not be reserved first; one that does not has nothing to do but rest. No is always right.
+     * Whether an order without rare terms that is about to be accepted, and crosses the book, trades at once and surely with orders of
+     * its own book alone: what fills of it need not be reserved first. No is always right.
      */
-    boolean isPlain(int instrumentId) {
-        return !attributes.areAny() && !calls.areAny() && !implied.areIn(instrumentId) && checks.isContinuous(instrumentId);
+    boolean tradesPlainly(OrderEntry order) {
+        return !attributes.areAny()
+                && !calls.areAny()
+                && !implied.areIn(order.instrumentId)
+                && order.timeInForce != TimeInForce.FILL_OR_KILL
+                && checks.isContinuous(order.instrumentId);
     }
 
-    /** Whether an order would trade at once in a book that {@link #isPlain}. */
-    boolean crossesPlainly(int instrumentId, Side side, long limitTicks) {
-        return table.book(instrumentId).isReached(OrderTable.bookSide(side), limitTicks);
-    }
-
-    /** Rests an order, of which all this is at hand, that does not cross such a book. */
+    /** Rests an order without rare terms that crosses nothing outside a call, as most do: all that {@link #match} would do with it. */
     void restPlainly(int slot, long orderId, int accountId, int instrumentId, Side side, long priceTicks, long lots) {
         touched.add(accountId, instrumentId);
         table.book(instrumentId).rest(slot, priceTicks, lots);
@@ -107,7 +106,7 @@ final class Matching {
         }
     }
 
-    /** The same of an order that has just been accepted into the slot. @param isReserved false only if it {@link #crossesPlainly} */
+    /** The same of an order that has just been accepted into the slot. @param isReserved false only if it {@link #tradesPlainly} */
     void enter(int slot, OrderEntry order, boolean isReserved) {
         match(slot, order.type, order.timeInForce, order.minimumLots, isReserved);
     }

@@ -1,11 +1,11 @@
 package org.calx.core.trading;
 
-import org.calx.core.reference.Instrument;
 import org.calx.core.book.BookSide;
 import org.calx.core.book.OrderBook;
 import org.calx.core.book.Orders;
 import org.calx.core.contract.NumericBounds;
 import org.calx.core.reference.Accounts;
+import org.calx.core.reference.Instrument;
 import org.calx.core.reference.Instruments;
 import org.calx.core.reference.Markets;
 import org.calx.core.risk.PreTradeRisk;
@@ -159,8 +159,7 @@ final class OrderChecks {
             return RejectReason.INSTRUMENT_EXPIRED;
         }
         int marketId = instrument.marketId();
-        boolean isOver =
-                markets.businessDay(marketId) > instrument.lastTradingDay();
+        boolean isOver = markets.businessDay(marketId) > instrument.lastTradingDay();
         if (isOver || instrument.product().parameters() == null) {
             return RejectReason.INSTRUMENT_NOT_TRADING;
         }

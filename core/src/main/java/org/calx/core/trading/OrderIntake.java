@@ -1,10 +1,9 @@
 package org.calx.core.trading;
 
-import org.calx.model.TimeInForce;
-import org.calx.model.OrderType;
 import org.calx.core.book.Orders;
 import org.calx.core.clearing.Clearing;
 import org.calx.core.event.ExchangeEvents;
+import org.calx.model.OrderType;
 import org.calx.model.RejectReason;
 
 /** Where an order is entered: checked, reserved, accepted, matched. A refusal for a limit or for margin is told here too. */
@@ -85,13 +84,14 @@ public final class OrderIntake {
     /** Accepts an order that has been checked, and lets it meet the book. */
     private void work(OrderEntry order, boolean hasRareTerms, long nowNs) {
         long limitTicks = checks.limitTicks(order, nowNs);
-        boolean isPlain = !hasRareTerms && matching.isPlain(order.instrumentId);
-        boolean crosses = isPlain && matching.crossesPlainly(order.instrumentId, order.side, limitTicks);
-        boolean isReserved = !crosses || order.timeInForce == TimeInForce.FILL_OR_KILL;
+        boolean crosses = !hasRareTerms && checks.crosses(order.instrumentId, order.side, limitTicks);
+        boolean isReserved = !crosses || !matching.tradesPlainly(order);
         int slot = accept(order, hasRareTerms, limitTicks, isReserved, nowNs);
         orderId = orders.orderId(slot);
-        if (isPlain && !crosses && order.type == OrderType.LIMIT && order.timeInForce.mayRest()) {
-            matching.restPlainly(slot, orderId, order.accountId, order.instrumentId, order.side, limitTicks, order.quantityLots);
+        boolean mayRest = order.type == OrderType.LIMIT && order.timeInForce.mayRest();
+        if (!hasRareTerms && !crosses && mayRest && !checks.isCall(order.instrumentId)) {
+            matching.restPlainly(
+                    slot, orderId, order.accountId, order.instrumentId, order.side, limitTicks, order.quantityLots);
         } else if (!orders.isResting(slot)) {
             matching.enter(slot, order, isReserved);
         }
