@@ -200,13 +200,12 @@ public final class Clearing {
             holdings.fill(row, side, limitTicks, lots, value);
         }
         events.positionChanged(accountId, instrument.id(), positions.lots(row), positions.openValueMicros(row));
-        Currency currency = instrument.currency();
         if (instrument.isPremiumStyle()) {
             long premium = -side.sign() * value;
-            ledger.postSigned(JournalKind.PREMIUM, HouseAccount.CLEARING, accountId, currency, premium);
+            ledger.postSigned(JournalKind.PREMIUM, HouseAccount.CLEARING, accountId, instrument.currency(), premium);
             positions.addPaid(row, premium);
         }
-        ledger.postSigned(JournalKind.TRADING_FEE, HouseAccount.FEES, accountId, currency, -fee);
+        ledger.postSigned(JournalKind.TRADING_FEE, HouseAccount.FEES, accountId, instrument.currency(), -fee);
     }
 
     /** What fills cost. */
@@ -351,9 +350,8 @@ public final class Clearing {
     }
 
     /** Whether the order surely raises it by no more than this, found without counting it; no says nothing. */
-    public boolean isAddedAtMost(
-            long micros, int accountId, Instrument instrument, Side side, long priceTicks, long lots) {
-        return margins.isAddedAtMost(micros, accountId, instrument, side, priceTicks, lots);
+    public boolean isAddedAtMost(long micros, int accountId, int instrumentId, Side side, long priceTicks, long lots) {
+        return margins.isAddedAtMost(micros, accountId, instruments.row(instrumentId), side, priceTicks, lots);
     }
 
     /** What the product's margin with one more order is made of; holds until the next call. */

@@ -33,6 +33,21 @@ public final class Instrument {
 
     Instrument() {}
 
+    /** Takes over what never changes of it. */
+    void list(InstrumentSpec listed, Product itsProduct, InstrumentPrices.Row itsPrices) {
+        spec = listed;
+        product = itsProduct;
+        prices = itsPrices;
+        id = spec.instrumentId();
+        productId = spec.productId();
+        unitsPerLot = spec.unitsPerLot();
+        lastTradingDay = spec.lastTradingDay();
+        spread = spec.spread() != null;
+        marketId = product.spec.marketId();
+        currency = product.spec.currency();
+        tickMicros = product.spec.tickMicros();
+    }
+
     /** Its id. */
     public int id() {
         return id;

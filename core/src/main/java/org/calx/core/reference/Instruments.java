@@ -65,18 +65,7 @@ public final class Instruments implements ListedContracts {
     /** Adds a checked instrument, valued at its reference price until something newer is known. */
     public void list(InstrumentSpec checked) {
         int id = checked.instrumentId();
-        ProductSpec product = products.spec(checked.productId());
-        rows[id].id = id;
-        rows[id].prices = prices.row(id);
-        rows[id].spec = checked;
-        rows[id].product = products.row(checked.productId());
-        rows[id].marketId = product.marketId();
-        rows[id].lastTradingDay = checked.lastTradingDay();
-        rows[id].spread = checked.spread() != null;
-        rows[id].productId = checked.productId();
-        rows[id].currency = product.currency();
-        rows[id].tickMicros = product.tickMicros();
-        rows[id].unitsPerLot = checked.unitsPerLot();
+        rows[id].list(checked, products.row(checked.productId()), prices.row(id));
         rows[id].bucket = products.spreads().charges(checked.productId()).bucketOf(month(id));
         rows[id].kind = ContractKind.of(checked);
         freePrices(id);

@@ -142,7 +142,7 @@ public final class PreTradeRisk {
                 - clearing.requirementMicros(accountId, currency);
         // Most accounts have much more than any order could ask for.
         if (!limits.isOpeningFrozen(risk, instrument)
-                && clearing.isAddedAtMost(free, accountId, instrument, side, priceTicks, lots)) {
+                && clearing.isAddedAtMost(free, accountId, instrumentId, side, priceTicks, lots)) {
             return limits.check(accountId, instrumentId, side, lots, false);
         }
         long added = clearing.addedRequirementMicros(accountId, instrumentId, side, priceTicks, lots);

@@ -247,12 +247,7 @@ class RandomClearingTest {
         Currency currency = rig.clearing.margins().rates().currency(instrument);
         long before = rig.clearing.requirementMicros(order.accountId(), currency);
         assertThat(rig.clearing.isAddedAtMost(
-                        added - 1,
-                        order.accountId(),
-                        rig.instruments.row(instrument),
-                        order.side(),
-                        order.priceTicks(),
-                        order.lots()))
+                        added - 1, order.accountId(), instrument, order.side(), order.priceTicks(), order.lots()))
                 .as("less than what was asked for is sure, %s", where)
                 .isFalse();
         if (reason == RejectReason.NONE) {
