@@ -15,7 +15,6 @@ import org.calx.model.Months;
 import org.calx.model.OptionType;
 import org.calx.model.PolicyKind;
 import org.calx.model.ProductClass;
-import org.calx.model.ProductSpec;
 import org.calx.model.RejectReason;
 import org.calx.model.RiskRules;
 import org.calx.model.SpreadTerms;
