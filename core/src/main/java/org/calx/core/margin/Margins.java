@@ -4,6 +4,7 @@ import java.util.function.ObjIntConsumer;
 import org.calx.core.event.ExchangeEvents;
 import org.calx.core.position.Positions;
 import org.calx.core.reference.Accounts;
+import org.calx.core.reference.Instrument;
 import org.calx.core.reference.Instruments;
 import org.calx.core.reference.Products;
 import org.calx.core.snapshot.SnapshotReader;
@@ -140,9 +141,10 @@ public final class Margins {
     }
 
     /** Whether one more order surely raises it by no more than this; no says nothing. Needs no look at the account's positions. */
-    public boolean isAddedAtMost(long micros, int accountId, int instrumentId, Side side, long priceTicks, long lots) {
+    public boolean isAddedAtMost(
+            long micros, int accountId, Instrument instrument, Side side, long priceTicks, long lots) {
         table.forgetPreview();
-        return requirements.isAddedAtMost(micros, accountId, instrumentId, side, priceTicks, lots);
+        return requirements.isAddedAtMost(micros, accountId, instrument, side, priceTicks, lots);
     }
 
     /** What the product's margin with one more order is made of; holds until the next call. */

@@ -80,7 +80,7 @@ final class OptionMargins {
         long[] shorts = isCall(instrumentId) ? shortCalls : shortPuts;
         shorts[row] += Math.max(0, -newLow) - Math.max(0, -oldLow);
         table.moveReach(
-                row,
+                table.rows().get(row),
                 instruments.bucket(instrumentId),
                 deltas.low(instrumentId, oldLow, oldHigh),
                 deltas.high(instrumentId, oldLow, oldHigh),

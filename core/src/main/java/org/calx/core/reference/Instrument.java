@@ -5,8 +5,15 @@ import org.calx.model.Currency;
 import org.calx.model.InstrumentSpec;
 import org.calx.model.OptionType;
 
-/** A row of {@link Instruments}, whose methods say what the fields mean; one that is not listed has no spec. */
-final class Instrument {
+/**
+ * A row of {@link Instruments}, whose methods say what the fields mean; one that is not listed has no spec. What an order reads
+ * again and again it reads here, after one look-up.
+ */
+public final class Instrument {
+    int id;
+    Product product;
+    InstrumentPrices.Row prices;
+    int marketId;
     InstrumentSpec spec;
     ContractKind kind;
     int productId;
@@ -20,5 +27,119 @@ final class Instrument {
     boolean premiumStyle;
     OptionType right;
     boolean special;
+    boolean spread;
+    int lastTradingDay;
     int finalFixings;
+
+    Instrument() {}
+
+    /** Takes over what never changes of it. */
+    void list(InstrumentSpec listed, Product itsProduct, InstrumentPrices.Row itsPrices) {
+        spec = listed;
+        product = itsProduct;
+        prices = itsPrices;
+        id = spec.instrumentId();
+        productId = spec.productId();
+        unitsPerLot = spec.unitsPerLot();
+        lastTradingDay = spec.lastTradingDay();
+        spread = spec.spread() != null;
+        marketId = product.spec.marketId();
+        currency = product.spec.currency();
+        tickMicros = product.spec.tickMicros();
+    }
+
+    /** Its id. */
+    public int id() {
+        return id;
+    }
+
+    /** Its product. */
+    public Product product() {
+        return product;
+    }
+
+    /** The market that it follows. */
+    public int marketId() {
+        return marketId;
+    }
+
+    /** The currency of its product. */
+    public Currency currency() {
+        return currency;
+    }
+
+    /** Price step, micros per unit. */
+    public long tickMicros() {
+        return tickMicros;
+    }
+
+    /** Units of the underlying in one lot. */
+    public int unitsPerLot() {
+        return unitsPerLot;
+    }
+
+    /** {@link Instruments#bucket}. */
+    public int bucket() {
+        return bucket;
+    }
+
+    /** {@link Instruments#lowestTicks}. */
+    public long lowestTicks() {
+        return lowestTicks;
+    }
+
+    /** {@link Instruments#highestTicks}. */
+    public long highestTicks() {
+        return highestTicks;
+    }
+
+    /** Whether it was finally settled. */
+    public boolean isExpired() {
+        return expired;
+    }
+
+    /** {@link Instruments#isPremiumStyle}. */
+    public boolean isPremiumStyle() {
+        return premiumStyle;
+    }
+
+    /** {@link Instruments#isSpecial}. */
+    public boolean isSpecial() {
+        return special;
+    }
+
+    /** Whether it is a spread of two others. */
+    public boolean isSpread() {
+        return spread;
+    }
+
+    /** The last business date on which it trades, days since 1970-01-01. */
+    public int lastTradingDay() {
+        return lastTradingDay;
+    }
+
+    /** {@link InstrumentPrices#valuationMicros}. */
+    public long valuationMicros() {
+        return prices.valuation;
+    }
+
+    /** What a fill's price is compared with: the valuation price; of an option 0, because its whole price is paid at once. */
+    public long fillReferenceMicros() {
+        return prices.fillReference;
+    }
+
+    /** Whether its mark is no older than its product's parameters allow. */
+    public boolean hasFreshMark(long nowNs) {
+        return prices.hasFreshMark(nowNs, product.parameters.markStaleNs());
+    }
+
+    /** {@link InstrumentPrices#markMicros}. */
+    public long markMicros() {
+        return prices.mark;
+    }
+
+    /** Value of signed lots at a price in micros per unit. */
+    public long valueMicros(long lots, long priceMicros) {
+        return Math.multiplyExact(lots * unitsPerLot, priceMicros);
+    }
 }

@@ -15,7 +15,6 @@ import org.calx.model.Months;
 import org.calx.model.OptionType;
 import org.calx.model.PolicyKind;
 import org.calx.model.ProductClass;
-import org.calx.model.ProductSpec;
 import org.calx.model.RejectReason;
 import org.calx.model.RiskRules;
 import org.calx.model.SpreadTerms;
@@ -65,12 +64,7 @@ public final class Instruments implements ListedContracts {
     /** Adds a checked instrument, valued at its reference price until something newer is known. */
     public void list(InstrumentSpec checked) {
         int id = checked.instrumentId();
-        ProductSpec product = products.spec(checked.productId());
-        rows[id].spec = checked;
-        rows[id].productId = checked.productId();
-        rows[id].currency = product.currency();
-        rows[id].tickMicros = product.tickMicros();
-        rows[id].unitsPerLot = checked.unitsPerLot();
+        rows[id].list(checked, products.row(checked.productId()), prices.row(id));
         rows[id].bucket = products.spreads().charges(checked.productId()).bucketOf(month(id));
         rows[id].kind = ContractKind.of(checked);
         freePrices(id);
@@ -95,6 +89,11 @@ public final class Instruments implements ListedContracts {
     @Override
     public boolean exists(int instrumentId) {
         return instrumentId >= 1 && instrumentId < rows.length && rows[instrumentId].spec != null;
+    }
+
+    /** The instrument's row, which stays the same object. */
+    public Instrument row(int instrumentId) {
+        return rows[instrumentId];
     }
 
     /** The instrument's definition, or null. */

@@ -1,10 +1,9 @@
 package org.calx.core.risk;
 
-import org.calx.core.reference.InstrumentPrices;
+import org.calx.core.reference.Instrument;
 import org.calx.core.reference.Instruments;
 import org.calx.core.reference.Products;
 import org.calx.core.reference.Spreads;
-import org.calx.model.ProductParameters;
 import org.calx.model.Side;
 
 /**
@@ -23,36 +22,40 @@ final class PriceBand {
 
     /** The reference price, micros per unit. */
     long referenceMicros(int instrumentId, long bestBidTicks, long bestAskTicks, long nowNs) {
-        Spreads spreads = instruments.spreads();
-        if (spreads.isSpread(instrumentId)) {
+        return referenceMicros(instruments.row(instrumentId), bestBidTicks, bestAskTicks, nowNs);
+    }
+
+    private long referenceMicros(Instrument instrument, long bestBidTicks, long bestAskTicks, long nowNs) {
+        int instrumentId = instrument.id();
+        if (instrument.isSpread()) {
+            Spreads spreads = instruments.spreads();
             return referenceMicros(spreads.firstLeg(instrumentId), Long.MIN_VALUE, Long.MAX_VALUE, nowNs)
                     - spreads.prices(instrumentId)
                             .countedMicros(referenceMicros(
                                     spreads.secondLeg(instrumentId), Long.MIN_VALUE, Long.MAX_VALUE, nowNs));
         }
-        InstrumentPrices prices = instruments.prices();
-        ProductParameters parameters = products.parameters(instruments.productId(instrumentId));
-        if (prices.hasFreshMark(instrumentId, nowNs, parameters.markStaleNs())) {
-            return prices.markMicros(instrumentId);
+        if (instrument.hasFreshMark(nowNs)) {
+            return instrument.markMicros();
         }
-        long settlement = prices.settlementMicros(instrumentId);
+        long settlement = instruments.prices().settlementMicros(instrumentId);
         if (bestBidTicks == Long.MIN_VALUE || bestAskTicks == Long.MAX_VALUE) {
             return settlement;
         }
         long tick = instruments.tickMicros(instrumentId);
         long mid = (bestBidTicks + bestAskTicks) * tick / 2;
-        return Math.abs(mid - settlement) <= parameters.bandTicks() * tick ? mid : settlement;
+        return Math.abs(mid - settlement) <= bandTicks(instrumentId) * tick ? mid : settlement;
     }
 
     /** Whether the price is inside the band, and one that the instrument can have at all. */
-    boolean contains(int instrumentId, Side side, long priceTicks, long bestBidTicks, long bestAskTicks, long nowNs) {
-        if (priceTicks < instruments.lowestTicks(instrumentId) || priceTicks > instruments.highestTicks(instrumentId)) {
+    boolean contains(
+            Instrument instrument, Side side, long priceTicks, long bestBidTicks, long bestAskTicks, long nowNs) {
+        if (priceTicks < instrument.lowestTicks() || priceTicks > instrument.highestTicks()) {
             return false;
         }
-        long reference = referenceMicros(instrumentId, bestBidTicks, bestAskTicks, nowNs);
-        long tick = instruments.tickMicros(instrumentId);
+        long reference = referenceMicros(instrument, bestBidTicks, bestAskTicks, nowNs);
+        long bandTicks = instrument.product().parameters().bandTicks();
         // What limitTicks says, without its division.
-        return (side.sign() * priceTicks - bandTicks(instrumentId)) * tick <= side.sign() * reference;
+        return (side.sign() * priceTicks - bandTicks) * instrument.tickMicros() <= side.sign() * reference;
     }
 
     /** The last price inside the band on the aggressive side of the order. */

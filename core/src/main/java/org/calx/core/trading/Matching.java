@@ -7,6 +7,7 @@ import org.calx.core.event.ExchangeEvents;
 import org.calx.model.CancelReason;
 import org.calx.model.MarketPhase;
 import org.calx.model.OrderType;
+import org.calx.model.Side;
 import org.calx.model.TimeInForce;
 
 /**
@@ -18,6 +19,7 @@ final class Matching {
     private final Orders orders;
     private final OrderChecks checks;
     private final OrderRemoval removal;
+    private final TouchedOrders touched;
     private final RareAttributes attributes;
     private final LotsAtOnce lotsAtOnce;
     private final OrderQualifiers qualifiers;
@@ -49,6 +51,7 @@ final class Matching {
         this.calls = calls;
         this.checks = checks;
         this.removal = removal;
+        this.touched = touched;
         this.attributes = attributes;
         this.qualifiers = qualifiers;
         this.cuts = cuts;
@@ -82,17 +85,25 @@ final class Matching {
     }
 
     /**
-     * Whether an order that is about to be accepted trades at once, and surely with orders of its own book alone: what fills of it need not
-     * be reserved first. No is always right.
+     * Whether an order without rare terms that is about to be accepted, and crosses the book, trades at once and surely with orders of
+     * its own book alone: what fills of it need not be reserved first. No is always right.
      */
-    boolean tradesPlainly(OrderEntry order, long limitTicks) {
+    boolean tradesPlainly(OrderEntry order) {
         return !attributes.areAny()
-                && !order.hasRareTerms()
                 && !calls.areAny()
                 && !implied.areIn(order.instrumentId)
                 && order.timeInForce != TimeInForce.FILL_OR_KILL
-                && checks.crosses(order.instrumentId, order.side, limitTicks)
                 && checks.isContinuous(order.instrumentId);
+    }
+
+    /** Rests an order without rare terms that crosses nothing outside a call, as most do: all that {@link #match} would do with it. */
+    void restPlainly(int slot, long orderId, int accountId, int instrumentId, Side side, long priceTicks, long lots) {
+        touched.add(accountId, instrumentId);
+        table.book(instrumentId).rest(slot, priceTicks, lots);
+        events.orderRested(orderId, accountId, instrumentId, side, priceTicks, lots);
+        if (allocations.areIn(instrumentId)) {
+            allocations.tops().rested(slot);
+        }
     }
 
     /** The same of an order that has just been accepted into the slot. @param isReserved false only if it {@link #tradesPlainly} */
