@@ -73,7 +73,7 @@ public final class LadderOrderBook implements OrderBook {
         rest(slot, orders.priceTicks(slot), orders.remainingLots(slot));
     }
 
-    @Override
+    /** {@link #rest(int)} of an order that gets this price and these remaining lots first, as by {@link Orders#amend}. */
     public void rest(int slot, long priceTicks, long remainingLots) {
         if (orders.isResting(slot) || remainingLots <= 0) {
             throw new IllegalStateException("order in slot " + slot + " already rests or has no lots remaining");

@@ -176,12 +176,6 @@ public final class NaiveOrderBook implements OrderBook {
     }
 
     @Override
-    public void rest(int slot, long priceTicks, long remainingLots) {
-        orders.amend(slot, priceTicks, remainingLots);
-        rest(slot);
-    }
-
-    @Override
     public void cancel(int slot) {
         checkResting(slot);
         Deque<Integer> queue = levels(orders.side(slot)).get(orders.priceTicks(slot));

@@ -54,9 +54,6 @@ public interface OrderBook extends PriceQueues {
      */
     void rest(int slot);
 
-    /** The same of an order that gets this price and these remaining lots first, as by {@link Orders#amend}. */
-    void rest(int slot, long priceTicks, long remainingLots);
-
     /**
      * Takes a resting order out of the book. Its slot stays allocated and may rest again, at the back of a queue.
      *

@@ -33,8 +33,10 @@ public final class Orders {
 
     private static final long SLOT_MASK = MAX_CAPACITY - 1L;
 
-    /** Largest id of an account or an instrument. */
-    public static final int MAX_ID = (1 << 17) - 1;
+    private static final int ID_BITS = 17;
+
+    /** Stands in a place for this id of an account or an instrument and all others that do not fit; no venue has such ids. */
+    private static final int LARGE = (1 << ID_BITS) - 1;
 
     // What a book reads, two orders a cache line where an array and its header of two words begin with one, as large
     // ones do.
@@ -68,18 +70,21 @@ public final class Orders {
     private final FreeSlots free;
     private int size;
 
+    /** Account and instrument of each order that has a {@link #LARGE} one; made for the first. */
+    private int[] largeIds;
+
     /**
      * A pool with all its memory taken at once.
      *
      * @param capacity most live orders, from 1 to {@link #MAX_CAPACITY}
-     * @param accountCapacity accounts are numbered from 0 to this - 1; at most {@link #MAX_ID}
+     * @param accountCapacity accounts are numbered from 0 to this - 1
      */
     public Orders(int capacity, int accountCapacity) {
         if (capacity < 1 || capacity > MAX_CAPACITY) {
             throw new IllegalArgumentException("order capacity " + capacity + " is not in 1.." + MAX_CAPACITY);
         }
-        if (accountCapacity < 1 || accountCapacity > MAX_ID) {
-            throw new IllegalArgumentException("account capacity " + accountCapacity + " is not in 1.." + MAX_ID);
+        if (accountCapacity < 1) {
+            throw new IllegalArgumentException("account capacity " + accountCapacity + " is not positive");
         }
         this.capacity = capacity;
         fields = new long[(capacity << STRIDE_BITS) + ID];
@@ -104,13 +109,11 @@ public final class Orders {
      * Takes the lowest free slot and writes a new order into it, not resting anywhere yet.
      *
      * @param orderSequence from 0 to {@link #MAX_SEQUENCE}, never used before
-     * @param instrumentId from 0 to {@link #MAX_ID}
      * @param quantityLots original and remaining lots, more than 0
      * @return its slot, or {@link #NONE} when the pool is full
      */
     public int allocate(
             long orderSequence, int accountId, int instrumentId, int side, long priceTicks, long quantityLots) {
-        checkInstrument(instrumentId);
         int slot = free.takeLowest();
         if (slot != NONE) {
             long orderId = orderId(orderSequence, slot);
@@ -134,19 +137,12 @@ public final class Orders {
             long priceTicks,
             long remainingLots,
             long originalLots) {
-        checkInstrument(instrumentId);
         int slot = (int) (orderId & SLOT_MASK);
         if (slot >= capacity || !free.take(slot)) {
             throw new IllegalStateException("slot " + slot + " of order " + orderId + " is taken or out of range");
         }
         write(slot, orderId, accountId, instrumentId, side, priceTicks, remainingLots, originalLots);
         return slot;
-    }
-
-    private static void checkInstrument(int instrumentId) {
-        if (instrumentId < 0 || instrumentId > MAX_ID) {
-            throw new IllegalArgumentException("instrument " + instrumentId + " is not in 0.." + MAX_ID);
-        }
     }
 
     private void write(
@@ -162,9 +158,22 @@ public final class Orders {
         fields[at + ID] = orderId;
         fields[at + PRICE] = priceTicks;
         fields[at + REMAINING] = remainingLots;
-        fields[at + PLACE] = NO_LEVEL | (long) accountId << ACCOUNT_SHIFT | instrumentId << INSTRUMENT_SHIFT | side;
+        boolean fits = (accountId | instrumentId | accountId + 1 | instrumentId + 1) >>> ID_BITS == 0;
+        long ids = fits
+                ? (long) accountId << ACCOUNT_SHIFT | instrumentId << INSTRUMENT_SHIFT
+                : keepLarge(slot, accountId, instrumentId);
+        fields[at + PLACE] = NO_LEVEL | ids | side;
         setOriginalLots(slot, originalLots);
         size++;
+    }
+
+    private long keepLarge(int slot, int accountId, int instrumentId) {
+        if (largeIds == null) {
+            largeIds = new int[2 * capacity];
+        }
+        largeIds[2 * slot] = accountId;
+        largeIds[2 * slot + 1] = instrumentId;
+        return (long) LARGE << ACCOUNT_SHIFT | LARGE << INSTRUMENT_SHIFT;
     }
 
     /** Puts a restored order at the end of its account's list. */
@@ -214,11 +223,13 @@ public final class Orders {
     }
 
     public int accountId(int slot) {
-        return (int) (place(slot) >> ACCOUNT_SHIFT) & MAX_ID;
+        int id = (int) (place(slot) >> ACCOUNT_SHIFT) & LARGE;
+        return id == LARGE ? largeIds[2 * slot] : id;
     }
 
     public int instrumentId(int slot) {
-        return (int) place(slot) >> INSTRUMENT_SHIFT & MAX_ID;
+        int id = (int) place(slot) >> INSTRUMENT_SHIFT & LARGE;
+        return id == LARGE ? largeIds[2 * slot + 1] : id;
     }
 
     /** {@link BookSide#BID} or {@link BookSide#ASK}. */

@@ -66,6 +66,11 @@ public final class InstrumentPrices {
         rows[instrumentId].fillReference = rows[instrumentId].premiumPaid ? 0 : priceMicros;
     }
 
+    /** What a fill's price is compared with: the valuation price; of an option 0, because its whole price is paid at once. */
+    public long fillReferenceMicros(int instrumentId) {
+        return rows[instrumentId].fillReference;
+    }
+
     /** The last mark; meaningful only if {@link #hasFreshMark} or {@link #hasMark}. */
     public long markMicros(int instrumentId) {
         return rows[instrumentId].mark;

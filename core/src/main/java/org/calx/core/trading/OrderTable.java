@@ -100,7 +100,7 @@ public final class OrderTable {
     }
 
     /** The instrument's book. */
-    public OrderBook book(int instrumentId) {
+    public LadderOrderBook book(int instrumentId) {
         return books[instrumentId];
     }
 

@@ -14,12 +14,12 @@ class OrdersTest {
     @Test
     void fieldsComeBackAsGiven() {
         Orders orders = new Orders(10, 10);
-        int slot = orders.allocate(42, 9, Orders.MAX_ID, ASK, -5, 12);
+        int slot = orders.allocate(42, 9, 1_000_000, ASK, -5, 12);
 
         assertThat(orders.orderId(slot)).isEqualTo(Orders.orderId(42, slot));
         assertThat(Orders.sequenceOf(orders.orderId(slot))).isEqualTo(42);
         assertThat(orders.accountId(slot)).isEqualTo(9);
-        assertThat(orders.instrumentId(slot)).isEqualTo(Orders.MAX_ID);
+        assertThat(orders.instrumentId(slot)).isEqualTo(1_000_000);
         assertThat(orders.side(slot)).isEqualTo(ASK);
         assertThat(orders.priceTicks(slot)).isEqualTo(-5);
         assertThat(orders.remainingLots(slot)).isEqualTo(12);
@@ -137,22 +137,23 @@ class OrdersTest {
         assertThatThrownBy(() -> new Orders(0, 1)).hasMessageContaining("1..16777216");
         assertThatThrownBy(() -> new Orders(Orders.MAX_CAPACITY + 1, 1)).hasMessageContaining("16777217");
         assertThatThrownBy(() -> new Orders(1, 0)).hasMessageContaining("account capacity 0");
-        assertThatThrownBy(() -> new Orders(1, Orders.MAX_ID + 1)).hasMessageContaining("account capacity 131072");
     }
 
     @Test
-    void theLargestIdsStayApartWhileAnOrderRestsAndALargerOneIsRefused() {
-        Orders orders = new Orders(2, Orders.MAX_ID);
-        int slot = orders.allocate(1, Orders.MAX_ID - 1, Orders.MAX_ID, ASK, 7, 1);
-        new LadderOrderBook(orders, Orders.MAX_ID).rest(slot, 63, 2);
+    void idsOfAnySizeStayApartWhileAnOrderRests() {
+        Orders orders = new Orders(1, 200_001);
+        for (int accountId : new int[] {0, 131_070, 131_071, 131_072, 200_000}) {
+            for (int instrumentId : new int[] {0, 131_070, 131_071, 131_072, Integer.MAX_VALUE}) {
+                int slot = orders.allocate(1, accountId, instrumentId, ASK, 7, 1);
+                LadderOrderBook book = new LadderOrderBook(orders, instrumentId);
+                book.rest(slot, 63, 2);
 
-        assertThat(orders.accountId(slot)).isEqualTo(Orders.MAX_ID - 1);
-        assertThat(orders.instrumentId(slot)).isEqualTo(Orders.MAX_ID);
-        assertThat(orders.side(slot)).isEqualTo(ASK);
-        assertThat(orders.priceTicks(slot)).isEqualTo(63);
-        assertThat(orders.remainingLots(slot)).isEqualTo(2);
-        assertThatThrownBy(() -> orders.allocate(2, 0, Orders.MAX_ID + 1, ASK, 7, 1))
-                .hasMessageContaining("instrument 131072");
-        assertThat(orders.size()).isEqualTo(1);
+                assertThat(orders.accountId(slot)).isEqualTo(accountId);
+                assertThat(orders.instrumentId(slot)).isEqualTo(instrumentId);
+                assertThat(book.lotsAt(ASK, 63)).isEqualTo(2);
+                book.cancel(slot);
+                assertThat(orders.firstOfAccount(accountId)).isEqualTo(Orders.NONE);
+            }
+        }
     }
 }
