@@ -152,6 +152,7 @@ class OrdersTest {
                 assertThat(orders.instrumentId(slot)).isEqualTo(instrumentId);
                 assertThat(book.lotsAt(ASK, 63)).isEqualTo(2);
                 book.cancel(slot);
+                orders.release(slot);
                 assertThat(orders.firstOfAccount(accountId)).isEqualTo(Orders.NONE);
             }
         }
