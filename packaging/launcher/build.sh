@@ -11,7 +11,10 @@ has_node() {
     && node -e 'const [a, b] = process.versions.node.split(".").map(Number); process.exit(a > 20 || (a === 20 && b >= 19) ? 0 : 1)'
 }
 
-run_maven() { (cd "$root" && JAVA_HOME=$jdk mvn -B -ntp -Dcompiler.fork=false "$@"); }
+# Maven's own JVM lives too short for its second compiler to pay.
+run_maven() {
+  (cd "$root" && JAVA_HOME=$jdk MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" mvn -B -ntp -Dcompiler.fork=false "$@")
+}
 
 # Whether anything under the given paths (files, or folders whose entries came and went) is newer than the stamp.
 is_newer() {

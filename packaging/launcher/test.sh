@@ -38,8 +38,11 @@ run_ui_tests() {
 run_checks() {
   check format run_maven -q spotless:check
   [ ! -x "$root/.ci/lint" ] || check lint env "JAVA_HOME=$jdk" "$root/.ci/lint"
-  [ $ui = no ] || check page-lint npm --prefix "$root/ui" run lint
-  [ $ui = no ] || check page-types npm --prefix "$root/ui" run typecheck
+}
+
+run_page_checks() {
+  check page-lint npm --prefix "$root/ui" run lint
+  check page-types npm --prefix "$root/ui" run typecheck
 }
 
 check() {
@@ -103,7 +106,7 @@ run_tests() {
   # Beside the browser's tests, which leave a core idle, and not beside Maven's: two Mavens may fetch the same library at once.
   run_checks >"$state/checks.log" 2>&1 &
   checks=$!
-  [ $ui = no ] || run_ui_tests
+  [ $ui = no ] || { run_ui_tests; run_page_checks; }
   wait "$checks"
   cat "$state/checks.log"
   # Maven leaves its last line unfinished when it writes to a file.

@@ -2,14 +2,17 @@ package org.calx.acceptance.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -25,6 +28,16 @@ class DemoProcessTest {
     @BeforeAll
     static void assumePackaged() {
         Launcher.assumePackaged();
+    }
+
+    /** Of an H200 alone, which has no options: what does not depend on how much is listed starts sooner so. */
+    @BeforeEach
+    void writePrices() throws IOException {
+        StringBuilder rows = new StringBuilder("start,product,source,price,unit\n");
+        for (int row = 0; row < 3 * 31; row++) {
+            rows.append("2026-07-%02d,H200,source-%d,4,USD/GPUh\n".formatted(row / 3 + 1, row % 3));
+        }
+        Files.writeString(folder.resolve("prices.csv"), rows);
     }
 
     @Test
@@ -153,12 +166,13 @@ class DemoProcessTest {
         }
     }
 
-    private static Running demo(String data) {
+    private Running demo(String data) {
         return demo(data, "1h");
     }
 
-    private static Running demo(String data, String day) {
-        return Launcher.start("demo", "--http", "0", "--day", day, "--dir", data);
+    private Running demo(String data, String day) {
+        String prices = folder.resolve("prices.csv").toString();
+        return Launcher.start("demo", "--http", "0", "--day", day, "--dir", data, "--prices", prices);
     }
 
     private static void await(String what, BooleanSupplier isThere) {
