@@ -11,7 +11,7 @@ import org.calx.pricing.tick.TickKernel;
  * Quotes around what options are worth. The distance comes from vega and what is held of it; it is never below the least, nor below the error of
  * a value, so that no quote is on the wrong side of it. What stands near enough is left alone.
  *
- * <p>It works in short passes over columns; the few options in which quotes are owed follow by themselves.
+ * <p>It works in a pass over columns for each side; the few options in which quotes are owed follow by themselves.
  */
 final class Quoter {
 

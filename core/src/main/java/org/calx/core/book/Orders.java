@@ -1,6 +1,7 @@
 package org.calx.core.book;
 
 import java.util.Arrays;
+import java.util.Objects;
 
 /**
  * The live orders of all books: a pool of slots in primitive arrays.
@@ -63,6 +64,7 @@ public final class Orders {
     private static final long FREE_ID = -1;
 
     private final int capacity;
+    private final int accountCapacity;
     private final long[] fields;
     private final long[] terms;
     private final Queues queues;
@@ -87,6 +89,7 @@ public final class Orders {
             throw new IllegalArgumentException("account capacity " + accountCapacity + " is not positive");
         }
         this.capacity = capacity;
+        this.accountCapacity = accountCapacity;
         fields = new long[(capacity << STRIDE_BITS) + ID];
         terms = new long[capacity * TERMS];
         Arrays.fill(fields, FREE_ID);
@@ -118,7 +121,7 @@ public final class Orders {
         if (slot != NONE) {
             long orderId = orderId(orderSequence, slot);
             write(slot, orderId, accountId, instrumentId, side, priceTicks, quantityLots, quantityLots);
-            rings.append(rings.head(accountId), Rings.ofAccount(slot));
+            rings.append(head(accountId), Rings.ofAccount(slot));
         }
         return slot;
     }
@@ -178,7 +181,12 @@ public final class Orders {
 
     /** Puts a restored order at the end of its account's list. */
     public void linkToAccount(int slot) {
-        rings.append(rings.head(accountId(slot)), Rings.ofAccount(slot));
+        rings.append(head(accountId(slot)), Rings.ofAccount(slot));
+    }
+
+    /** Behind the accounts' heads come those of price levels, which an unknown account must not reach. */
+    private int head(int accountId) {
+        return rings.head(Objects.checkIndex(accountId, accountCapacity));
     }
 
     /** The lowest slot from this one on that has a live order, or {@link #NONE}. */
@@ -278,7 +286,7 @@ public final class Orders {
 
     /** Slot of the account's oldest live order, or {@link #NONE}. */
     public int firstOfAccount(int accountId) {
-        return rings.slotAfter(rings.head(accountId));
+        return rings.slotAfter(head(accountId));
     }
 
     /** Slot of the same account's next younger live order, or {@link #NONE}. Ask before releasing {@code slot}. */

@@ -156,5 +156,7 @@ class OrdersTest {
                 assertThat(orders.firstOfAccount(accountId)).isEqualTo(Orders.NONE);
             }
         }
+        assertThatThrownBy(() -> orders.allocate(2, 200_001, 1, ASK, 7, 1))
+                .isInstanceOf(IndexOutOfBoundsException.class);
     }
 }
