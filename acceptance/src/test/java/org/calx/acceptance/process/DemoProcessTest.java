@@ -30,7 +30,7 @@ class DemoProcessTest {
         Launcher.assumePackaged();
     }
 
-    /** Of an H200 alone, which has no options: what does not depend on how much is listed starts sooner so. */
+    /** Of an H200 alone, which has no options: so small a market starts sooner, and keeps short days on a busy machine. */
     @BeforeEach
     void writePrices() throws IOException {
         StringBuilder rows = new StringBuilder("start,product,source,price,unit\n");
@@ -44,12 +44,12 @@ class DemoProcessTest {
     void endsByItselfWithAReportWhoseDigestIsThatOfTheFolder() {
         Path json = folder.resolve("report.json");
         String data = folder.resolve("data").toString();
-        try (Running demo = Launcher.start(
-                "demo", "--for", "20s", "--day", "3s", "--http", "0", "--dir", data, "--json", json.toString())) {
+        try (Running demo = demo(data, "3s", "--for", "20s", "--json", json.toString())) {
             assertThat(demo.exitCode()).as("%s", demo.errors()).isZero();
             assertThat(demo.output().getFirst()).matches("listening http://127\\.0\\.0\\.1:\\d+");
             assertThat(demo.output().get(1)).matches("key \\S+ \\S+ \\S+");
-            assertThat(demo.errors()).isEmpty();
+            // The file has July alone, and the demo says so when August begins.
+            assertThat(demo.errors()).allMatch(line -> line.contains("the reference prices start over"));
         }
         JsonNode report = JSON.readTree(json.toFile());
         assertThat(report.get("url").asString()).startsWith("http://127.0.0.1:");
@@ -170,9 +170,10 @@ class DemoProcessTest {
         return demo(data, "1h");
     }
 
-    private Running demo(String data, String day) {
+    private Running demo(String data, String day, String... more) {
         String prices = folder.resolve("prices.csv").toString();
-        return Launcher.start("demo", "--http", "0", "--day", day, "--dir", data, "--prices", prices);
+        Stream<String> usual = Stream.of("demo", "--http", "0", "--day", day, "--dir", data, "--prices", prices);
+        return Launcher.start(Stream.concat(usual, Stream.of(more)).toArray(String[]::new));
     }
 
     private static void await(String what, BooleanSupplier isThere) {
