@@ -1,56 +1,68 @@
 package org.calx.maker;
 
 import java.util.Arrays;
+import org.calx.maker.rows.QuotePass;
 
 /** Puts rows in the order of how far their quotes are off, the furthest first; those of the same distance are in the order of the picture. Allocates only to grow. */
 final class FurthestFirst {
     /** Rows that are fewer ticks off are put in order by counting. */
     private static final int FAR = 255;
 
-    private final int[] starts = new int[FAR + 2];
+    private final QuotePass pass = QuotePass.fastest();
+
+    /** Where the next row of each {@link #rank} goes. */
+    private final int[] starts = new int[FAR + 3];
+
+    private int[] distances = {};
 
     /** A distance in the upper half, negated, and a place in the picture in the lower. */
     private long[] keys = {};
 
-    private long[] sorted = {};
-    private int size;
-
-    /** Adds the rows of a month that change. */
-    void add(QuoteRows rows, QuotedMonth month) {
+    /** Lists the first rows that change of some months. @return how many, at most {@code most} */
+    int list(QuoteRows rows, QuotedMonth[] months, int most, int[] order) {
         if (keys.length < rows.listedRows.length) {
             keys = new long[rows.listedRows.length];
-            sorted = new long[keys.length];
+            distances = new int[keys.length];
         }
-        for (int listed = month.firstRow; listed < month.endRow(); listed++) {
-            int row = rows.listedRows[listed];
-            int distance = Math.max(rows.bids.distance(row), rows.asks.distance(row));
-            if (distance >= 0) {
-                keys[size] = (long) -distance << Integer.SIZE | listed;
-                starts[place(keys[size++]) + 1]++;
+        Arrays.fill(starts, 0);
+        for (QuotedMonth month : months) {
+            pass.measure(rows.bids, rows.asks, month.firstRow, month.endRow(), distances);
+            count(month.firstRow, month.endRow());
+        }
+        int lastRank = 0;
+        while (lastRank < FAR && starts[lastRank + 1] < most) {
+            lastRank++;
+            starts[lastRank + 1] += starts[lastRank];
+        }
+        int far = starts[1];
+        int count = Math.min(most, starts[lastRank + 1]);
+        for (QuotedMonth month : months) {
+            place(rows.listedRows, month.firstRow, month.endRow(), FAR - lastRank);
+        }
+        Arrays.sort(keys, 0, far);
+        for (int i = 0; i < count; i++) {
+            order[i] = rows.listedRows[(int) keys[i]];
+        }
+        return count;
+    }
+
+    private void count(int from, int to) {
+        for (int row = from; row < to; row++) {
+            starts[rank(distances[row]) + 1]++;
+        }
+    }
+
+    private void place(int[] listedRows, int from, int to, int leastDistance) {
+        for (int listed = from; listed < to; listed++) {
+            int distance = distances[listedRows[listed]];
+            if (distance >= leastDistance) {
+                keys[starts[rank(distance)]++] = (long) -distance << Integer.SIZE | listed;
             }
         }
     }
 
-    /** Lists what was added, and begins again. @return how many rows they are */
-    int take(QuoteRows rows, int[] order) {
-        int count = size;
-        for (int place = 0; place <= FAR; place++) {
-            starts[place + 1] += starts[place];
-        }
-        int far = starts[1];
-        for (int i = 0; i < count; i++) {
-            sorted[starts[place(keys[i])]++] = keys[i];
-        }
-        Arrays.sort(sorted, 0, far);
-        for (int i = 0; i < count; i++) {
-            order[i] = rows.listedRows[(int) sorted[i]];
-        }
-        Arrays.fill(starts, 0);
-        size = 0;
-        return count;
-    }
-
-    private static int place(long key) {
-        return Math.max(0, FAR + (int) (key >> Integer.SIZE));
+    /** 0 for all that are far off, {@value #FAR} for the nearest, and one more for a row that stays. */
+    private static int rank(int distance) {
+        return Math.max(0, FAR - distance);
     }
 }

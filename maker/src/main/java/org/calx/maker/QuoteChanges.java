@@ -23,6 +23,7 @@ public final class QuoteChanges {
     /** The month of which all goes that changes, row by row; null if {@link #order} names what goes. */
     private QuotedMonth moved;
 
+    private final QuotedMonth[] alone = new QuotedMonth[1];
     private int nextRow;
 
     /** The quotes of one option, for who tries a venue out; lots as {@link Quote} has them. */
@@ -68,10 +69,16 @@ public final class QuoteChanges {
 
     /** Chooses what goes of some months. @param mostSides bids and offers at most */
     void choose(QuotedMonth[] months, int mostSides) {
-        for (QuotedMonth month : months) {
-            furthestFirst.add(rows, month);
+        int wanted = furthestFirst.list(rows, months, mostSides, order);
+        clear();
+        for (int i = 0; i < wanted && tally.sides < mostSides; i++) {
+            int row = order[i];
+            if (tally.sides + Tally.sides(rows.sent, row) <= mostSides) {
+                order[tally.rows] = row;
+                tally.add(rows.sent, row);
+            }
         }
-        chooseFurthest(mostSides);
+        rows.sendOnly(order, tally.rows, months);
     }
 
     /** The same of a month whose future has moved. Where all may go, the order of its rows is near enough. */
@@ -79,24 +86,9 @@ public final class QuoteChanges {
         tally.clear();
         pass.count(rows.sent, month.firstRow, month.endRow(), tally);
         moved = month;
+        alone[0] = month;
         if (tally.sides > mostSides) {
-            furthestFirst.add(rows, month);
-            chooseFurthest(mostSides);
-        }
-    }
-
-    private void chooseFurthest(int mostSides) {
-        int wanted = furthestFirst.take(rows, order);
-        clear();
-        for (int i = 0; i < wanted; i++) {
-            int row = order[i];
-            if (tally.sides < mostSides && tally.sides + Tally.sides(rows.sent, row) <= mostSides) {
-                order[tally.rows] = row;
-                tally.add(rows.sent, row);
-            } else {
-                rows.bids.leave(row);
-                rows.asks.leave(row);
-            }
+            choose(alone, mostSides);
         }
     }
 
@@ -131,8 +123,7 @@ public final class QuoteChanges {
     /** The changes in words, for people and recordings, the furthest off first. The side that moves away goes first, so that the two never meet. */
     public List<Decision> decisions() {
         if (moved != null) {
-            furthestFirst.add(rows, moved);
-            furthestFirst.take(rows, order);
+            furthestFirst.list(rows, alone, size(), order);
         }
         List<Decision> decisions = new ArrayList<>(tally.sides);
         for (int i = 0; i < size(); i++) {

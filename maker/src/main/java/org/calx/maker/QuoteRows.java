@@ -29,7 +29,11 @@ final class QuoteRows {
     final SideRows bids;
     final SideRows asks;
 
+    /** Of bid and offer, for a while in {@link #sendOnly}. */
+    private final int[] keptLots;
+
     QuoteRows(int size) {
+        keptLots = new int[2 * size];
         options = new Option[size];
         listedRows = new int[size];
         values = new TickColumns(size);
@@ -99,6 +103,22 @@ final class QuoteRows {
 
     private Quote quote(SideRows side, int row) {
         return side == bids ? options[row].bid() : options[row].ask();
+    }
+
+    /** Sends nothing of some months but the first of the chosen rows. They are few: so their lots are put aside while whole columns are cleared. */
+    void sendOnly(int[] chosen, int count, QuotedMonth[] months) {
+        for (int i = 0; i < count; i++) {
+            keptLots[2 * i] = bids.newLots(chosen[i]);
+            keptLots[2 * i + 1] = asks.newLots(chosen[i]);
+        }
+        for (QuotedMonth month : months) {
+            bids.leave(month.firstRow, month.endRow());
+            asks.leave(month.firstRow, month.endRow());
+        }
+        for (int i = 0; i < count; i++) {
+            sent.set(chosen[i], QuoteColumns.BID_LOTS, keptLots[2 * i]);
+            sent.set(chosen[i], QuoteColumns.ASK_LOTS, keptLots[2 * i + 1]);
+        }
     }
 
     /** What is to be sent on a side of a row, in words. */

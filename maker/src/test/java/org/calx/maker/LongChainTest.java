@@ -115,6 +115,18 @@ class LongChainTest {
         assertThat(bytes).as("bytes in 200 ticks").isZero();
     }
 
+    /** A move of one tick leaves many equally far off, one of 900 takes many further than is sorted by counting. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3, 40, 900})
+    void withLittleRoomTheFurthestOffGo(int ticks) {
+        List<Decision> all = moved(ticks, 1000).decisions();
+        List<Decision> few = moved(ticks, 40).decisions();
+
+        assertThat(all).hasSizeGreaterThan(40);
+        assertThat(few).hasSizeBetween(39, 40).startsWith(all.subList(0, 39).toArray(Decision[]::new));
+        assertThat(all).containsSubsequence(few);
+    }
+
     @Test
     void whatHadNoRoomGoesWithTheNextTick() {
         List<Place> all = places(sent(moved(10, 1000)));

@@ -34,6 +34,13 @@ public class QuotePass {
         }
     }
 
+    /** Notes by row the greater {@link SideRows#distance} of the two sides. */
+    public void measure(SideRows bids, SideRows asks, int from, int to, int[] distances) {
+        for (int row = from; row < to; row++) {
+            distances[row] = Math.max(bids.distance(row), asks.distance(row));
+        }
+    }
+
     /** Adds what is to be sent. */
     public void count(QuoteColumns sent, int from, int to, Tally tally) {
         for (int row = from; row < to; row++) {

@@ -3,6 +3,7 @@ package org.calx.maker.rows;
 import static org.calx.api.client.QuoteColumns.BLOCK;
 import static org.calx.api.client.QuoteColumns.UNCHANGED;
 
+import java.util.Arrays;
 import org.calx.api.client.QuoteColumns;
 import org.calx.model.Side;
 import org.calx.pricing.tick.TickColumns;
@@ -55,7 +56,7 @@ public final class SideRows {
     public void stand(int row, long ticks, long lots) {
         cells[place(row) + TICKS] = Math.clamp(ticks, 0, MOST);
         cells[place(row) + LOTS] = Math.clamp(lots, 0, MOST);
-        leave(row);
+        sent.set(row, sentLots, UNCHANGED);
     }
 
     /** Sets what is wanted in it. A quote may stay with half of its lots, and no fewer than are owed. @param perVega 0.01 for a point of volatility */
@@ -102,9 +103,12 @@ public final class SideRows {
         sent.set(row, sentLots, isGood || cells[at + MOST_LOTS] == UNCHANGED ? UNCHANGED : wanted);
     }
 
-    /** Sends nothing of a row. */
-    public void leave(int row) {
-        sent.set(row, sentLots, UNCHANGED);
+    /** Sends nothing of some rows. @param from the first of a block */
+    public void leave(int from, int to) {
+        for (int row = from; row < to; row += BLOCK) {
+            int at = QuoteColumns.place(row) + sentLots;
+            Arrays.fill(sent.cells(), at, at + Math.min(BLOCK, to - row), UNCHANGED);
+        }
     }
 
     /** The price that is wanted; below 1 for no quote. */

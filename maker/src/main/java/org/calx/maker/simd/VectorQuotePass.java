@@ -3,6 +3,7 @@ package org.calx.maker.simd;
 import static jdk.incubator.vector.VectorOperators.ADD;
 import static jdk.incubator.vector.VectorOperators.AND_NOT;
 import static jdk.incubator.vector.VectorOperators.ASHR;
+import static jdk.incubator.vector.VectorOperators.EQ;
 import static jdk.incubator.vector.VectorOperators.F2I;
 import static jdk.incubator.vector.VectorOperators.LSHL;
 import static jdk.incubator.vector.VectorOperators.LSHR;
@@ -11,6 +12,7 @@ import static jdk.incubator.vector.VectorOperators.XOR;
 import static org.calx.api.client.QuoteColumns.BLOCK;
 import static org.calx.api.client.QuoteColumns.UNCHANGED;
 
+import java.util.Arrays;
 import jdk.incubator.vector.FloatVector;
 import jdk.incubator.vector.IntVector;
 import jdk.incubator.vector.VectorMask;
@@ -89,6 +91,34 @@ public final class VectorQuotePass extends QuotePass {
             IntVector.broadcast(INTS, UNCHANGED)
                     .blend(wanted, isOff.lanewise(AND_NOT, most).compare(LT, 0))
                     .intoArray(sent, ticksAt + BLOCK + j);
+        }
+    }
+
+    @Override
+    public void measure(SideRows bids, SideRows asks, int from, int to, int[] distances) {
+        Arrays.fill(distances, from, to, -1);
+        for (int row = from; row < to; row += BLOCK) {
+            measureBlock(bids, row, Math.min(BLOCK, to - row), distances);
+            measureBlock(asks, row, Math.min(BLOCK, to - row), distances);
+        }
+    }
+
+    private static void measureBlock(SideRows side, int row, int count, int[] distances) {
+        int[] cells = side.cells;
+        int[] sent = side.sent.cells();
+        int at = SideRows.place(row);
+        int ticksAt = QuoteColumns.place(row) + side.sentTicks;
+        for (int j = 0; j < count; j += STEP) {
+            IntVector lots = IntVector.fromArray(INTS, sent, ticksAt + BLOCK + j);
+            IntVector.fromArray(INTS, sent, ticksAt + j)
+                    .sub(IntVector.fromArray(INTS, cells, at + SideRows.TICKS + j))
+                    .abs()
+                    .min(SideRows.MOST)
+                    .blend(1, IntVector.fromArray(INTS, cells, at + SideRows.LOTS + j).compare(EQ, 0))
+                    .blend(SideRows.MOST, lots.compare(EQ, 0))
+                    .or(lots.lanewise(ASHR, 31))
+                    .max(IntVector.fromArray(INTS, distances, row + j))
+                    .intoArray(distances, row + j);
         }
     }
 

@@ -2,6 +2,7 @@ package org.calx.maker.rows;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.calx.api.client.QuoteColumns;
 import org.calx.model.Side;
@@ -41,6 +42,12 @@ class QuotePassTest {
             return tally;
         }
 
+        int[] distances(int size) {
+            int[] distances = new int[ROWS];
+            pass.measure(bids, asks, 0, size, distances);
+            return Arrays.copyOf(distances, size);
+        }
+
         String told(int row) {
             return told(bids, row) + " / " + told(asks, row);
         }
@@ -66,6 +73,7 @@ class QuotePassTest {
                 assertThat(vector.quote(values, width, size))
                         .usingRecursiveComparison()
                         .isEqualTo(tally);
+                assertThat(vector.distances(size)).isEqualTo(scalar.distances(size));
                 for (int row = 0; row < size; row++) {
                     assertThat(vector.told(row)).isEqualTo(scalar.told(row));
                     all.add(scalar.sent, row);
