@@ -27,6 +27,7 @@ public final class FillReplay implements RecordingReader.Listener {
     private static final int MOST_ORDERS = 1 << 18;
 
     private final Orders pool = new Orders(MOST_ORDERS, ReplayBook.ACCOUNTS);
+    private final RecordedOrders others = new RecordedOrders(pool);
     private final Int2ObjectHashMap<ReplayBook> books = new Int2ObjectHashMap<>();
     private final Map<Integer, Month> lastSeen = new TreeMap<>();
 
@@ -93,7 +94,7 @@ public final class FillReplay implements RecordingReader.Listener {
     private ReplayBook book(int instrumentId) {
         ReplayBook book = books.get(instrumentId);
         if (book == null) {
-            book = new ReplayBook(pool, instrumentId, protection);
+            book = new ReplayBook(pool, others, instrumentId, protection);
             books.put(instrumentId, book);
         }
         return book;

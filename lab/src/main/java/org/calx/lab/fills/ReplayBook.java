@@ -1,6 +1,5 @@
 package org.calx.lab.fills;
 
-import org.agrona.collections.Long2LongHashMap;
 import org.calx.core.book.BookSide;
 import org.calx.core.book.LadderOrderBook;
 import org.calx.core.book.OrderBook;
@@ -16,7 +15,6 @@ final class ReplayBook {
 
     private static final int OTHERS = 0;
     private static final int MAKER = 1;
-    private static final int RECORDED_ID = 0;
 
     final FillTally live = new FillTally();
     final FillTally replayed = new FillTally();
@@ -27,12 +25,13 @@ final class ReplayBook {
     private final Orders orders;
     private final OrderBook book;
     private final ReplayProtection protection;
-    private final Long2LongHashMap slots = new Long2LongHashMap(Orders.NONE);
+    private final RecordedOrders others;
     private final int[] ownSlots = {Orders.NONE, Orders.NONE};
     private long sequence;
 
-    ReplayBook(Orders orders, int instrumentId, ReplayProtection protection) {
+    ReplayBook(Orders orders, RecordedOrders others, int instrumentId, ReplayProtection protection) {
         this.orders = orders;
+        this.others = others;
         this.protection = protection;
         book = new LadderOrderBook(orders, instrumentId);
     }
@@ -43,7 +42,7 @@ final class ReplayBook {
             case REST -> queue(flow, match(flow.timeNs(), flow.side(), flow.priceTicks(), flow.lots(), false));
             case QUEUE -> queue(flow, flow.lots());
             case HIT -> match(flow.timeNs(), flow.side(), flow.priceTicks(), flow.lots(), false);
-            case LEFT, TAKEN -> trim((int) slots.get(flow.id()), flow.lots());
+            case LEFT, TAKEN -> trim(others.slotOf(flow.instrumentId(), flow.id()), flow.lots());
             case PULLED -> trim(ownSlots[index(flow.side())], 0);
             case FILL -> live.add(flow.timeNs(), flow.side(), flow.priceTicks(), flow.lots());
             case SENT, REFUSED, ARRIVED -> throw new IllegalStateException("not of a book: " + flow);
@@ -108,11 +107,9 @@ final class ReplayBook {
     }
 
     private void queue(Flow flow, long lots) {
-        trim((int) slots.get(flow.id()), 0);
+        trim(others.slotOf(flow.instrumentId(), flow.id()), 0);
         if (lots > 0) {
-            int slot = rest(OTHERS, flow.side(), flow.priceTicks(), lots);
-            orders.setWord(slot, RECORDED_ID, flow.id());
-            slots.put(flow.id(), slot);
+            others.add(rest(OTHERS, flow.side(), flow.priceTicks(), lots), flow.id());
         }
     }
 
@@ -141,7 +138,7 @@ final class ReplayBook {
         if (orders.accountId(slot) == MAKER) {
             ownSlots[orders.side(slot)] = Orders.NONE;
         } else {
-            slots.remove(orders.word(slot, RECORDED_ID));
+            others.remove(slot);
         }
         orders.release(slot);
     }
