@@ -1,8 +1,8 @@
 /**
- * Goes through a running demo as a hedger, a trader and an operator, once in each language. At each stop it takes pictures at three
+ * Goes through a running demo as a hedger, a trader, the market maker's trader and an operator, once in each language. At each stop it takes pictures at three
  * widths, light and dark, and fails if the page is wider than its window or axe finds a fault. It trades, lists and halts there.
  *
- *   node e2e/stories.mjs LINK KEYFILE SHOTDIR     the link and the key file that the demo prints
+ *   node e2e/stories.mjs LINK KEYFILE SHOTDIR [STORY...]     the link and the key file that the demo prints; all stories unless named
  */
 import { join } from 'node:path';
 import { AxeBuilder } from '@axe-core/playwright';
@@ -15,9 +15,9 @@ const WINDOWS = [
 ];
 const CHARTS = ['contract', 'index', 'months', 'options'];
 
-const [link, keyFile, shotDir] = process.argv.slice(2);
+const [link, keyFile, shotDir, ...named] = process.argv.slice(2);
 if (!shotDir) {
-  console.error('usage: node e2e/stories.mjs LINK KEYFILE SHOTDIR');
+  console.error('usage: node e2e/stories.mjs LINK KEYFILE SHOTDIR [hedger|trader|maker|operator]...');
   process.exit(2);
 }
 
@@ -80,6 +80,31 @@ async function trader() {
   await look('trade');
 }
 
+/** Takes a whole offer deep in the money, which is more delta than the maker keeps, and then steers the maker. */
+async function maker() {
+  await click('door-trade');
+  await marketOpens();
+  await page.locator('button[data-instrument^="H100-"]').nth(1).click();
+  await showChart('options');
+  const offer = page.locator('[data-testid=chain] [data-pays=true] [data-figure=ask][data-quoted=true]').first();
+  await offer.click();
+  await page.getByTestId('instrument').filter({ hasText: /-[CP]$/ }).waitFor();
+  await page.locator('[data-testid=book][data-status=live] [data-side=ask] button').first().click();
+  await page.fill('input[name=lots]', '10');
+  await click('submit');
+  await see('[data-testid=outcome][data-kind=placed]');
+  await click('door-maker');
+  await page.getByRole('radio', { name: /^(Yours|与我相关)$/, checked: true }).waitFor({ state: 'attached' });
+  await see('#fills [data-kind=HEDGE]');
+  console.log(await page.locator('#fills tbody').innerText());
+  await look('maker');
+  for (const lots of ['7', '10']) {
+    await page.getByLabel('lots', { exact: true }).fill(lots);
+    await page.keyboard.press('Enter');
+    await page.getByText(`×${lots}`, { exact: true }).first().waitFor();
+  }
+}
+
 async function operator() {
   await click('door-operate');
   await page.setInputFiles('[data-testid=operator-key]', keyFile);
@@ -108,7 +133,8 @@ try {
     await page.goto('about:blank');
     await page.goto(link);
     await page.selectOption('[data-testid=language]', language);
-    for (const story of [hedger, trader, operator]) await story();
+    for (const story of [hedger, trader, maker, operator])
+      if (named.length === 0 || named.includes(story.name)) await story();
   }
 } catch (error) {
   faults.push(error.message);

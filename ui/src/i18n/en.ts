@@ -13,8 +13,10 @@ export const en = {
     toOffer: 'Skip to the price',
     toMarkets: 'Skip to the markets',
     toContracts: 'Skip to the contracts',
+    toFills: 'Skip to fills and hedges',
+    toParameters: 'Skip to the parameters',
   },
-  doors: { label: 'Doors', hedge: 'Hedge', trade: 'Trade', operate: 'Operate' },
+  doors: { label: 'Doors', hedge: 'Hedge', trade: 'Trade', maker: 'Maker', operate: 'Operate' },
   link: {
     label: 'Connection',
     connecting: 'Connecting',

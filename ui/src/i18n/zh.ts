@@ -14,8 +14,10 @@ export const zh: Messages = {
     toOffer: '跳到价格',
     toMarkets: '跳到市场',
     toContracts: '跳到合约',
+    toFills: '跳到成交与对冲',
+    toParameters: '跳到参数',
   },
-  doors: { label: '入口', hedge: '锁价', trade: '交易', operate: '运营' },
+  doors: { label: '入口', hedge: '锁价', trade: '交易', maker: '做市', operate: '运营' },
   link: {
     label: '连接状态',
     connecting: '连接中',

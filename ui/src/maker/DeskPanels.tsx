@@ -2,22 +2,24 @@ import { useState } from 'react';
 import type { Desk, VenueDesk } from './desk';
 import { DutiesPanel } from './DutiesPanel';
 import { ExpiriesPanel } from './ExpiriesPanel';
+import type { WatchersFill } from './following';
 import { GridPanel } from './GridPanel';
 import { LimitsPanel } from './LimitsPanel';
 import { ProfitPanel } from './ProfitPanel';
 import { SmilePanel } from './SmilePanel';
 import { StrikesPanel } from './StrikesPanel';
+import { TradesPanel } from './TradesPanel';
 import css from './maker.module.css';
 import { useTexts } from './useTexts';
 
 /** All that one picture tells, with what restrains the maker on top. */
-export function DeskPanels({ desk, venue }: { desk: Desk; venue: VenueDesk }) {
+export function DeskPanels({ desk, venue, watchers }: { desk: Desk; venue: VenueDesk; watchers?: WatchersFill[] }) {
   const { texts, word } = useTexts();
   const [name, setName] = useState('');
   // The nearest month may be so close to its end that it has no smile left.
   const month =
     desk.months.find((each) => each.name === name) ??
-    desk.months.find((each) => each.options.some(({ marked }) => marked !== null)) ??
+    desk.months.find(({ options }) => options.filter(({ marked }) => marked !== null).length > options.length / 2) ??
     desk.months[0];
   const flags = [
     ...desk.limits.filter(({ broken }) => broken).map((limit) => `${texts.broken}: ${word(limit.name)}`),
@@ -36,16 +38,13 @@ export function DeskPanels({ desk, venue }: { desk: Desk; venue: VenueDesk }) {
           </li>
         ))}
       </ul>
-      {month && (
-        <>
-          <ExpiriesPanel months={desk.months} chosen={month} onChoose={setName} />
-          <SmilePanel month={month} />
-          <StrikesPanel month={month} />
-        </>
-      )}
+      {month && <ExpiriesPanel months={desk.months} chosen={month} onChoose={setName} />}
+      {month && <SmilePanel month={month} />}
+      <TradesPanel trades={venue.trades ?? []} watchers={watchers} />
       <LimitsPanel gauges={desk.limits.filter((gauge) => !venue.untold.includes(gauge.name))} />
-      <GridPanel cells={desk.grid} />
+      {month && <StrikesPanel month={month} />}
       <DutiesPanel duties={venue.duties} />
+      <GridPanel cells={desk.grid} />
       <ProfitPanel today={desk.today} days={venue.days} />
     </>
   );

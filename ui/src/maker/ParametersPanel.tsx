@@ -2,19 +2,21 @@ import { useState } from 'react';
 import button from '../screens/shared/button.module.css';
 import { Panel } from '../screens/shared/Panel';
 import type { ParameterTexts } from './desk';
+import { Refusal } from './line';
 import css from './maker.module.css';
-import { Refusal } from './useDesks';
 import { useTexts } from './useTexts';
 
 interface ParametersProps {
   parameters: ParameterTexts;
+  /** Why they cannot be changed, if so. */
+  locked?: string;
   onChange: (changes: ParameterTexts) => Promise<void>;
 }
 
 const EXAMPLE = 'limits.gamma.most = 5\nlimits.gamma.action = stop-side';
 
 /** The parameters by the keys of the maker's file. Only what was edited is sent, all of it as one change. */
-export function ParametersPanel({ parameters, onChange }: ParametersProps) {
+export function ParametersPanel({ parameters, locked, onChange }: ParametersProps) {
   const { texts } = useTexts();
   const [edits, setEdits] = useState<ParameterTexts>({});
   const [more, setMore] = useState('');
@@ -45,7 +47,7 @@ export function ParametersPanel({ parameters, onChange }: ParametersProps) {
     setSending(false);
   };
   return (
-    <Panel title={texts.parameters}>
+    <Panel id="parameters" title={texts.parameters}>
       <form
         className={css.form}
         onSubmit={(event) => {
@@ -61,7 +63,7 @@ export function ParametersPanel({ parameters, onChange }: ParametersProps) {
                 className={css.field}
                 value={edits[key] ?? text}
                 data-edited={key in edits}
-                readOnly={sending || key === 'products'}
+                readOnly={sending || !!locked || key === 'products'}
                 spellCheck={false}
                 onChange={({ target }) => setEdits({ ...edits, [key]: target.value })}
               />
@@ -76,7 +78,7 @@ export function ParametersPanel({ parameters, onChange }: ParametersProps) {
             rows={3}
             value={more}
             placeholder={EXAMPLE}
-            readOnly={sending}
+            readOnly={sending || !!locked}
             spellCheck={false}
             onChange={({ target }) => setMore(target.value)}
           />
@@ -94,7 +96,7 @@ export function ParametersPanel({ parameters, onChange }: ParametersProps) {
             </button>{' '}
             <span role="status">{applied && !edited && texts.applied}</span>
           </p>
-          <p className="muted">{texts.lasting}</p>
+          <p className="muted">{locked ?? texts.lasting}</p>
         </footer>
       </form>
     </Panel>

@@ -1,18 +1,16 @@
-import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { settings, THEMES } from '../services/settings/settings';
 import { Segmented } from '../screens/shared/Segmented';
 import css from './maker.module.css';
 import { useTexts } from './useTexts';
 
-/** The page's name, what it is given, and the person's preferences. */
-export function TopBar({ children }: { children?: ReactNode }) {
+/** The page's name and the person's preferences. */
+export function TopBar() {
   const { texts, word } = useTexts();
   const { language, theme } = useStore(settings);
   return (
     <header className={css.top}>
       <h1>Calx · {texts.title}</h1>
-      {children}
       <Segmented
         label={texts.theme}
         value={theme}

@@ -1,4 +1,4 @@
-/** What the maker's process answers at `api/desk`; its classes `Desk` and `DeskMonth` have the units. */
+/** What the maker's process answers at `api/desk`; its classes `Desk`, `DeskMonth` and `OwnTrades` have the units. */
 
 /** Java writes what is not finite as a text. */
 export type Figure = number | string;
@@ -63,6 +63,18 @@ export interface Duty {
   answers: number;
 }
 
+export interface Trade {
+  number: number;
+  timeMs: number;
+  instrumentId: number;
+  month: string;
+  kind: 'CALL' | 'PUT' | 'HEDGE' | 'FUTURE';
+  strike: number | null;
+  lots: number;
+  price: number;
+  tick: number;
+}
+
 export type ParameterTexts = Record<string, string>;
 
 export interface VenueDesk {
@@ -73,9 +85,11 @@ export interface VenueDesk {
   untold: string[];
   duties: Duty[];
   days: DayProfit[];
+  /** An older maker tells none. */
+  trades?: Trade[];
   notices: { timeMs: number; text: string }[];
   parameters: ParameterTexts;
 }
 
 /** Of a month's prices. */
-export const decimalsOf = ({ tick }: Month): number => tick.toFixed(6).replace(/0+$/, '').split('.')[1]!.length;
+export const decimalsOf = ({ tick }: { tick: number }): number => tick.toFixed(6).replace(/0+$/, '').split('.')[1]!.length;

@@ -10,6 +10,7 @@ import { oneAtATime } from './frame';
 import { createHedgeService } from './hedge/hedgeService';
 import { createIndexService } from './index/indexService';
 import { createInstrumentsService } from './instruments/instrumentsService';
+import { createDemoMakerLine } from './maker/demoMakerLine';
 import { ChannelHub } from './rpc/ChannelHub';
 import { RpcClient, type LinkState } from './rpc/RpcClient';
 import { createMakersService } from './operate/makersService';
@@ -92,6 +93,7 @@ export function createExchange(url: string) {
     trading: createTradingService(rpc),
     margin: createMarginService(rpc),
     makers: createMakersService(rpc),
+    demoMaker: createDemoMakerLine(rpc),
     alerts,
     operator,
     overview: createOverviewService(rpc),

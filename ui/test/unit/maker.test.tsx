@@ -6,7 +6,7 @@ import { GridPanel } from '../../src/maker/GridPanel';
 import { MakerPage } from '../../src/maker/MakerPage';
 import { ParametersPanel } from '../../src/maker/ParametersPanel';
 import { SmilePanel } from '../../src/maker/SmilePanel';
-import { Refusal } from '../../src/maker/useDesks';
+import { Refusal } from '../../src/maker/line';
 
 const type = (field: Element, value: string) => fireEvent.change(field, { target: { value } });
 const submit = () => act(() => Promise.resolve(fireEvent.submit(document.querySelector('form')!)));

@@ -29,7 +29,7 @@ export function stubExchange() {
   const quotes = createStore<OptionsState>(() => ({ quotes: {} }));
   let options: Instrument[] = [];
   const select = vi.fn(() => Promise.resolve());
-  const venue = createStore<Omit<VenueState, 'clock' | 'notice' | 'attribution' | 'pace'>>(() => ({
+  const venue = createStore<Omit<VenueState, 'clock' | 'notice' | 'attribution' | 'pace' | 'maker'>>(() => ({
     phases: { COMPUTE: 'open' },
     businessDates: {},
     marketIds: {},

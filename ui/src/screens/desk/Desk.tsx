@@ -14,6 +14,7 @@ import { Footer } from './Footer';
 const VIEWS: Record<Door, ComponentType> = {
   hedge: lazy(() => import('../hedge/HedgeDoor').then(({ HedgeDoor }) => ({ default: HedgeDoor }))),
   trade: lazy(() => import('./TradeDoor').then(({ TradeDoor }) => ({ default: TradeDoor }))),
+  maker: lazy(() => import('../maker/MakerDoor').then(({ MakerDoor }) => ({ default: MakerDoor }))),
   operate: lazy(() => import('../operate/OperateDoor').then(({ OperateDoor }) => ({ default: OperateDoor }))),
 };
 
@@ -26,6 +27,10 @@ const SKIPS = {
   trade: [
     ['ticket', 'toTicket'],
     ['book', 'toBook'],
+  ],
+  maker: [
+    ['fills', 'toFills'],
+    ['parameters', 'toParameters'],
   ],
   operate: [
     ['markets', 'toMarkets'],

@@ -1,7 +1,7 @@
 import { createStore } from 'zustand/vanilla';
 
 /** The ways into the page, in the order in which the header shows them. */
-export const DOORS = ['hedge', 'trade', 'operate'] as const;
+export const DOORS = ['hedge', 'trade', 'maker', 'operate'] as const;
 export type Door = (typeof DOORS)[number];
 
 const STORED_AS = 'calx.door';

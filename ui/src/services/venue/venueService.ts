@@ -47,6 +47,8 @@ export interface VenueState {
   attribution: string[];
   /** How fast a demo's days pass; null where nobody may set that. */
   pace: DemoPace | null;
+  /** Whether a demo shows its market maker, and where the page may ask a person's own; null until the exchange has said. */
+  maker: { demo: boolean; pages: string[] } | null;
 }
 
 const UNKNOWN: VenueState = {
@@ -62,6 +64,7 @@ const UNKNOWN: VenueState = {
   notice: null,
   attribution: [],
   pace: null,
+  maker: null,
 };
 
 /** A text that changes with every market's business date and phase. */
@@ -123,8 +126,7 @@ export function createVenueService(rpc: RpcClient, hub: ChannelHub) {
       const pace = parsePace(await rpc.call('private/calx.set_demo_clock', wish));
       store.setState({ pace });
     },
-    suspend: () =>
-      store.setState({ ...UNKNOWN, notice: store.getState().notice, attribution: store.getState().attribution }),
+    suspend: () => store.setState(({ notice, attribution, maker }) => ({ ...UNKNOWN, notice, attribution, maker })),
   };
 }
 
@@ -149,6 +151,10 @@ function parseVenue(raw: Wire, before: VenueState, language: string): VenueState
       ? raw.attribution.flatMap((line) => str(line) ?? [])
       : before.attribution,
     pace: parsePace(raw.demo_clock),
+    maker: {
+      demo: raw.demo_maker === true,
+      pages: Array.isArray(raw.maker_pages) ? raw.maker_pages.flatMap((origin) => str(origin) ?? []) : [],
+    },
   };
 }
 

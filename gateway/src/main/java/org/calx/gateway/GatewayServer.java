@@ -85,7 +85,7 @@ public final class GatewayServer implements AutoCloseable {
                 loop, client, mirror, hub, guards, authenticator, notes, () -> processes(config, client));
         RateLimiter rates = new RateLimiter(limits, System::nanoTime);
         Dispatcher dispatcher =
-                new Dispatcher(Dispatcher.methods(context, config.notes().get().pace()), context, rates, limits);
+                new Dispatcher(Dispatcher.methods(context, config.notes().get()), context, rates, limits);
         entrance = new Entrance(new Entrance.Inside(
                 dispatcher,
                 authenticator,
@@ -111,7 +111,7 @@ public final class GatewayServer implements AutoCloseable {
         HttpRouting.Builder http = HttpRouting.builder()
                 .register("/api/v2", new HttpRpc(entrance, maxMessage))
                 .register("/", new Health(entrance));
-        Terminal.route(http, config.terminalFolder());
+        Terminal.route(http, config.terminalFolder(), config.notes().get().makerPages());
         WsConfig webSockets = WsConfig.create();
         return WebServer.builder()
                 .host(config.host())

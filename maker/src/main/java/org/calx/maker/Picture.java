@@ -117,7 +117,7 @@ public record Picture(
         }
 
         /** Its name for options that end with it, and for others such as {@code H100-2027-02-26/2027-01-29}: with their own last day. */
-        String name(Option option) {
+        public String name(Option option) {
             return expiry.name()
                     + (option.exercise().isNone()
                             ? ""

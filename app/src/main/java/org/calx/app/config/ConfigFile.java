@@ -241,6 +241,20 @@ final class ConfigFile {
         return texts(key).stream().map(text -> address(key, text, 1)).toList();
     }
 
+    /** A list of origins, each as a browser writes it, since it is compared letter by letter; empty if the key is not there. */
+    List<String> origins(String key) {
+        List<String> origins = texts(key);
+        for (String origin : origins) {
+            if (!origin.matches("https?://[a-z0-9.-]+(:[1-9]\\d{0,4})?") || origin.matches("http:.*:80|https:.*:443")) {
+                throw wrong(
+                        key,
+                        "must be origins such as https://calx.example or http://127.0.0.1:9301, in small letters, without"
+                                + " a path or the scheme's usual port, not " + origin);
+            }
+        }
+        return origins;
+    }
+
     /** The cluster's members in their order, each {@code host:port}, the first of its five ports. */
     List<MemberAddress> members() {
         List<String> texts = texts("members");

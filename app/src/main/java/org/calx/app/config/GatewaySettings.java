@@ -29,6 +29,7 @@ import org.calx.gateway.shape.VenueNotes;
  * @param webSockets how many it takes at once
  * @param memberDoors the members' operators' doors in their order, where they are asked how they do; may be empty
  * @param gatewayDoors those of the other gateways; may be empty
+ * @param makerPages origins at which the web page may ask its user's own market maker; may be empty
  */
 public record GatewaySettings(
         List<MemberAddress> members,
@@ -46,12 +47,13 @@ public record GatewaySettings(
         Optional<Path> terminal,
         int webSockets,
         List<HostPort> memberDoors,
-        List<HostPort> gatewayDoors) {
+        List<HostPort> gatewayDoors,
+        List<String> makerPages) {
 
     /** What the gateway tells every user. */
     public VenueNotes notes() {
         Map<String, String> translations = noticeZh.isEmpty() ? Map.of() : Map.of("zh", noticeZh);
-        return new VenueNotes(notice, translations, attributions);
+        return new VenueNotes(notice, translations, attributions, Optional.empty(), Optional.empty(), makerPages);
     }
 
     /** Which events a gateway reads when it starts. */
@@ -82,7 +84,8 @@ public record GatewaySettings(
             "terminal",
             "web-sockets",
             "member-doors",
-            "gateway-doors");
+            "gateway-doors",
+            "maker-pages");
 
     /** Reads a file. @throws org.calx.app.UserError if it is wrong */
     public static GatewaySettings read(Path file) {
@@ -107,6 +110,7 @@ public record GatewaySettings(
                         MOST_WEB_SOCKETS,
                         GatewayLimits.defaults().maxConnections()),
                 config.addresses("member-doors"),
-                config.addresses("gateway-doors"));
+                config.addresses("gateway-doors"),
+                config.origins("maker-pages"));
     }
 }

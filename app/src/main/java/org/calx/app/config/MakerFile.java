@@ -56,8 +56,13 @@ public record MakerFile(
         List<Rule> rules,
         boolean recordsFlow,
         Optional<Page> page) {
-    /** The trader's page. @param token the secret that it asks for, which is never printed */
-    public record Page(HostPort address, String token) {
+    /**
+     * The trader's page.
+     *
+     * @param token the secret that it asks for, which is never printed
+     * @param origins of the exchanges' web pages that may show it
+     */
+    public record Page(HostPort address, String token, Set<String> origins) {
         @Override
         public String toString() {
             return address.toString();
@@ -177,14 +182,14 @@ public record MakerFile(
         if (!config.has("page")) {
             return Optional.empty();
         }
-        config.refuseUnknown("page", Set.of("address", "token"));
+        config.refuseUnknown("page", Set.of("address", "token", "origins"));
         String token = config.text("page.token");
         if (!token.matches("[!-~]{16,256}")) {
             throw config.wrong(
                     "page.token",
                     "must be 16 to 256 letters, digits or signs of ASCII; openssl rand -hex 16 makes one");
         }
-        return Optional.of(new Page(config.address("page.address"), token));
+        return Optional.of(new Page(config.address("page.address"), token, Set.copyOf(config.origins("page.origins"))));
     }
 
     /** What is not in the file is as {@link QuoteProtection} has it. */

@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.calx.app.config.MakerFile;
+import org.calx.maker.DecisionLog;
 import org.calx.maker.Maker;
 import org.calx.maker.MakerSettings;
 import org.calx.maker.Venue;
@@ -88,7 +89,8 @@ final class MakerAtVenue {
         try (MakerVenues.Connected connected = venues.connect(standsBy);
                 SessionLog log = new SessionLog(config.recordings(), settings, config.rules())) {
             Venue venue = connected.venue();
-            Maker maker = new Maker(settings, config.rules(), venue, config.pace(), log, desk::tell);
+            DecisionLog watched = config.page().isPresent() ? desk.watch(log) : log;
+            Maker maker = new Maker(settings, config.rules(), venue, config.pace(), watched, desk::tell);
             long toldNs = System.nanoTime();
             while (end.getCount() > 0 && !venue.isReplaced()) {
                 if (System.nanoTime() - toldNs > DUTIES_EVERY_NS) {

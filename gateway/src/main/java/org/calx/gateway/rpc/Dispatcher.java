@@ -1,6 +1,5 @@
 package org.calx.gateway.rpc;
 
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -14,7 +13,7 @@ import org.calx.gateway.session.Guesses;
 import org.calx.gateway.session.RateLimiter;
 import org.calx.gateway.session.Session;
 import org.calx.gateway.session.Turns;
-import org.calx.gateway.shape.DayPace;
+import org.calx.gateway.shape.VenueNotes;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -46,10 +45,11 @@ public final class Dispatcher {
         answerWithinMs = limits.answerWithin().toMillis();
     }
 
-    /** All methods over a context, and those for a demonstration's clock. */
-    public static MethodRegistry methods(RpcContext context, Optional<DayPace> pace) {
+    /** All methods over a context, and those for a demonstration's clock and market maker. */
+    public static MethodRegistry methods(RpcContext context, VenueNotes notes) {
         MethodRegistry methods = methods(context);
-        pace.ifPresent(demo -> new DayPaceMethods(demo).register(methods));
+        notes.pace().ifPresent(demo -> new DayPaceMethods(demo).register(methods));
+        notes.demoMaker().ifPresent(demo -> new DemoMakerMethods(demo).register(methods));
         return methods;
     }
 

@@ -187,6 +187,14 @@ public final class Params {
         return wholes;
     }
 
+    /** A value that must be there, as JSON. */
+    String json(String name) {
+        if (!has(name)) {
+            throw RpcException.invalid(name, "missing");
+        }
+        return structure(name).toString();
+    }
+
     private JsonNode structure(String name) {
         JsonNode value = values.get(name);
         return value.isString() ? parseList(name, value.stringValue()) : value;

@@ -47,6 +47,10 @@ public final class VenueShape {
         ArrayNode attribution = json.putArray("attribution");
         notes.attribution().forEach(attribution::add);
         notes.pace().ifPresent(pace -> json.set("demo_clock", pace.shape()));
+        notes.demoMaker().ifPresent(_ -> json.put("demo_maker", true));
+        if (!notes.makerPages().isEmpty()) {
+            notes.makerPages().forEach(json.putArray("maker_pages")::add);
+        }
         return json;
     }
 

@@ -32,25 +32,29 @@ public final class Terminal {
     /** The browser keeps the page, and asks whether it is still the same. */
     private static final Header ASK_AGAIN = HeaderValues.create(HeaderNames.CACHE_CONTROL, "no-cache");
 
-    /**
-     * The page runs its own scripts alone, talks to its own gateway alone and stands in nobody's frame, where its buttons could
-     * be pressed unseen. Styles may stand in the page: the charts' library brings one.
-     */
-    private static final List<Header> GUARDS = List.of(
-            HeaderValues.create(
-                    "Content-Security-Policy",
-                    "default-src 'self'; style-src 'self' 'unsafe-inline'; object-src 'none'; base-uri 'none';"
-                            + " form-action 'self'; frame-ancestors 'none'"),
-            HeaderValues.create("X-Content-Type-Options", "nosniff"),
-            HeaderValues.create("X-Frame-Options", "DENY"));
-
     private Terminal() {}
 
-    /** Adds the routes. */
-    public static void route(HttpRouting.Builder routing, Optional<Path> folder) {
+    /**
+     * The page runs its own scripts alone, talks to its own gateway and to the makers' pages alone and stands in nobody's frame, where its
+     * buttons could be pressed unseen. Styles may stand in the page: the charts' library brings one.
+     */
+    private static List<Header> guards(List<String> makerPages) {
+        String connect = makerPages.isEmpty() ? "" : "; connect-src 'self' " + String.join(" ", makerPages);
+        return List.of(
+                HeaderValues.create(
+                        "Content-Security-Policy",
+                        "default-src 'self'; style-src 'self' 'unsafe-inline'; object-src 'none'; base-uri 'none';"
+                                + " form-action 'self'; frame-ancestors 'none'" + connect),
+                HeaderValues.create("X-Content-Type-Options", "nosniff"),
+                HeaderValues.create("X-Frame-Options", "DENY"));
+    }
+
+    /** Adds the routes. @param makerPages origins that the page may talk to besides its own */
+    public static void route(HttpRouting.Builder routing, Optional<Path> folder, List<String> makerPages) {
+        List<Header> guards = guards(makerPages);
         if (folder.isPresent() && Files.isRegularFile(folder.get().resolve("index.html"))) {
-            routing.get("/assets/*", (request, response) -> keep(response, FOR_EVER));
-            routing.get("/*", (request, response) -> keep(response, ASK_AGAIN));
+            routing.get("/assets/*", (request, response) -> keep(response, guards, FOR_EVER));
+            routing.get("/*", (request, response) -> keep(response, guards, ASK_AGAIN));
             routing.register(
                     "/",
                     StaticContentFeature.createService(FileSystemHandlerConfig.builder()
@@ -61,15 +65,15 @@ public final class Terminal {
             return;
         }
         routing.get("/", (request, response) -> {
-            GUARDS.forEach(response::header);
+            guards.forEach(response::header);
             response.header(HeaderNames.CONTENT_TYPE, "text/html; charset=utf-8")
                     .send(MISSING);
         });
     }
 
     /** Says how long a file may be kept, unless that has been said, guards it, and goes on to it. */
-    private static void keep(ServerResponse response, Header howLong) {
-        GUARDS.forEach(response::header);
+    private static void keep(ServerResponse response, List<Header> guards, Header howLong) {
+        guards.forEach(response::header);
         response.headers().setIfAbsent(howLong).setIfAbsent(Gzip.VARY);
         response.next();
     }

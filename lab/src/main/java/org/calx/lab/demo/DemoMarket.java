@@ -138,7 +138,7 @@ public final class DemoMarket implements AutoCloseable {
                 DemoRoster.OPTIONS.accountId(),
                 settings.products(),
                 QuoteProtection.usual(settings.lots()));
-        return new Maker(settings, List.of(), makersVenue, MAKER_PACE, DecisionLog.NONE, told);
+        return new Maker(settings, List.of(), makersVenue, MAKER_PACE, makerDesk.watch(DecisionLog.NONE), told);
     }
 
     /** The business date on which a fresh market starts. */

@@ -45,6 +45,7 @@ final class AllInOne implements DemoVenue {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
+    private final ShownMaker maker = new ShownMaker();
     private final ClusterNode node;
     private final long firstSequence;
     private final DemoPace pace;
@@ -84,7 +85,7 @@ final class AllInOne implements DemoVenue {
         MemoryKeyStore keys = new MemoryKeyStore();
         secrets.forEach(keys::put);
         VenueNotes notes =
-                new VenueNotes(NOTICE, TRANSLATIONS, settings.prices().get().attributions(), Optional.of(pace));
+                new VenueNotes(NOTICE, TRANSLATIONS, settings.prices().get().attributions(), Optional.of(pace), Optional.of(maker), List.of());
         GatewayConfig config = GatewayConfig.local(settings.port(), keys)
                 .withNotes(() -> notes)
                 .withOthers(() -> List.of(member()));
@@ -122,6 +123,7 @@ final class AllInOne implements DemoVenue {
                 settings.market(),
                 pace,
                 notices);
+        maker.show(market.makerDesk());
         marketThread = new Thread(this::runMarket, "calx-market");
         marketThread.start();
     }

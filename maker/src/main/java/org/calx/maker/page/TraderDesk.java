@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.calx.maker.DayProfit;
 import org.calx.maker.Decision;
+import org.calx.maker.DecisionLog;
 import org.calx.maker.Desk;
 import org.calx.maker.Limit;
 import org.calx.maker.Maker;
@@ -19,11 +20,14 @@ import org.calx.maker.MakerSettings;
 import org.calx.maker.Parameters;
 import org.calx.maker.Rule;
 import org.calx.maker.VenueDoor;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Between the thread of a maker at one venue and those of its trader's page: what is shown, and what is set. The maker's thread never waits here. */
 public final class TraderDesk {
     private static final int MOST_DAYS = 30;
     private static final int MOST_NOTICES = 100;
+    private static final int MOST_TRADES = 200;
 
     private record Notice(long timeMs, String text) {}
 
@@ -34,6 +38,8 @@ public final class TraderDesk {
     private final AtomicBoolean isAsked = new AtomicBoolean();
     private final Deque<DayProfit> days = new ConcurrentLinkedDeque<>();
     private final Deque<Notice> notices = new ConcurrentLinkedDeque<>();
+    private final OwnTrades ownTrades = new OwnTrades();
+    private final Deque<OwnTrades.Trade> trades = new ConcurrentLinkedDeque<>();
     private volatile MakerSettings settings;
     private volatile List<DutyState> duties = List.of();
     private volatile Desk desk;
@@ -65,7 +71,7 @@ public final class TraderDesk {
     }
 
     /** Changes all of these parameters or none. @throws org.calx.maker.WrongParameter at a mistake */
-    synchronized void change(Map<String, String> changes) {
+    public synchronized void change(Map<String, String> changes) {
         MakerSettings changed = Parameters.change(settings, changes);
         elsewhere.ifPresent(door -> door.refuseUntold(changed, rules));
         settings = changed;
@@ -85,6 +91,15 @@ public final class TraderDesk {
         if (isAsked.get() && isAsked.getAndSet(false)) {
             maker.show(this::show);
         }
+    }
+
+    /** The log to give a new maker in place of this one, so that its trades are shown. On the maker's thread. */
+    public DecisionLog watch(DecisionLog log) {
+        ownTrades.beginAnew();
+        return new WatchedLog(
+                log,
+                (picture, decisions) ->
+                        ownTrades.add(picture, decisions).forEach(trade -> keep(trades, trade, MOST_TRADES)));
     }
 
     /** @param newDesk null when the maker has ceased to quote */
@@ -125,10 +140,18 @@ public final class TraderDesk {
         }
     }
 
-    /** What the page shows, by name. Asks the maker for its next picture. */
-    Map<String, Object> view() {
+    /** What the page shows, an object for each desk. Asks each maker for its next picture. @param desks by the names of their venues */
+    public static JsonNode views(Map<String, TraderDesk> desks) {
+        return JsonMapper.shared()
+                .valueToTree(desks.entrySet().stream()
+                        .map(each -> each.getValue().view(each.getKey()))
+                        .toList());
+    }
+
+    private Map<String, Object> view(String venue) {
         isAsked.set(true);
-        Map<String, Object> view = new LinkedHashMap<>(status.get());
+        Map<String, Object> view = new LinkedHashMap<>(Map.of("venue", venue));
+        view.putAll(status.get());
         view.put("ageMs", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - shownNs));
         view.put("desk", desk);
         view.put(
@@ -139,6 +162,7 @@ public final class TraderDesk {
                         .toList());
         view.put("duties", duties);
         view.put("days", List.copyOf(days));
+        view.put("trades", List.copyOf(trades));
         view.put("notices", List.copyOf(notices));
         view.put("parameters", Parameters.of(settings));
         return view;

@@ -1,5 +1,6 @@
 package org.calx.maker.page;
 
+import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -9,10 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.regex.Matcher;
@@ -22,7 +21,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The door of a maker's trader, by HTTP: the page's files for anybody, {@code /api/desk} and {@code /api/parameters} for who has the token. The
- * token is a header, never a cookie, so no other site can use it.
+ * token is a header, never a cookie, so no other site can use it. Browsers let pages of the origins that it is given, and no others, send it.
  */
 public final class TraderPage implements AutoCloseable {
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -53,15 +52,23 @@ public final class TraderPage implements AutoCloseable {
     private final HttpServer server;
     private final String host;
     private final String token;
+    private final Set<String> origins;
     private final Path files;
     private final Map<String, TraderDesk> desks;
 
-    private TraderPage(HttpServer server, String host, String token, Path files, Map<String, TraderDesk> desks) {
+    private TraderPage(HttpServer server, String host, String token, Set<String> origins, Path files, Map<String, TraderDesk> desks) {
         this.server = server;
         this.host = host;
         this.token = token;
+        this.origins = Set.copyOf(origins);
         this.files = files;
         this.desks = desks;
+    }
+
+    /** Starts to answer its own page alone. @throws IOException if it cannot listen there */
+    public static TraderPage start(String host, int port, String token, Path webPage, Map<String, TraderDesk> desks)
+            throws IOException {
+        return start(host, port, token, Set.of(), webPage, desks);
     }
 
     /**
@@ -69,14 +76,15 @@ public final class TraderPage implements AutoCloseable {
      *
      * @param port 0 for any
      * @param token the secret that it asks for
+     * @param origins of the exchanges' web pages that may show it, such as {@code https://calx.example}
      * @param webPage folder of the built web page, of which this one is a part
      * @param desks by the names of their venues; one alone has an empty name
      * @throws IOException if it cannot listen there
      */
-    public static TraderPage start(String host, int port, String token, Path webPage, Map<String, TraderDesk> desks)
+    public static TraderPage start(String host, int port, String token, Set<String> origins, Path webPage, Map<String, TraderDesk> desks)
             throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(host, port), BACKLOG);
-        TraderPage page = new TraderPage(server, host, token, webPage.resolve("maker"), desks);
+        TraderPage page = new TraderPage(server, host, token, origins, webPage.resolve("maker"), desks);
         server.setExecutor(page.threads);
         server.createContext("/", page::answer);
         server.start();
@@ -115,10 +123,14 @@ public final class TraderPage implements AutoCloseable {
         String path = exchange.getRequestURI().getPath();
         boolean isChange = "/api/parameters".equals(path);
         String method = isChange ? "POST" : "GET";
+        boolean isApi = isChange || "/api/desk".equals(path);
+        if (isApi && allowOrigin(exchange) && "OPTIONS".equals(exchange.getRequestMethod())) {
+            return Reply.text(200, "this origin may ask");
+        }
         if (!method.equals(exchange.getRequestMethod())) {
             return Reply.text(405, path + " takes " + method);
         }
-        if (!isChange && !"/api/desk".equals(path)) {
+        if (!isApi) {
             return file("/".equals(path) ? "/" + ENTRY : path);
         }
         String given = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
@@ -127,6 +139,19 @@ public final class TraderPage implements AutoCloseable {
             return Reply.text(401, "the header Authorization must be Bearer and the page.token of the maker's file");
         }
         return isChange ? change(exchange) : desks();
+    }
+
+    /** Tells a browser that the page which asks may send the token and read the answer (CORS), if its origin is one of those given. */
+    private boolean allowOrigin(HttpExchange exchange) {
+        String origin = exchange.getRequestHeaders().getFirst("Origin");
+        if (origin == null || !origins.contains(origin)) {
+            return false;
+        }
+        Headers headers = exchange.getResponseHeaders();
+        headers.set("Access-Control-Allow-Origin", origin);
+        headers.set("Access-Control-Allow-Headers", "Authorization");
+        headers.set("Access-Control-Max-Age", "600");
+        return true;
     }
 
     private Reply file(String path) throws IOException {
@@ -138,13 +163,7 @@ public final class TraderPage implements AutoCloseable {
     }
 
     private Reply desks() {
-        List<Map<String, Object>> views = new ArrayList<>();
-        desks.forEach((name, desk) -> {
-            Map<String, Object> view = new LinkedHashMap<>(Map.of("venue", name));
-            view.putAll(desk.view());
-            views.add(view);
-        });
-        return new Reply(200, "application/json", JSON.writeValueAsBytes(views));
+        return new Reply(200, "application/json", JSON.writeValueAsBytes(TraderDesk.views(desks)));
     }
 
     private Reply change(HttpExchange exchange) throws IOException {
