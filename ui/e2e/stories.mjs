@@ -88,7 +88,10 @@ async function maker() {
   await showChart('options');
   const offer = page.locator('[data-testid=chain] [data-pays=true] [data-figure=ask][data-quoted=true]').first();
   await offer.click();
-  await page.getByTestId('instrument').filter({ hasText: /-[CP]$/ }).waitFor();
+  await page
+    .getByTestId('instrument')
+    .filter({ hasText: /-[CP]$/ })
+    .waitFor();
   await page.locator('[data-testid=book][data-status=live] [data-side=ask] button').first().click();
   await page.fill('input[name=lots]', '10');
   await click('submit');

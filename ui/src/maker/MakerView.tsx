@@ -56,7 +56,11 @@ export function MakerView({ line, onWrongToken, unreached, locked, watchers, chi
       {shown && (
         <div key={shown.venue} className={css.page}>
           <div className={css.panels} data-old={old}>
-            {shown.desk ? <DeskPanels desk={shown.desk} venue={shown} watchers={watchers} /> : <Empty>{texts.waiting}</Empty>}
+            {shown.desk ? (
+              <DeskPanels desk={shown.desk} venue={shown} watchers={watchers} />
+            ) : (
+              <Empty>{texts.waiting}</Empty>
+            )}
           </div>
           <div className={css.side}>
             <ParametersPanel

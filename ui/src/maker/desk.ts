@@ -92,4 +92,5 @@ export interface VenueDesk {
 }
 
 /** Of a month's prices. */
-export const decimalsOf = ({ tick }: { tick: number }): number => tick.toFixed(6).replace(/0+$/, '').split('.')[1]!.length;
+export const decimalsOf = ({ tick }: { tick: number }): number =>
+  tick.toFixed(6).replace(/0+$/, '').split('.')[1]!.length;

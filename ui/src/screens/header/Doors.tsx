@@ -8,7 +8,10 @@ import css from './doors.module.css';
 export function Doors() {
   const { t } = useTranslation();
   const open = useStore(door, (state) => state.open);
-  const hasMaker = useStore(useExchange().venue.store, ({ maker }) => !!maker && (maker.demo || maker.pages.length > 0));
+  const hasMaker = useStore(
+    useExchange().venue.store,
+    ({ maker }) => !!maker && (maker.demo || maker.pages.length > 0),
+  );
   return (
     <nav className={css.doors} aria-label={t('doors.label')}>
       {DOORS.filter((name) => name !== 'maker' || hasMaker || name === open).map((name) => (

@@ -15,7 +15,10 @@ export function MakerDoor() {
   const fills = useStore(account.store, (state) => state.fills);
   const byName = useStore(instruments.store, (state) => state.byName);
   if (maker?.demo) {
-    const watchers = fills.map((fill) => ({ instrumentId: byName[fill.instrument]?.id ?? 0, timeMs: fill.timestampMs }));
+    const watchers = fills.map((fill) => ({
+      instrumentId: byName[fill.instrument]?.id ?? 0,
+      timeMs: fill.timestampMs,
+    }));
     return (
       <MakerView line={demoMaker} watchers={watchers} locked={signedIn ? undefined : texts.signInFirst}>
         <span className="muted">{texts.demo}</span>

@@ -138,6 +138,14 @@ class HttpTest {
     }
 
     @Test
+    void aVenueShowsNoMarketMakerUnlessItIsTold() throws Exception {
+        assertThat(get("/").headers().firstValue("content-security-policy").orElseThrow())
+                .doesNotContain("connect-src");
+        assertThat(get("/api/v2/public/calx.get_venue").body()).doesNotContain("maker");
+        assertThat(get("/api/v2/public/calx.get_demo_maker").body()).contains("-32601");
+    }
+
+    @Test
     void thePageStandsInNoFrameAndRunsItsOwnScriptsAlone() throws Exception {
         for (String path : new String[] {"/", SCRIPT_PATH}) {
             HttpResponse<String> answer = get(path);

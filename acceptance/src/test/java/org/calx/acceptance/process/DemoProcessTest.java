@@ -1,10 +1,13 @@
 package org.calx.acceptance.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -154,6 +157,7 @@ class DemoProcessTest {
             HttpURLConnection ready =
                     (HttpURLConnection) URI.create(url + "/readyz").toURL().openConnection();
             assertThat(ready.getResponseCode()).isEqualTo(200);
+            steerTheMaker(url, demo.awaitLine("key "));
             try (Running second = demo(data);
                     Running digest = Launcher.start("digest", "--dir", data)) {
                 assertThat(second.exitCode()).isEqualTo(4);
@@ -163,6 +167,23 @@ class DemoProcessTest {
             }
             demo.terminate();
             assertThat(demo.exitCode()).isZero();
+        }
+    }
+
+    /** Anybody may watch it, and who may trade may steer it. */
+    private static void steerTheMaker(String url, String key) throws IOException {
+        String set = "private/calx.set_demo_maker?parameters=%%7B%%22lots%%22:%d%%7D";
+        try (Api api = new Api(url, key)) {
+            api.result(set.formatted(7));
+            assertThatThrownBy(() -> api.result(set.formatted(-1))).hasMessageContaining("lots must be");
+        }
+        URL unsigned = URI.create(url + "/api/v2/" + set.formatted(8)).toURL();
+        assertThat(((HttpURLConnection) unsigned.openConnection()).getResponseCode())
+                .isEqualTo(400);
+        try (InputStream desks =
+                URI.create(url + "/api/v2/public/calx.get_demo_maker").toURL().openStream()) {
+            assertThat(JSON.readTree(desks).at("/result/0/parameters/lots").asString())
+                    .isEqualTo("7");
         }
     }
 

@@ -77,7 +77,8 @@ public final class MakerCommand implements Callable<Integer> {
         makers.forEach((name, maker) -> desks.put(name, maker.desk()));
         Path webPage = Path.of(System.getProperty("calx.ui", "ui/dist"));
         try {
-            return TraderPage.start(page.address().host(), page.address().port(), page.token(), page.origins(), webPage, desks);
+            return TraderPage.start(
+                    page.address().host(), page.address().port(), page.token(), page.origins(), webPage, desks);
         } catch (IOException e) {
             throw new UserError(ExitCode.CONFLICT, "page: cannot listen on " + page + ": " + e.getMessage(), e);
         }

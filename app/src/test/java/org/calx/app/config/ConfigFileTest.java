@@ -65,6 +65,22 @@ class ConfigFileTest {
         assertThatThrownBy(() -> GatewaySettings.read(file)).hasMessageContaining("web-sockets must be a whole number");
     }
 
+    @Test
+    void theMakersThatAPageMayAskAreWholeOrigins() throws IOException {
+        String gateway = """
+            members = ["a:9000"], host = b, sender = 10, http = "b:8080", ops = "b:9100", keys = k, master-key = m
+            maker-pages = ["%s"]
+            """;
+        Path file = Files.writeString(folder.resolve("gateway.conf"), gateway.formatted("http://127.0.0.1:9301"));
+        assertThat(GatewaySettings.read(file).notes().makerPages()).containsExactly("http://127.0.0.1:9301");
+        for (String wrong :
+                new String[] {"*", "https://*.example", "m:9301", "http://m/", "https://m:443", "http://m; img-src *"
+                }) {
+            Files.writeString(file, gateway.formatted(wrong));
+            assertThatThrownBy(() -> GatewaySettings.read(file)).hasMessageContaining("maker-pages must be origins");
+        }
+    }
+
     /** A file in the working directory, named without a folder, still finds the file for all beside it. */
     @Test
     void aNameWithoutAFolderIncludesFilesBesideIt() throws IOException {

@@ -95,6 +95,17 @@ class MakerFileTest {
     }
 
     @Test
+    void thePageNamesWhoMayShowIt() throws IOException {
+        String file = "products = [H100]\npage { address = \"m:0\", token = a-token-of-this-test, origins = [\"%s\"] }";
+        assertThat(read(file.formatted("https://calx.example"))
+                        .page()
+                        .orElseThrow()
+                        .origins())
+                .containsExactly("https://calx.example");
+        refuses(file.formatted("*"), "page.origins must be origins");
+    }
+
+    @Test
     void rulesHaveAFileOfTheirOwnAndAMistakeInThemIsToldWithItsLine() throws IOException {
         Path rules = folder.resolve("rules.conf");
         Files.writeString(rules, "rules {\n  short { when = \"vega < -5.0\", action = stop }\n}\n");

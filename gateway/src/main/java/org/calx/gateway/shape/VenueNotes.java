@@ -15,7 +15,12 @@ import java.util.Optional;
  * @param makerPages origins, such as {@code http://127.0.0.1:9301}, at which the web page may ask its user's own market maker
  */
 public record VenueNotes(
-        String notice, Map<String, String> translations, List<String> attribution, Optional<DayPace> pace, Optional<DemoMaker> demoMaker, List<String> makerPages) {
+        String notice,
+        Map<String, String> translations,
+        List<String> attribution,
+        Optional<DayPace> pace,
+        Optional<DemoMaker> demoMaker,
+        List<String> makerPages) {
     /** Nothing to say. */
     public static final VenueNotes NONE = new VenueNotes("", List.of());
 
@@ -26,7 +31,8 @@ public record VenueNotes(
     }
 
     /** Notes of a venue whose page shows no market maker. */
-    public VenueNotes(String notice, Map<String, String> translations, List<String> attribution, Optional<DayPace> pace) {
+    public VenueNotes(
+            String notice, Map<String, String> translations, List<String> attribution, Optional<DayPace> pace) {
         this(notice, translations, attribution, pace, Optional.empty(), List.of());
     }
 

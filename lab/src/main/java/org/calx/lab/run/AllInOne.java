@@ -84,8 +84,13 @@ final class AllInOne implements DemoVenue {
     private void openGateway(DemoSettings settings, Map<String, String> secrets) {
         MemoryKeyStore keys = new MemoryKeyStore();
         secrets.forEach(keys::put);
-        VenueNotes notes =
-                new VenueNotes(NOTICE, TRANSLATIONS, settings.prices().get().attributions(), Optional.of(pace), Optional.of(maker), List.of());
+        VenueNotes notes = new VenueNotes(
+                NOTICE,
+                TRANSLATIONS,
+                settings.prices().get().attributions(),
+                Optional.of(pace),
+                Optional.of(maker),
+                List.of());
         GatewayConfig config = GatewayConfig.local(settings.port(), keys)
                 .withNotes(() -> notes)
                 .withOthers(() -> List.of(member()));

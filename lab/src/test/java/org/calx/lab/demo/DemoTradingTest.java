@@ -13,6 +13,7 @@ import org.calx.api.client.SequencedClient;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.cluster.InProcessExchange;
 import org.calx.index.ReferencePrices;
+import org.calx.maker.page.TraderDesk;
 import org.calx.model.BlockKind;
 import org.calx.model.CancelReason;
 import org.calx.model.MarketPhase;
@@ -23,6 +24,7 @@ import org.calx.view.InstrumentView;
 import org.calx.view.VenueMirror;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** What a visitor finds in two days of the demo: each kind of contract trades, and each way to trade is used. */
 class DemoTradingTest {
@@ -31,6 +33,7 @@ class DemoTradingTest {
     private static final List<ExchangeEvent> EVENTS = new ArrayList<>();
     private static final VenueMirror VENUE = new VenueMirror(Detail.LISTINGS);
     private static DemoReport report;
+    private static JsonNode makersTrades;
 
     @BeforeAll
     static void runTwoDays() {
@@ -51,6 +54,7 @@ class DemoTradingTest {
                 market.doWork(nowNs.addAndGet(STEP_NS));
             }
             report = market.report();
+            makersTrades = TraderDesk.views(Map.of("", market.makerDesk())).at("/0/trades");
         }
     }
 
@@ -86,6 +90,41 @@ class DemoTradingTest {
                                 .spec
                                 .symbol()))
                 .anyMatch(symbol -> symbol.startsWith("H100.AUG26-31JUL26-"));
+    }
+
+    @Test
+    void theMakersPageShowsFillsAndHedgesThatTheExchangeHasTold() {
+        assertThat(makersTrades.findValuesAsString("kind")).containsOnly("CALL", "PUT", "HEDGE");
+        for (JsonNode shown : makersTrades) {
+            assertThat(isRunOfTrades(shown)).as("%s", shown).isTrue();
+        }
+    }
+
+    /** Whether trades of the maker that follow each other in an instrument sum to these lots and this price. A hedge takes; a quote is taken. */
+    private static boolean isRunOfTrades(JsonNode shown) {
+        boolean takes = "HEDGE".equals(shown.get("kind").asString());
+        List<ExchangeEvent.Trade> trades = told(ExchangeEvent.Trade.class)
+                .filter(trade ->
+                        trade.instrumentId() == shown.get("instrumentId").asInt())
+                .filter(trade -> (takes ? trade.aggressorAccountId() : trade.restingAccountId())
+                        == DemoRoster.OPTIONS.accountId())
+                .toList();
+        long shownLots = shown.get("lots").asLong();
+        long shownTicks = Math.round(
+                shownLots * shown.get("price").asDouble() / shown.get("tick").asDouble());
+        for (int first = 0; first < trades.size(); first++) {
+            long lots = 0;
+            long paidTicks = 0;
+            for (ExchangeEvent.Trade trade : trades.subList(first, trades.size())) {
+                long bought = (takes ? 1 : -1) * trade.aggressorSide().sign() * trade.quantityLots();
+                lots += bought;
+                paidTicks += bought * trade.priceTicks();
+                if (lots == shownLots && paidTicks == shownTicks) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     @Test

@@ -41,7 +41,15 @@ final class OwnTrades {
      * @param price the mean
      */
     record Trade(
-            long number, long timeMs, int instrumentId, String month, Kind kind, Double strike, long lots, double price, double tick) {}
+            long number,
+            long timeMs,
+            int instrumentId,
+            String month,
+            Kind kind,
+            Double strike,
+            long lots,
+            double price,
+            double tick) {}
 
     private final Set<Integer> hedged = new HashSet<>();
     private Map<Integer, Holding> before = Map.of();

@@ -96,10 +96,9 @@ public final class TraderDesk {
     /** The log to give a new maker in place of this one, so that its trades are shown. On the maker's thread. */
     public DecisionLog watch(DecisionLog log) {
         ownTrades.beginAnew();
-        return new WatchedLog(
-                log,
-                (picture, decisions) ->
-                        ownTrades.add(picture, decisions).forEach(trade -> keep(trades, trade, MOST_TRADES)));
+        return new WatchedLog(log, (picture, decisions) -> ownTrades
+                .add(picture, decisions)
+                .forEach(trade -> keep(trades, trade, MOST_TRADES)));
     }
 
     /** @param newDesk null when the maker has ceased to quote */

@@ -56,7 +56,13 @@ public final class TraderPage implements AutoCloseable {
     private final Path files;
     private final Map<String, TraderDesk> desks;
 
-    private TraderPage(HttpServer server, String host, String token, Set<String> origins, Path files, Map<String, TraderDesk> desks) {
+    private TraderPage(
+            HttpServer server,
+            String host,
+            String token,
+            Set<String> origins,
+            Path files,
+            Map<String, TraderDesk> desks) {
         this.server = server;
         this.host = host;
         this.token = token;
@@ -81,7 +87,8 @@ public final class TraderPage implements AutoCloseable {
      * @param desks by the names of their venues; one alone has an empty name
      * @throws IOException if it cannot listen there
      */
-    public static TraderPage start(String host, int port, String token, Set<String> origins, Path webPage, Map<String, TraderDesk> desks)
+    public static TraderPage start(
+            String host, int port, String token, Set<String> origins, Path webPage, Map<String, TraderDesk> desks)
             throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(host, port), BACKLOG);
         TraderPage page = new TraderPage(server, host, token, origins, webPage.resolve("maker"), desks);

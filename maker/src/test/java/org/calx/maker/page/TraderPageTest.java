@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.calx.maker.MakerSettings;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class TraderPageTest {
     private static final String TOKEN = "a-token-of-this-test";
+    private static final String EXCHANGE = "https://calx.example";
 
     @TempDir
     Path folder;
@@ -32,7 +34,7 @@ class TraderPageTest {
     @BeforeEach
     void start() throws IOException {
         Files.createDirectories(folder.resolve("maker"));
-        page = TraderPage.start("127.0.0.1", 0, TOKEN, folder, Map.of("", desk));
+        page = TraderPage.start("127.0.0.1", 0, TOKEN, Set.of(EXCHANGE), folder, Map.of("", desk));
     }
 
     @AfterEach
@@ -67,6 +69,27 @@ class TraderPageTest {
                 .startsWith("200")
                 .contains("set lots = 5");
         assertThat(desk.settings().lots()).isEqualTo(5);
+    }
+
+    @Test
+    void onlyPagesOfTheGivenOriginsMayAskAndTheyNeedTheTokenToo() throws IOException, InterruptedException {
+        assertThat(askFrom(EXCHANGE, "OPTIONS")).isEqualTo("200 " + EXCHANGE);
+        assertThat(askFrom(EXCHANGE, "GET")).isEqualTo("401 " + EXCHANGE);
+        for (String other : List.of("http://calx.example", EXCHANGE + ":8443", EXCHANGE + ".org", "null")) {
+            assertThat(askFrom(other, "OPTIONS")).isEqualTo("405 nobody");
+            assertThat(askFrom(other, "GET")).isEqualTo("401 nobody");
+        }
+    }
+
+    /** The status, and who may read the answer. */
+    private String askFrom(String origin, String method) throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(page.url() + "/api/desk"))
+                .header("Origin", origin)
+                .method(method, HttpRequest.BodyPublishers.noBody())
+                .build();
+        HttpResponse<Void> answer = client.send(request, HttpResponse.BodyHandlers.discarding());
+        return answer.statusCode() + " "
+                + answer.headers().firstValue("Access-Control-Allow-Origin").orElse("nobody");
     }
 
     @Test
