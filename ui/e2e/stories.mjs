@@ -84,8 +84,10 @@ async function trader() {
 async function maker() {
   await click('door-trade');
   await marketOpens();
-  await page.locator('button[data-instrument^="H100-"]').nth(1).click();
-  await showChart('options');
+  const month = page.locator('button[data-instrument^="H100-"]').nth(1);
+  await month.click();
+  await page.locator('[data-panel=chart] input[type=radio]').first().waitFor({ state: 'attached' });
+  if (!(await page.getByTestId('chain').isVisible())) await showChart('options');
   const offer = page.locator('[data-testid=chain] [data-pays=true] [data-figure=ask][data-quoted=true]').first();
   await offer.click();
   await page
@@ -96,6 +98,7 @@ async function maker() {
   await page.fill('input[name=lots]', '10');
   await click('submit');
   await see('[data-testid=outcome][data-kind=placed]');
+  await month.click();
   await click('door-maker');
   await page.getByRole('radio', { name: /^(Yours|与我相关)$/, checked: true }).waitFor({ state: 'attached' });
   await see('#fills [data-kind=HEDGE]');
