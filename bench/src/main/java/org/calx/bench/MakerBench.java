@@ -4,17 +4,21 @@ import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.concurrent.Callable;
+import org.calx.bench.maker.FixedWork;
 import org.calx.bench.maker.QuotedChain;
 import org.calx.pricing.vanilla.Kernels;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bench maker}: from a tick of the future to the encoded quotes of a chain of options, one thread. */
+/** {@code bench maker}: from a tick of the future to the encoded quotes of a chain of options, one thread, by turns with {@link FixedWork} as long as the fastest tick. */
 @Command(
         name = "maker",
         mixinStandardHelpOptions = true,
         description = "Time from a move of the future to the bytes of all quotes that it changes.")
 final class MakerBench implements Callable<Integer> {
+    /** Ticks of a turn; even, as the future moves there and back. */
+    private static final int TURN = 1_000;
+
     @Option(names = "--options", description = "Options on the future (default ${DEFAULT-VALUE}).")
     private int options = 1_000;
 
@@ -34,23 +38,29 @@ final class MakerBench implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (ticks < 1 || warmup < 1) {
+            throw new IllegalArgumentException("--ticks and --warmup are at least 1");
+        }
         QuotedChain chain = new QuotedChain(options, mostCommands == null ? 2 * options : mostCommands);
+        double[] warming = new double[warmup];
+        run(chain, warming, 0, warmup);
+        FixedWork baseline = new FixedWork(Arrays.stream(warming).min().orElseThrow());
         double[] micros = new double[ticks];
-        run(chain, new double[warmup]);
+        double[] baselineMicros = new double[ticks];
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long before = threads.getCurrentThreadAllocatedBytes();
-        long quoted = run(chain, micros);
+        long quoted = 0;
+        for (int from = 0; from < ticks; from += TURN) {
+            int to = Math.min(ticks, from + TURN);
+            quoted += run(chain, micros, from, to);
+            for (int i = from; i < to; i++) {
+                baselineMicros[i] = baseline.micros();
+            }
+        }
         long bytes = threads.getCurrentThreadAllocatedBytes() - before;
-        Arrays.sort(micros);
-        System.out.println(new JsonLine()
-                .put("bench", "maker")
-                .put("case", "tick-to-quotes")
-                .put("unit", "us")
-                .put("median", micros[(int) (0.5 * ticks)])
-                .put("p90", micros[(int) (0.9 * ticks)])
-                .put("p99", micros[(int) (0.99 * ticks)])
-                .put("p999", micros[(int) (0.999 * ticks)])
-                .put("min", micros[0])
+        JsonLine line = new JsonLine().put("bench", "maker").put("case", "tick-to-quotes").put("unit", "us");
+        System.out.println(spread(line, micros)
+                .put("fixedWork", spread(new JsonLine(), baselineMicros))
                 .put("quotedPerTick", (double) quoted / ticks)
                 .put("bytesPerTick", Math.rint((double) bytes / ticks))
                 .put(
@@ -63,9 +73,18 @@ final class MakerBench implements Callable<Integer> {
         return 0;
     }
 
-    private long run(QuotedChain chain, double[] micros) {
+    private static JsonLine spread(JsonLine line, double[] micros) {
+        Arrays.sort(micros);
+        return line.put("median", micros[(int) (0.5 * micros.length)])
+                .put("p90", micros[(int) (0.9 * micros.length)])
+                .put("p99", micros[(int) (0.99 * micros.length)])
+                .put("p999", micros[(int) (0.999 * micros.length)])
+                .put("min", micros[0]);
+    }
+
+    private long run(QuotedChain chain, double[] micros, int from, int to) {
         long quoted = 0;
-        for (int i = 0; i < micros.length; i++) {
+        for (int i = from; i < to; i++) {
             long startNs = System.nanoTime();
             quoted += chain.move((i & 1) * moveTicks);
             micros[i] = (System.nanoTime() - startNs) / 1e3;
