@@ -49,6 +49,11 @@ public final class Terminal {
                 HeaderValues.create("X-Frame-Options", "DENY"));
     }
 
+    /** Adds the routes of a page that talks to its own gateway alone. */
+    public static void route(HttpRouting.Builder routing, Optional<Path> folder) {
+        route(routing, folder, List.of());
+    }
+
     /** Adds the routes. @param makerPages origins that the page may talk to besides its own */
     public static void route(HttpRouting.Builder routing, Optional<Path> folder, List<String> makerPages) {
         List<Header> guards = guards(makerPages);
