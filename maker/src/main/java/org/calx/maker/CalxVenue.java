@@ -21,7 +21,7 @@ public final class CalxVenue implements Venue {
     private final ProtectionMirror mirrored = new ProtectionMirror();
     private final VenuePictures pictures;
     private final ExchangeOrders orders;
-    private final OwedQuotes owed;
+    private final ToldDuties owed;
     private final FlowTape tape;
     private OtherLife other;
     private boolean hasBegun;
@@ -51,7 +51,7 @@ public final class CalxVenue implements Venue {
         pictures = new VenuePictures(mirror, accountId, products);
         tape = new FlowTape(mirror, accountId);
         orders = new ExchangeOrders(client, mirror, accountId, tape);
-        owed = new OwedQuotes(mirror, accountId, orders);
+        owed = new ToldDuties(mirror, accountId, orders);
         client.addReader(owed);
         client.addReader(pictures);
         client.addReader(orders);

@@ -1,61 +1,51 @@
 package org.calx.maker;
 
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.calx.api.event.EventReader;
-import org.calx.api.event.ExchangeEvent;
+import java.util.function.IntPredicate;
+import org.calx.maker.Picture.Option;
 import org.calx.maker.Picture.Owed;
 import org.calx.model.MakerDuty;
 import org.calx.model.Side;
-import org.calx.view.InstrumentView;
-import org.calx.view.VenueMirror;
-import org.calx.view.duty.DutyDay;
-import org.calx.view.duty.DutySeries;
+import org.calx.view.duty.DutyCount;
+import org.calx.view.duty.SeriesCount;
 
 /**
  * What an account owes in options at the moment: quotes as narrow as its duty asks for, unless the share of the business date would still be reached
  * at the next look, with a little to spare; and whenever somebody asks for prices, until the answer has stood as long as it must.
  */
-final class OwedQuotes implements EventReader {
+public final class OwedQuotes {
     /** How much more than the share of the time is quoted, so that the end of the day finds it reached. */
     private static final int SPARE_BPS = 200;
 
     /** @param owedNs at the last look @param stepNs the most that has been added from one look to the next */
     private record Progress(long owedNs, long stepNs) {}
 
-    private final VenueMirror mirror;
-    private final int accountId;
     private final OrderPort orders;
-    private final Map<DutyDay, Progress> progress = new HashMap<>();
+    private final Map<DutyCount<?>, Progress> progress = new HashMap<>();
 
     /** Options of the duties in which somebody has asked, and that no look has been free to quote since. */
     private final Set<Integer> asked = new HashSet<>();
 
-    OwedQuotes(VenueMirror mirror, int accountId, OrderPort orders) {
-        this.mirror = mirror;
-        this.accountId = accountId;
+    /** @param orders tells which sides are busy */
+    public OwedQuotes(OrderPort orders) {
         this.orders = orders;
     }
 
-    @Override
-    public void onEvent(long sequence, long timestampNs, boolean lastOfCommand, ExchangeEvent event) {
-        if (event instanceof ExchangeEvent.QuoteRequested request && isDutiful(request.instrumentId())) {
-            asked.add(request.instrumentId());
+    /** Somebody has asked for prices, which matters if one of today's duties is about this option. */
+    public void ask(Collection<? extends DutyCount<?>> days, int instrumentId) {
+        for (DutyCount<?> day : days) {
+            if (day.terms.options() && day.series().stream().anyMatch(each -> each.instrumentId() == instrumentId)) {
+                asked.add(instrumentId);
+            }
         }
     }
 
-    private boolean isDutiful(int instrumentId) {
-        return mirror.duties().of(accountId).stream()
-                .filter(day -> day.terms.options())
-                .flatMap(day -> day.series().stream())
-                .anyMatch(series -> series.instrument.spec.instrumentId() == instrumentId);
-    }
-
     /** Whether a look would now answer a request. */
-    boolean isAsked() {
+    public boolean isAsked() {
         return !asked.isEmpty() && asked.stream().anyMatch(this::isFree);
     }
 
@@ -63,19 +53,18 @@ final class OwedQuotes implements EventReader {
         return !orders.isBusy(instrumentId, Side.BUY) && !orders.isBusy(instrumentId, Side.SELL);
     }
 
-    /** For a look. By instrument; what is not there is not owed. */
-    Map<Integer, Owed> take() {
+    /** For a look. By instrument; what is not there is not owed. @param isRequested whether a request stands in an instrument */
+    public Map<Integer, Owed> take(Collection<? extends DutyCount<?>> days, IntPredicate isRequested) {
         asked.removeIf(this::isFree);
-        List<DutyDay> days = mirror.duties().of(accountId);
         progress.keySet().retainAll(days);
         Map<Integer, Owed> owed = new HashMap<>();
-        for (DutyDay day : days) {
+        for (DutyCount<?> day : days) {
             if (day.terms.options()) {
                 boolean isBehind = isBehind(day);
                 Owed quote = new Owed(day.terms.minimumLots(), day.terms.spreadTicks(), day.terms.spreadBps());
-                for (DutySeries series : day.series()) {
-                    if (isBehind || series.isAsked() || isRequested(series.instrument)) {
-                        owed.put(series.instrument.spec.instrumentId(), quote);
+                for (SeriesCount series : day.series()) {
+                    if (isBehind || series.isAsked() || isRequested.test(series.instrumentId())) {
+                        owed.put(series.instrumentId(), quote);
                     }
                 }
             }
@@ -83,7 +72,7 @@ final class OwedQuotes implements EventReader {
         return owed;
     }
 
-    private boolean isBehind(DutyDay day) {
+    private boolean isBehind(DutyCount<?> day) {
         long owedNs = day.owedNs();
         Progress before = progress.getOrDefault(day, new Progress(owedNs, 0));
         long stepNs = Math.max(before.stepNs(), owedNs - before.owedNs());
@@ -92,10 +81,38 @@ final class OwedQuotes implements EventReader {
         return (double) day.quotedNs() * MakerDuty.WHOLE_BPS <= (double) (owedNs + stepNs) * wanted;
     }
 
-    private boolean isRequested(InstrumentView instrument) {
-        return mirror.quoteRequests().all().stream()
-                .anyMatch(request -> request.instrument() == instrument
-                        && request.accountId() != accountId
-                        && request.untilNs() > mirror.logNowNs());
+    /** A picture in which nothing is owed, with what is. */
+    public static Picture within(Picture picture, Map<Integer, Owed> owed) {
+        return new Picture(
+                picture.timeNs(),
+                picture.ageNs(),
+                picture.businessDay(),
+                picture.equityMicros(),
+                picture.feesMicros(),
+                picture.depositedMicros(),
+                picture.months().stream()
+                        .map(month -> month.with(month.options().stream()
+                                .map(option -> within(option, owed.get(option.instrumentId())))
+                                .toList()))
+                        .toList(),
+                picture.vitals(),
+                picture.protection());
+    }
+
+    private static Option within(Option option, Owed owed) {
+        return owed == null
+                ? option
+                : new Option(
+                        option.instrumentId(),
+                        option.isCall(),
+                        option.strikeMicros(),
+                        option.markMicros(),
+                        option.bidTicks(),
+                        option.askTicks(),
+                        option.holding(),
+                        option.bid(),
+                        option.ask(),
+                        owed,
+                        option.exercise());
     }
 }

@@ -8,8 +8,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.calx.acceptance.gateway.FixMarketData.Listing;
 import org.calx.acceptance.gateway.SmallBook.Order;
@@ -45,6 +47,7 @@ final class FixExchange implements AutoCloseable {
     private final int port;
     private final SessionID session;
     private final SocketAcceptor acceptor;
+    private final FixRequests requests = new FixRequests();
     private SessionID answered;
     private List<String> refused = List.of();
     private long taken;
@@ -146,6 +149,11 @@ final class FixExchange implements AutoCloseable {
         }
         tellBook(number, side);
         tellBook(number, side.opposite());
+    }
+
+    /** Somebody asks for prices. @return the Quote that answers him in time */
+    synchronized CompletableFuture<Message> ask(int number, Duration life) {
+        return requests.ask(listings.get(number), life, this::send);
     }
 
     /** Takes away what others have in an instrument. */
@@ -251,6 +259,7 @@ final class FixExchange implements AutoCloseable {
                     case "G" -> replace(message);
                     case "F" -> cancel(message);
                     case "H" -> refuse(message, "I");
+                    case "S" -> requests.answer(message);
                     case "q" -> cancelAll(message);
                     default -> throw new IllegalStateException(message.toString());
                 }

@@ -1,5 +1,6 @@
 package org.calx.acceptance.gateway;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -12,9 +13,10 @@ import org.calx.model.Side;
 import org.calx.pricing.OptionType;
 import org.calx.pricing.vanilla.Black76;
 
-/** A {@link FixExchange} to try a market maker with: {@code PORT VERSION SECONDS}. Somebody trades at the best price, now in one option, now in another. */
+/** A {@link FixExchange} to try a market maker with: {@code PORT VERSION SECONDS}. Somebody trades at the best price, now in one option, now in another, and asks for prices every two seconds. */
 final class FixExchangeProgram {
     private static final long HIT_EVERY_MS = 500;
+    private static final Duration REQUEST_LIFE = Duration.ofSeconds(1);
     private static final double FORWARD = 2.5;
     private static final double VOLATILITY = 0.6;
     private static final double YEARS = 40 / 365.0;
@@ -49,9 +51,21 @@ final class FixExchangeProgram {
                     HIT_EVERY_MS,
                     HIT_EVERY_MS,
                     TimeUnit.MILLISECONDS);
+            clock.scheduleAtFixedRate(() -> ask(exchange, 1 + random.nextInt(chain.size() - 1)), 2, 2, TimeUnit.SECONDS);
             clock.awaitTermination(Long.parseLong(arguments[2]), TimeUnit.SECONDS);
             clock.shutdownNow();
         }
+    }
+
+    private static void ask(FixExchange exchange, int number) {
+        long askedNs = System.nanoTime();
+        exchange.ask(number, REQUEST_LIFE)
+                .handle((quote, _) -> quote == null
+                        ? "not answered"
+                        : "answered in " + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - askedNs) + " ms: "
+                                + quote.getOptionalString(132).orElseThrow() + " to "
+                                + quote.getOptionalString(133).orElseThrow())
+                .thenAccept(told -> System.out.println("request in option " + number + " " + told));
     }
 
     private static void move(FixExchange exchange, Random random) {

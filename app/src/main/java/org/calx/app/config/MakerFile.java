@@ -15,6 +15,7 @@ import org.calx.maker.Pace;
 import org.calx.maker.QuoteProtection;
 import org.calx.maker.Rule;
 import org.calx.maker.VenueDoor;
+import org.calx.maker.port.PortDoor;
 import org.calx.model.QuoteGroupLimits;
 
 /**
@@ -28,8 +29,9 @@ import org.calx.model.QuoteGroupLimits;
  * @param idle what its media driver does when there is nothing to do
  * @param pace of its decisions
  * @param protection what its quotes may trade before they are taken away
- * @param standsBy whether it waits until no other process works as its sender
- * @param elsewhere another venue than this exchange, and the key to it; then members, host, sender and account are none
+ * @param standsBy whether it waits until no other process works as its sender, or has its lock
+ * @param lock at venues elsewhere, the file that is locked by the process that quotes
+ * @param port another venue than this exchange, and the key to it; then members, host, sender and account are none
  * @param panicDoor the way to that venue for {@code panic}: with its emergency key, else with the maker's
  * @param recordings folder of what it saw and decided, a file for each start
  * @param emergency configuration with a key that may cancel, for {@code panic}
@@ -48,7 +50,8 @@ public record MakerFile(
         Pace pace,
         QuoteGroupLimits protection,
         boolean standsBy,
-        Optional<VenueDoor> elsewhere,
+        Optional<Path> lock,
+        Optional<PortSection> port,
         Optional<VenueDoor> panicDoor,
         Path recordings,
         Optional<Path> emergency,
@@ -76,6 +79,7 @@ public record MakerFile(
             "pace",
             "tick-pace",
             "standby",
+            "lock",
             "protection",
             "rules",
             "recordings",
@@ -83,7 +87,7 @@ public record MakerFile(
             "record-flow",
             "page");
     private static final List<String> KEYS_HERE =
-            List.of("members", "host", "sender", "account", "standby", "record-flow");
+            List.of("members", "host", "sender", "account", "record-flow");
 
     private static final Set<String> PROTECTION_KEYS = Set.of("window", "freeze", "lots", "delta", "fills");
 
@@ -91,6 +95,11 @@ public record MakerFile(
     private static final Duration MOST_PACE = Duration.ofMinutes(1);
     private static final Duration USUAL_PACE = Duration.ofMillis(100);
     private static final int MOST = 1_000_000;
+
+    /** The way to the venue, if it is not this exchange. */
+    public Optional<VenueDoor> elsewhere() {
+        return port.map(PortSection::door);
+    }
 
     /** Reads a file for one venue. @throws org.calx.app.UserError if it is wrong */
     public static MakerFile read(Path file) {
@@ -129,10 +138,9 @@ public record MakerFile(
     }
 
     private static MakerFile read(ConfigFile config, String place, Path recordings) {
-
-        Optional<VenueDoor> elsewhere = elsewhere(config, place);
+        Optional<PortDoor> elsewhere = elsewhere(config, place);
         List<Rule> rules = config.optionalPath("rules").map(RulesFile::read).orElse(List.of());
-        MakerSettings settings = MakerParameters.read(config, elsewhere, rules);
+        MakerSettings settings = MakerParameters.read(config, elsewhere.map(door -> door), rules);
         boolean isHere = elsewhere.isEmpty();
         return new MakerFile(
                 isHere ? config.members() : List.of(),
@@ -148,7 +156,8 @@ public record MakerFile(
                                 .toNanos()),
                 protection(config, settings.lots()),
                 config.yes("standby", false),
-                elsewhere,
+                lock(config, isHere),
+                elsewhere.map(door -> PortSection.read(config, place, door, settings.products(), recordings)),
                 elsewhere.map(_ -> VenueSection.readEmergency(config, place)),
                 recordings,
                 config.optionalPath("emergency"),
@@ -158,7 +167,17 @@ public record MakerFile(
                 page(config));
     }
 
-    private static Optional<VenueDoor> elsewhere(ConfigFile config, String place) {
+    private static Optional<Path> lock(ConfigFile config, boolean isHere) {
+        if (isHere && config.has("lock")) {
+            throw config.wrong("lock", "is for venues elsewhere alone: this exchange itself refuses the earlier of two");
+        }
+        if (!isHere && config.yes("standby", false) && !config.has("lock")) {
+            throw config.wrong("standby", "at a venue elsewhere needs lock, a file that both processes share");
+        }
+        return config.optionalPath("lock");
+    }
+
+    private static Optional<PortDoor> elsewhere(ConfigFile config, String place) {
         if (!config.has(place)) {
             return Optional.empty();
         }

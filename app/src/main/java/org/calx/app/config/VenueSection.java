@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import org.calx.maker.VenueDoor;
+import org.calx.maker.port.PortDoor;
 import org.calx.maker.deribit.DeribitVenue;
 import org.calx.maker.fix.FixDoor;
 
@@ -48,16 +48,16 @@ final class VenueSection {
     }
 
     /** @param place of the object in the file */
-    static VenueDoor read(ConfigFile config, String place) {
+    static PortDoor read(ConfigFile config, String place) {
         return new VenueSection(config, place, false).door();
     }
 
     /** The way in for {@code panic}: with what its {@code emergency} has otherwise, if it has one. */
-    static VenueDoor readEmergency(ConfigFile config, String place) {
+    static PortDoor readEmergency(ConfigFile config, String place) {
         return new VenueSection(config, place, config.has(place + "." + EMERGENCY)).door();
     }
 
-    private VenueDoor door() {
+    private PortDoor door() {
         return switch (config.text(place + ".type")) {
             case "deribit" -> deribit();
             case "fix" -> fix();
@@ -73,6 +73,7 @@ final class VenueSection {
     private void refuseUnknown(Set<String> keys) {
         Set<String> all = new HashSet<>(keys);
         all.addAll(Set.of("type", EMERGENCY));
+        all.addAll(PortSection.KEYS);
         config.refuseUnknown(place, all);
         if (isEmergency) {
             config.refuseUnknown(place + "." + EMERGENCY, keys);
@@ -87,7 +88,7 @@ final class VenueSection {
         return config.wrong(key(name), what);
     }
 
-    private VenueDoor deribit() {
+    private PortDoor deribit() {
         refuseUnknown(DERIBIT_KEYS);
         String url = text("url");
         if (!url.matches("wss?://[A-Za-z0-9.:\\[\\]-]+(/[A-Za-z0-9./_-]*)?")) {
@@ -96,7 +97,7 @@ final class VenueSection {
         return new DeribitVenue.Access(URI.create(url), text("key"), text("secret"));
     }
 
-    private VenueDoor fix() {
+    private PortDoor fix() {
         refuseUnknown(FIX_KEYS);
         if (isEmergency && text("sender").equals(config.text(place + ".sender"))) {
             throw wrong("sender", "must be another than the maker's");

@@ -3,24 +3,35 @@ package org.calx.app.maker;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.calx.app.config.MakerFile;
 import org.calx.maker.Maker;
 import org.calx.maker.MakerSettings;
 import org.calx.maker.Venue;
+import org.calx.maker.VenueRefusal;
 import org.calx.maker.page.DutyState;
 import org.calx.maker.page.TraderDesk;
+import org.calx.maker.port.Port;
+import org.calx.maker.port.PortDoor;
+import org.calx.maker.port.Rehearsal;
 
 /** A maker at one venue, until it is told to end; then it takes its quotes away. Others may ask how it does meanwhile. */
 final class MakerAtVenue {
     private static final long CANCEL_PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long IDLE_MS = 1;
     private static final long DUTIES_EVERY_NS = TimeUnit.SECONDS.toNanos(1);
+
+    /** After a death the venue may take a moment to let the first one's session go: 50 ms, then twice as long each time, 51 s in all. */
+    private static final long FIRST_RETRY_MS = 50;
+
+    private static final int RETRIES = 10;
 
     /** What {@code /status} says of it. */
     private enum State {
@@ -40,6 +51,7 @@ final class MakerAtVenue {
     private final AtomicLong decisions = new AtomicLong();
     private final TraderDesk desk;
     private final AtomicReference<State> state = new AtomicReference<>(State.READS);
+    private boolean hasQuoted;
 
     /** @param name of the venue, which its lines begin with; empty if there is one alone @param end is counted down to end it */
     MakerAtVenue(String name, MakerFile config, CountDownLatch end) {
@@ -71,21 +83,74 @@ final class MakerAtVenue {
         return Map.of("state", state.get().word(), "decisions", decisions.get());
     }
 
-    /** Works until it is told to end. */
-    void work() throws InterruptedException {
-        try (MakerVenues venues = new MakerVenues(config)) {
+    /** Works until it is told to end. @param hasTurn whether no other process may quote at a venue elsewhere; once so, always so */
+    void work(BooleanSupplier hasTurn) throws InterruptedException {
+        try (MakerVenues venues = new MakerVenues(config, this::print)) {
+            if (config.port().isPresent()) {
+                workElsewhere(venues, hasTurn);
+                return;
+            }
             boolean standsBy = config.standsBy();
             while (end.getCount() > 0) {
-                live(venues, standsBy);
+                live(venues.connectHere(standsBy));
                 standsBy = true;
             }
         }
     }
 
+    private void workElsewhere(MakerVenues venues, BooleanSupplier hasTurn) throws InterruptedException {
+        boolean hasWaited = !hasTurn.getAsBoolean();
+        Optional<Port> listening = hasWaited ? standBy(venues, hasTurn) : Optional.empty();
+        for (int retry = 0; end.getCount() > 0; retry++) {
+            try {
+                Optional<Port> port = listening;
+                listening = Optional.empty();
+                live(venues.connectElsewhere(port.orElseGet(venues::open)));
+            } catch (VenueRefusal e) {
+                if (!hasWaited || hasQuoted || retry == RETRIES) {
+                    throw e;
+                }
+                print("tries again: " + e.getMessage());
+                end.await(FIRST_RETRY_MS << retry, TimeUnit.MILLISECONDS);
+            }
+        }
+        listening.ifPresent(Port::close);
+    }
+
+    /** Waits for its turn or its end. @return the port that has listened meanwhile, where the venue admits two */
+    private Optional<Port> standBy(MakerVenues venues, BooleanSupplier hasTurn) throws InterruptedException {
+        PortDoor door = config.port().orElseThrow().door();
+        Rehearsal.run(door, desk.settings(), config.rules());
+        Optional<Port> port = door.admitsTwo() ? Optional.of(venues.open()) : Optional.empty();
+        try {
+            while (!hasTurn.getAsBoolean() && !end.await(IDLE_MS, TimeUnit.MILLISECONDS)) {
+                port.ifPresent(MakerAtVenue::listen);
+                State now = port.map(Port::isReady).orElse(true) ? State.STANDS_BY : State.READS;
+                if (state.getAndSet(now) != now && now == State.STANDS_BY) {
+                    print("stands by");
+                }
+            }
+        } catch (RuntimeException e) {
+            port.ifPresent(Port::close);
+            throw e;
+        }
+        if (end.getCount() > 0) {
+            print("takes over");
+        }
+        return port;
+    }
+
+    /** Requests are the other's to answer. */
+    private static void listen(Port port) {
+        port.poll(System.nanoTime());
+        port.keepAlive(System.nanoTime());
+        port.requests();
+    }
+
     /** Works until it is told to end, or until another process has taken over. */
-    private void live(MakerVenues venues, boolean standsBy) throws InterruptedException {
+    private void live(MakerVenues.Connected connected) throws InterruptedException {
         MakerSettings settings = desk.settings();
-        try (MakerVenues.Connected connected = venues.connect(standsBy);
+        try (connected;
                 SessionLog log = new SessionLog(config.recordings(), settings, config.rules())) {
             Venue venue = connected.venue();
             Maker maker = new Maker(settings, config.rules(), venue, config.pace(), log, desk::tell);
@@ -123,6 +188,7 @@ final class MakerAtVenue {
     private void tell(Maker maker, Venue venue) {
         isAtWork.set(maker.isAtWork());
         if (maker.isAtWork()) {
+            hasQuoted = true;
             state.set(State.QUOTES);
         } else if (venue.isStandingBy() && state.getAndSet(State.STANDS_BY) != State.STANDS_BY) {
             print("stands by");

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.calx.app.Ending;
 import org.calx.app.ExitCode;
@@ -19,6 +20,7 @@ import org.calx.app.ops.OpsServer;
 import org.calx.maker.VenueRefusal;
 import org.calx.maker.page.TraderDesk;
 import org.calx.maker.page.TraderPage;
+import org.calx.maker.port.Turn;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -29,7 +31,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "maker",
         description = "Make a market in options: quote whole chains, hedge in futures, keep inside limits.",
-        subcommands = {ReplayMakerCommand.class, PanicMakerCommand.class})
+        subcommands = {ReplayMakerCommand.class, PlayMakerCommand.class, PanicMakerCommand.class})
 public final class MakerCommand implements Callable<Integer> {
     private final CountDownLatch end = new CountDownLatch(1);
     private final Map<String, MakerAtVenue> makers = new TreeMap<>();
@@ -46,13 +48,18 @@ public final class MakerCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--config is missing");
         }
         Map<String, MakerFile> configs = MakerFile.readAll(file);
-        configs.forEach((name, config) -> makers.put(name, new MakerAtVenue(name, config, end)));
         MakerFile config = configs.values().iterator().next();
+        configs.forEach((name, each) -> makers.put(name, new MakerAtVenue(name, each, end)));
         Ending ending = Ending.on(end::countDown);
         Metrics metrics =
                 new Metrics().flag("calx.maker.deciding", "Whether this maker is the one at work", this::isAtWork);
-        try (OpsServer ops = OpsServer.start(config.ops(), this::isAtWork, this::status);
+        try (Turn turn = config.lock().map(Turn::new).orElse(null);
+                OpsServer ops = OpsServer.start(config.ops(), this::isAtWork, this::status);
                 TraderPage page = config.page().map(this::startPage).orElse(null)) {
+            if (turn != null && !config.standsBy() && !turn.take()) {
+                throw new UserError(
+                        ExitCode.CONFLICT, config.lock().orElseThrow() + ": another maker has it; standby = true waits for it");
+            }
             ops.page("/metrics", OpsServer.METRICS, metrics::scrape);
             ops.page("/duties", "text/plain", this::duties);
             System.out.println("maker of " + String.join(", ", config.settings().products()) + ", ops http://"
@@ -60,7 +67,7 @@ public final class MakerCommand implements Callable<Integer> {
             if (page != null) {
                 System.out.println(page.banner());
             }
-            work();
+            work(() -> turn == null || turn.take());
             return ExitCode.OK;
         } catch (VenueRefusal e) {
             throw new UserError(ExitCode.FAILED, e.getMessage(), e);
@@ -83,14 +90,14 @@ public final class MakerCommand implements Callable<Integer> {
         }
     }
 
-    /** Each venue has a thread of its own. One that fails ends all, in order. */
-    private void work() throws InterruptedException {
+    /** Each venue has a thread of its own. One that fails ends all, in order. @param hasTurn whether no other process may quote */
+    private void work(BooleanSupplier hasTurn) throws InterruptedException {
         AtomicReference<Throwable> failure = new AtomicReference<>();
         List<Thread> threads = new ArrayList<>();
         makers.forEach((name, maker) ->
                 threads.add(Thread.ofPlatform().name("maker " + name).start(() -> {
                     try {
-                        maker.work();
+                        maker.work(hasTurn);
                     } catch (RuntimeException | Error e) {
                         failure.compareAndSet(null, e);
                     } catch (InterruptedException e) {

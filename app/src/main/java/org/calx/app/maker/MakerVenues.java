@@ -2,18 +2,25 @@ package org.calx.app.maker;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.calx.api.client.AeronEndpoint;
 import org.calx.api.client.AeronExchangeClient;
 import org.calx.api.client.ExchangeClient;
 import org.calx.app.config.MakerFile;
+import org.calx.app.config.PortSection;
 import org.calx.cluster.ClientDriver;
 import org.calx.maker.CalxVenue;
 import org.calx.maker.Venue;
-import org.calx.maker.VenueDoor;
 import org.calx.maker.page.DutyState;
+import org.calx.maker.port.DutyPort;
+import org.calx.maker.port.Port;
+import org.calx.maker.port.Tap;
+import org.calx.maker.port.WireRecorder;
+import org.calx.model.MakerDuty;
 import org.calx.view.Detail;
 import org.calx.view.VenueMirror;
+import org.calx.view.duty.DutyCount;
 
 /** Connects a maker to the venue that its file names: a cluster of this exchange, or one elsewhere. */
 final class MakerVenues implements AutoCloseable {
@@ -28,27 +35,55 @@ final class MakerVenues implements AutoCloseable {
     }
 
     private final MakerFile config;
+    private final Consumer<String> printer;
     private final ClientDriver driver;
 
-    /** Ready to connect. */
-    MakerVenues(MakerFile config) {
+    /** Ready to connect. @param printer takes lines for people */
+    MakerVenues(MakerFile config, Consumer<String> printer) {
+        this.printer = printer;
         this.config = config;
         driver = config.elsewhere().isPresent() ? null : ClientDriver.start(config.idle());
     }
 
-    /** A connection that has sent nothing. @param standsBy whether it waits until no other process works as its sender */
-    Connected connect(boolean standsBy) {
-        return config.elsewhere().map(this::connectElsewhere).orElseGet(() -> connectHere(standsBy));
+    /** A port to the venue elsewhere that has sent nothing. */
+    Port open() {
+        PortSection section = config.port().orElseThrow();
+        List<String> products = config.settings().products();
+        Port port = section.wire()
+                .map(shelf -> WireRecorder.open(section.door(), products, shelf, printer))
+                .orElseGet(() -> section.door().open(products, Tap.NONE));
+        port.protection().limit(config.protection());
+        return port;
     }
 
-    private Connected connectElsewhere(VenueDoor door) {
-        Venue venue = door.open(config.settings().products());
-        venue.protection().limit(config.protection());
-        return new Connected(venue, List::of);
+    /** That port with its duties, which count from now on. */
+    Connected connectElsewhere(Port port) {
+        DutyPort dutiful = new DutyPort(port, config.port().orElseThrow().duties());
+        return new Connected(dutiful, () -> dutiful.days().entrySet().stream()
+                .map(day -> state(day.getKey(), day.getValue()))
+                .toList());
     }
 
-    /** A participant cannot ask for a state image, so it reads what is recorded from the beginning, where there is one. */
-    private Connected connectHere(boolean standsBy) {
+    private static DutyState state(String product, DutyCount<?> day) {
+        return new DutyState(
+                product,
+                true,
+                day.isKept(),
+                day.owedNs() == 0 ? 1 : (double) day.quotedNs() / day.owedNs(),
+                (double) day.terms.timeShareBps() / MakerDuty.WHOLE_BPS,
+                day.requests(),
+                day.answers(),
+                day.leftNs() < 0 ? -1 : Math.ceilDiv(day.leftNs(), 1_000_000_000L),
+                Math.max(0, day.leftAnswers()));
+    }
+
+    /**
+     * A connection to this exchange that has sent nothing. A participant cannot ask for a state image, so it reads what is recorded from the
+     * beginning, where there is one.
+     *
+     * @param standsBy whether it waits until no other process works as its sender
+     */
+    Connected connectHere(boolean standsBy) {
         AeronEndpoint endpoint = driver.endpoint(config.members(), config.host());
         long first = AeronExchangeClient.firstRecordedEvent(endpoint, MEMBER_PATIENCE);
         ExchangeClient client = AeronExchangeClient.connect(endpoint, config.sender(), null, first - 1);

@@ -1,5 +1,6 @@
 package org.calx.app.maker;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -48,12 +49,20 @@ final class SessionLog implements DecisionLog, AutoCloseable {
 
     private Recording begun() {
         if (recording == null) {
-            String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
-            Path file = folder.resolve(now.replace(':', '-') + ".txt");
+            Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+            // The one whose work it takes over may have begun in the same second.
+            while (Files.exists(file(now))) {
+                now = now.plusSeconds(1);
+            }
+            Path file = file(now);
             recording = Recording.create(file, settings, rules);
             System.out.println("quotes, recording " + file);
         }
         return recording;
+    }
+
+    private Path file(Instant start) {
+        return folder.resolve(start.toString().replace(':', '-') + ".txt");
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.calx.maker.EmergencyLine;
 import org.calx.maker.VenueRefusal;
+import org.calx.maker.port.Tap;
 import org.calx.model.Side;
 import tools.jackson.databind.JsonNode;
 
@@ -22,16 +23,16 @@ final class DeribitLine implements EmergencyLine {
     private static final int MOST_TRADES = 1_000;
 
     private final DeribitVenue.Access access;
-    private final List<String> products;
+    private final Listings listings;
     private final RpcSocket socket;
     private final CompletableFuture<JsonNode> opened = new CompletableFuture<>();
     private CompletableFuture<JsonNode> before;
-    private List<Listed> listed;
+    private boolean isListed;
 
     DeribitLine(DeribitVenue.Access access, List<String> products) {
         this.access = access;
-        this.products = products;
-        socket = new RpcSocket(access.url(), new Opening());
+        listings = new Listings(products);
+        socket = new RpcSocket(access, Tap.NONE, new Opening());
     }
 
     @Override
@@ -48,14 +49,17 @@ final class DeribitLine implements EmergencyLine {
 
     @Override
     public List<Listed> listed() {
-        if (listed == null) {
-            listed = ask("public/get_instruments", Map.of("currency", "any"))
-                    .valueStream()
-                    .filter(row -> Listed.isOf(products, row))
-                    .map(Listed::new)
-                    .toList();
+        if (!isListed) {
+            listings.add(ask("public/get_instruments", Map.of("currency", "any")));
+            isListed = true;
         }
-        return listed;
+        return List.copyOf(listings.all());
+    }
+
+    /** What is none of the maker's products stays as the venue tells it. */
+    private BigDecimal lots(JsonNode row, BigDecimal amount) {
+        Listed listed = listings.of(row);
+        return listed == null ? amount : listed.grid.lots(amount);
     }
 
     @Override
@@ -64,7 +68,7 @@ final class DeribitLine implements EmergencyLine {
         for (JsonNode order : await("private/get_open_orders", before)) {
             BigDecimal left = number(order, "amount").subtract(number(order, "filled_amount"));
             BigDecimal price = order.path("price").isNumber() ? number(order, "price") : null;
-            orders.add(new Order(symbol(order), side(order), left, price));
+            orders.add(new Order(symbol(order), side(order), lots(order, left), price));
         }
         return orders;
     }
@@ -72,8 +76,10 @@ final class DeribitLine implements EmergencyLine {
     @Override
     public Map<String, BigDecimal> positions() {
         Map<String, BigDecimal> held = new HashMap<>();
-        ask("private/get_positions", Map.of("currency", "any"))
-                .forEach(position -> held.put(symbol(position), number(position, "size")));
+        for (JsonNode position : ask("private/get_positions", Map.of("currency", "any"))) {
+            Listed listed = listings.of(position);
+            held.put(symbol(position), lots(position, listed == null ? number(position, "size") : listed.size(position)));
+        }
         return held;
     }
 
@@ -97,7 +103,7 @@ final class DeribitLine implements EmergencyLine {
                 Fill fill = new Fill(
                         symbol(trade),
                         side(trade),
-                        number(trade, "amount"),
+                        lots(trade, number(trade, "amount")),
                         number(trade, "price"),
                         Instant.ofEpochMilli(fromMs));
                 fills.put(trade.path("trade_id").asString("") + " " + fill.side(), fill);

@@ -9,12 +9,14 @@ import java.util.concurrent.CompletionException;
 import org.calx.maker.Decision;
 import org.calx.maker.EmergencyLine;
 import org.calx.maker.Limit;
+import org.calx.maker.ListedInstrument;
 import org.calx.maker.Picture;
 import org.calx.maker.ProtectionMirror;
-import org.calx.maker.QuoteChanges;
-import org.calx.maker.Venue;
-import org.calx.maker.VenueDoor;
 import org.calx.maker.VenueRefusal;
+import org.calx.maker.port.Port;
+import org.calx.maker.port.PortDoor;
+import org.calx.maker.port.QuoteRequest;
+import org.calx.maker.port.Tap;
 import org.calx.model.Side;
 import tools.jackson.databind.JsonNode;
 
@@ -22,11 +24,13 @@ import tools.jackson.databind.JsonNode;
  * A venue that speaks Deribit's JSON-RPC. When its connection is lost, the venue cancels what was entered on it, and this opens another one and
  * asks for all orders, positions, money and missed trades before it is {@link #isReady ready} again.
  */
-public final class DeribitVenue implements Venue {
+public final class DeribitVenue implements Port {
     private static final int HEARTBEAT_SECONDS = 10;
     private static final long ASK_AFTER_NS = 500_000_000;
     private static final long LOST_AFTER_NS = 10_000_000_000L;
     private static final long LIST_EVERY_NS = 60_000_000_000L;
+    /** A whole chain has thousands, which would be too long a message. */
+    private static final int CHANNELS_AT_ONCE = 400;
 
     /**
      * Where the venue is, and the key to it.
@@ -35,10 +39,15 @@ public final class DeribitVenue implements Venue {
      * @param clientId the key's public part
      * @param secret never printed
      */
-    public record Access(URI url, String clientId, String secret) implements VenueDoor {
+    public record Access(URI url, String clientId, String secret) implements PortDoor {
         @Override
-        public Venue open(List<String> products) {
-            return new DeribitVenue(this, products);
+        public Port open(List<String> products, Tap tap) {
+            return new DeribitVenue(this, products, tap);
+        }
+
+        @Override
+        public boolean admitsTwo() {
+            return true;
         }
 
         @Override
@@ -68,7 +77,7 @@ public final class DeribitVenue implements Venue {
     private final Market market;
     private boolean isSynchronised;
     private boolean wasLetIn;
-    private CompletableFuture<?> cleared;
+    private CompletableFuture<?> cleared = CompletableFuture.completedFuture(null);
     private CompletableFuture<?> asked = CompletableFuture.completedFuture(null);
     private VenueRefusal refusal;
     private long nowNs;
@@ -76,10 +85,15 @@ public final class DeribitVenue implements Venue {
 
     /** One that has sent nothing. @param products base currencies of those whose options are looked at */
     public DeribitVenue(Access access, List<String> products) {
+        this(access, products, Tap.NONE);
+    }
+
+    private DeribitVenue(Access access, List<String> products, Tap tap) {
         this.access = access;
-        socket = new RpcSocket(access.url(), new Messages());
-        orders = new OwnOrders(socket, "maker-" + Long.toString(System.currentTimeMillis(), 36) + "-", this::listed);
-        market = new Market(products, orders);
+        long startMs = tap.keep("start", System.currentTimeMillis());
+        socket = new RpcSocket(access, tap, new Messages());
+        orders = new OwnOrders(socket, "maker-" + Long.toString(startMs, 36) + "-", this::listed);
+        market = new Market(products, orders, startMs);
     }
 
     private Listed listed(int instrumentId) {
@@ -137,12 +151,16 @@ public final class DeribitVenue implements Venue {
     /** Asks what is listed, and listens to what is new. */
     private CompletableFuture<?> list() {
         listedNs = nowNs;
-        return socket.call("public/get_instruments", Map.of("currency", "any")).thenCompose(rows -> {
-            List<String> channels = market.list(rows);
-            return channels.isEmpty()
-                    ? CompletableFuture.completedFuture(null)
-                    : socket.call("private/subscribe", Map.of("channels", channels));
-        });
+        return socket.call("public/get_instruments", Map.of("currency", "any"))
+                .thenCompose(rows -> subscribe(market.list(rows)));
+    }
+
+    private CompletableFuture<?> subscribe(List<String> channels) {
+        int some = Math.min(channels.size(), CHANNELS_AT_ONCE);
+        return some == 0
+                ? CompletableFuture.completedFuture(null)
+                : socket.call("private/subscribe", Map.of("channels", channels.subList(0, some)))
+                        .thenCompose(_ -> subscribe(channels.subList(some, channels.size())));
     }
 
     /** Asks for everything that is ours. The channels are subscribed by now, so that nothing is missed in between. */
@@ -181,12 +199,6 @@ public final class DeribitVenue implements Venue {
         return isSynchronised && cleared.isDone() && !cleared.isCompletedExceptionally();
     }
 
-    /** Each order waits for its answer. */
-    @Override
-    public boolean isFast() {
-        return false;
-    }
-
     @Override
     public long heardNs() {
         return socket.heardNs();
@@ -208,8 +220,23 @@ public final class DeribitVenue implements Venue {
     }
 
     @Override
-    public void quote(QuoteChanges changes) {
-        orders.quote(changes);
+    public ListedInstrument instrument(int instrumentId) {
+        return market.byId(instrumentId);
+    }
+
+    @Override
+    public Picture.Quote quoted(int instrumentId, Side side) {
+        return orders.quoted(instrumentId, side);
+    }
+
+    @Override
+    public void quote(int instrumentId, Side side, long priceTicks, long lots) {
+        orders.quote(instrumentId, side, priceTicks, lots);
+    }
+
+    @Override
+    public List<QuoteRequest> requests() {
+        return market.requests.drain();
     }
 
     @Override

@@ -2,8 +2,6 @@ package org.calx.maker.deribit;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.util.List;
-import java.util.Set;
 import org.calx.maker.ListedInstrument;
 import org.calx.maker.Picture.Holding;
 import org.calx.maker.Picture.Month;
@@ -12,7 +10,7 @@ import org.calx.maker.RecentIds;
 import org.calx.model.Side;
 import tools.jackson.databind.JsonNode;
 
-/** A future or an option as the venue lists it, with its last ticker and what is held. Lots are the venue's amounts, which must be whole. */
+/** A future or an option as the venue lists it, with its last ticker and what is held. Prices and amounts are in its {@link Grid}. */
 final class Listed implements ListedInstrument {
     private static final int MICRO_DIGITS = 6;
 
@@ -21,7 +19,8 @@ final class Listed implements ListedInstrument {
     private final String base;
     final String currency;
     private final long expiryMs;
-    final BigDecimal tick;
+    final Grid grid;
+    private final boolean isInLots;
     private final int units;
     private final boolean isOption;
     private final boolean isCall;
@@ -29,31 +28,26 @@ final class Listed implements ListedInstrument {
     private final RecentIds seenTrades = new RecentIds();
     private boolean isOpen;
     private long markMicros;
-    private long[] bestTicks = {Month.NO_PRICE, Month.NO_PRICE};
-    private long[] bestLots = {0, 0};
+    private final long[] bestTicks = {Month.NO_PRICE, Month.NO_PRICE};
+    private final long[] bestLots = {0, 0};
     private long lots;
-    private long paidTicks;
+    private BigDecimal paid = BigDecimal.ZERO;
+    private BigDecimal traded = BigDecimal.ZERO;
 
     /** From a row of {@code public/get_instruments}. */
-    Listed(JsonNode row) {
+    Listed(JsonNode row, Grid grid) {
+        this.grid = grid;
+        isInLots = Grid.isInLots(row);
         id = row.path("instrument_id").asInt();
         name = row.path("instrument_name").asString();
         base = row.path("base_currency").asString();
         currency = row.path("settlement_currency")
                 .asString(row.path("quote_currency").asString());
         expiryMs = row.path("expiration_timestamp").asLong();
-        tick = row.path("tick_size").decimalValue();
-        units = Math.max(1, row.path("contract_size").asInt(1));
+        units = isInLots ? Math.max(1, row.path("contract_size").asInt(1)) : grid.lot().intValueExact();
         isOption = "option".equals(row.path("kind").asString());
         isCall = "call".equals(row.path("option_type").asString(""));
         strikeMicros = isOption ? micros(row.path("strike")) : 0;
-    }
-
-    /** Whether such a row is a linear future or option of one of the products. */
-    static boolean isOf(List<String> products, JsonNode row) {
-        return Set.of("future", "option").contains(row.path("kind").asString(""))
-                && "linear".equals(row.path("instrument_type").asString("linear"))
-                && products.contains(row.path("base_currency").asString(""));
     }
 
     /** Money or a price in millionths; 0 for what is not known. */
@@ -68,52 +62,55 @@ final class Listed implements ListedInstrument {
 
     @Override
     public long tickMicros() {
-        return tick.movePointRight(MICRO_DIGITS).longValueExact();
+        return grid.tick().movePointRight(MICRO_DIGITS).longValueExact();
     }
 
-    long ticks(JsonNode price) {
-        return price.isNumber()
-                ? price.decimalValue().divide(tick, 0, RoundingMode.HALF_EVEN).longValueExact()
-                : Month.NO_PRICE;
-    }
-
-    BigDecimal price(long ticks) {
-        return tick.multiply(BigDecimal.valueOf(ticks));
-    }
-
-    /** Takes in a ticker. */
+    /** Takes in a ticker. A best price between two ticks counts as the worse one, at which it can be traded. */
     void tell(JsonNode ticker) {
         isOpen = "open".equals(ticker.path("state").asString("open"));
         markMicros = micros(ticker.path("mark_price"));
-        bestLots = new long[] {
-            ticker.path("best_bid_amount").asLong(0),
-            ticker.path("best_ask_amount").asLong(0)
-        };
-        // Deribit tells a price of 0 for a side without orders.
-        bestTicks = new long[] {
-            bestLots[0] == 0 ? Month.NO_PRICE : ticks(ticker.path("best_bid_price")),
-            bestLots[1] == 0 ? Month.NO_PRICE : ticks(ticker.path("best_ask_price"))
-        };
+        tell(Side.BUY, ticker.path("best_bid_price"), ticker.path("best_bid_amount"), RoundingMode.FLOOR);
+        tell(Side.SELL, ticker.path("best_ask_price"), ticker.path("best_ask_amount"), RoundingMode.CEILING);
     }
 
-    /** Takes in an own trade, once. @return its fee in micros */
+    /** Deribit tells a price of 0 for a side without orders. */
+    private void tell(Side side, JsonNode price, JsonNode amount, RoundingMode worse) {
+        long shown = grid.lots(Grid.number(amount), RoundingMode.UP);
+        bestLots[side.ordinal()] = shown;
+        bestTicks[side.ordinal()] =
+                shown == 0 || !price.isNumber() ? Month.NO_PRICE : grid.ticks(price.decimalValue(), worse);
+    }
+
+    /** Takes in an own trade, once. Parts of lots add up. @return its fee in micros */
     long addTrade(JsonNode trade, ProtectionMirror protection) {
         if (!seenTrades.add(trade.path("trade_id").asString())) {
             return 0;
         }
-        long sign = "buy".equals(trade.path("direction").asString()) ? 1 : -1;
-        paidTicks += sign * ticks(trade.path("price")) * trade.path("amount").asLong();
-        protection.fill(id, sign * trade.path("amount").asLong());
+        BigDecimal amount = Grid.number(trade.path("amount"));
+        BigDecimal signed = "buy".equals(trade.path("direction").asString()) ? amount : amount.negate();
+        paid = paid.add(signed.multiply(Grid.number(trade.path("price"))));
+        long before = grid.lots(traded, RoundingMode.UP);
+        traded = traded.add(amount);
+        long filled = grid.lots(traded, RoundingMode.UP) - before;
+        if (filled > 0) {
+            protection.fill(id, signed.signum() * filled);
+        }
         return micros(trade.path("fee"));
     }
 
-    void setLots(long held) {
-        lots = held;
+    /** The amount of a position: at Deribit the {@code size} of a future is what it is worth. */
+    BigDecimal size(JsonNode position) {
+        return Grid.number(position.path(isOption || isInLots ? "size" : "size_currency"));
+    }
+
+    /** To the nearest lot. */
+    void setHeld(BigDecimal amount) {
+        lots = grid.lots(amount, RoundingMode.HALF_EVEN);
     }
 
     @Override
     public Holding holding() {
-        return new Holding(lots, paidTicks);
+        return new Holding(lots, grid.ticks(grid.lots(paid), RoundingMode.HALF_EVEN));
     }
 
     @Override

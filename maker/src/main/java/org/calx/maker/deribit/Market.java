@@ -1,9 +1,10 @@
 package org.calx.maker.deribit;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -12,6 +13,8 @@ import org.calx.maker.Picture;
 import org.calx.maker.ProtectionMirror;
 import org.calx.maker.ReplyTimes;
 import org.calx.maker.Vitals;
+import org.calx.maker.port.QuoteRequest;
+import org.calx.maker.port.QuoteRequests;
 import tools.jackson.databind.JsonNode;
 
 /** What the venue has told of the products: listings, tickers, what is held and the account's money. Makes pictures of it. */
@@ -19,19 +22,22 @@ final class Market {
     private static final String TICKER = "ticker.";
     private static final String CHANGES = "user.changes.any.any.raw";
     private static final String MONEY = "user.portfolio.";
-    /** Where a trial venue, whose days are shorter, tells its own time; others do not know it. */
+    /** Where a trial venue, whose days are shorter, tells its own time. */
     private static final String CLOCK = "calx.venue";
+
+    private static final String CALX_REQUESTS = "calx.quote_requests.any";
+    private static final String REQUESTS = "rfq.";
 
     private static final int MOST_TRADES = 1_000;
 
     final ProtectionMirror protection = new ProtectionMirror();
+    final QuoteRequests requests = new QuoteRequests();
 
-    private final List<String> products;
+    private final Listings listings;
     private final OwnOrders orders;
     private final ListedMonths months;
-    private final Map<String, Listed> byName = new HashMap<>();
-    private final Map<Integer, Listed> byId = new HashMap<>();
     private final Set<String> channels = new HashSet<>();
+    private final long startMs;
     private String currency = "USD";
     private long timeMs;
     private long venueMs;
@@ -41,28 +47,25 @@ final class Market {
     private long marginMicros;
     private long feesMicros;
 
-    Market(List<String> products, OwnOrders orders) {
-        this.products = products;
+    /** @param startMs trades before are of earlier lives */
+    Market(List<String> products, OwnOrders orders, long startMs) {
         this.orders = orders;
+        this.startMs = startMs;
+        listings = new Listings(products);
         months = new ListedMonths(products, orders);
     }
 
     /** Takes in {@code public/get_instruments}. @return channels that nobody listens to yet */
     List<String> list(JsonNode rows) {
+        listings.add(rows);
         List<String> wanted = new ArrayList<>();
-        for (JsonNode row : rows) {
-            if (Listed.isOf(products, row)
-                    && !byName.containsKey(row.path("instrument_name").asString())) {
-                Listed listed = new Listed(row);
-                byName.put(listed.name, listed);
-                byId.put(listed.id, listed);
-                currency = listed.currency;
-            }
+        for (Listed listed : listings.all()) {
+            currency = listed.currency;
+            wanted.add(TICKER + listed.name + ".100ms");
         }
-        byName.keySet().forEach(name -> wanted.add(TICKER + name + ".100ms"));
-        wanted.add(CHANGES);
-        wanted.add(CLOCK);
-        wanted.add(MONEY + currency);
+        String small = currency.toLowerCase(Locale.ROOT);
+        wanted.addAll(List.of(CHANGES, MONEY + small));
+        wanted.addAll(listings.isCalx() ? List.of(CLOCK, CALX_REQUESTS) : List.of(REQUESTS + small));
         wanted.removeIf(channel -> !channels.add(channel));
         return wanted;
     }
@@ -78,14 +81,14 @@ final class Market {
     }
 
     Listed byId(int id) {
-        return byId.get(id);
+        return listings.byId(id);
     }
 
     /** Takes in a notice of a channel. */
     void tell(String channel, JsonNode data) {
         if (channel.startsWith(TICKER)) {
             timeMs = Math.max(timeMs, data.path("timestamp").asLong(0));
-            Listed listed = byName.get(data.path("instrument_name").asString(""));
+            Listed listed = listings.of(data);
             if (listed != null) {
                 listed.tell(data);
             }
@@ -95,6 +98,19 @@ final class Market {
             setMoney(data);
         } else if (channel.equals(CHANGES)) {
             change(data);
+        } else if (channel.equals(CALX_REQUESTS) || channel.startsWith(REQUESTS)) {
+            ask(data);
+        }
+    }
+
+    /** Deribit says with {@code state} whether a request stands, and not for how long. */
+    private void ask(JsonNode request) {
+        Listed listed = listings.of(request);
+        if (listed != null && request.path("state").asBoolean(true)) {
+            long lifeMs = request.path("expires_timestamp").asLong(0)
+                    - request.path("timestamp").asLong(0);
+            String id = request.path("request_id").asString("");
+            requests.add(new QuoteRequest(id, listed.id, TimeUnit.MILLISECONDS.toNanos(Math.max(0, lifeMs))));
         }
     }
 
@@ -115,21 +131,21 @@ final class Market {
     }
 
     private void setOrder(JsonNode order) {
-        Listed listed = byName.get(order.path("instrument_name").asString(""));
+        Listed listed = listings.of(order);
         if (listed != null) {
             orders.tell(listed, order);
         }
     }
 
     void setPositions(JsonNode all) {
-        byName.values().forEach(listed -> listed.setLots(0));
+        listings.all().forEach(listed -> listed.setHeld(BigDecimal.ZERO));
         all.forEach(this::setPosition);
     }
 
     private void setPosition(JsonNode position) {
-        Listed listed = byName.get(position.path("instrument_name").asString(""));
+        Listed listed = listings.of(position);
         if (listed != null) {
-            listed.setLots(position.path("size").asLong(0));
+            listed.setHeld(listed.size(position));
         }
     }
 
@@ -141,7 +157,7 @@ final class Market {
 
     /** Asks for trades since the last connection; the first one asks for those from now on. */
     Map<String, Object> missedTrades() {
-        knownMs = knownMs == 0 ? Math.max(timeMs, System.currentTimeMillis()) : knownMs;
+        knownMs = knownMs == 0 ? Math.max(timeMs, startMs) : knownMs;
         return Map.of("currency", currency, "start_timestamp", knownMs, "count", MOST_TRADES, "sorting", "asc");
     }
 
@@ -150,7 +166,7 @@ final class Market {
     }
 
     private void addTrade(JsonNode trade) {
-        Listed listed = byName.get(trade.path("instrument_name").asString(""));
+        Listed listed = listings.of(trade);
         if (listed != null) {
             knownMs = Math.max(knownMs, trade.path("timestamp").asLong(0));
             // So that a recording knows of no trade after its last picture's time.
@@ -172,7 +188,7 @@ final class Market {
                 equityMicros,
                 feesMicros,
                 0,
-                months.at(nowMs(), byName.values()));
+                months.at(nowMs(), listings.all()));
     }
 
     Vitals vitals(ReplyTimes replies) {

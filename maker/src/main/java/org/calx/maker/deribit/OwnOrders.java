@@ -1,5 +1,7 @@
 package org.calx.maker.deribit;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -22,8 +24,8 @@ import tools.jackson.databind.JsonNode;
 final class OwnOrders implements SingleOrders {
     private static final long PAUSE_NS = 1_000_000_000;
 
-    /** An order that rests. @param lots what is left of it */
-    record Standing(String orderId, long priceTicks, long lots, long filledLots) {}
+    /** An order that rests. @param lots what is left of it, a part of a lot as a whole one @param filled the amount that it has traded */
+    record Standing(String orderId, long priceTicks, long lots, BigDecimal filled) {}
 
     private record Place(int instrumentId, Side side) {}
 
@@ -92,11 +94,12 @@ final class OwnOrders implements SingleOrders {
                                     "order_id",
                                     order.orderId(),
                                     "amount",
-                                    order.filledLots() + lots,
+                                    order.filled().add(instrument.grid.amount(lots)),
                                     "price",
-                                    instrument.price(priceTicks),
-                                    "post_only",
-                                    true)));
+                                    instrument.grid.price(priceTicks),
+ "post_only", true,
+// Else Deribit moves the price of what would trade.
+ "reject_post_only", true)));
         }
     }
 
@@ -117,11 +120,11 @@ final class OwnOrders implements SingleOrders {
                         "instrument_name",
                         instrument.name,
                         "amount",
-                        lots,
+                        instrument.grid.amount(lots),
                         "type",
                         "limit",
                         "price",
-                        instrument.price(priceTicks),
+                        instrument.grid.price(priceTicks),
                         "time_in_force",
                         timeInForce,
                         "post_only",
@@ -169,9 +172,10 @@ final class OwnOrders implements SingleOrders {
                 standing.remove(place);
             }
         } else if (known == null || isKnown) {
-            long filled = order.path("filled_amount").asLong(0);
-            long left = order.path("amount").asLong() - filled;
-            standing.put(place, new Standing(id, instrument.ticks(order.path("price")), left, filled));
+            BigDecimal filled = Grid.number(order.path("filled_amount"));
+            long left = instrument.grid.lots(Grid.number(order.path("amount")).subtract(filled), RoundingMode.UP);
+            long ticks = instrument.grid.ticks(Grid.number(order.path("price")), RoundingMode.HALF_EVEN);
+            standing.put(place, new Standing(id, ticks, left, filled));
         } else {
             socket.call("private/cancel", Map.of("order_id", id));
         }

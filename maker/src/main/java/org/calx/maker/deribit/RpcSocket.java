@@ -2,19 +2,19 @@ package org.calx.maker.deribit;
 
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.WebSocket;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import org.calx.maker.port.Link;
+import org.calx.maker.port.Protocol;
+import org.calx.maker.port.Tap;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamWriteFeature;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -22,10 +22,11 @@ import tools.jackson.databind.json.JsonMapper;
  * ends with an {@link RpcException}. Answers and notices are given out by {@link #poll} alone, on its thread and in the order in which they came.
  */
 final class RpcSocket implements AutoCloseable {
-    private static final Duration CONNECT_PATIENCE = Duration.ofSeconds(10);
     private static final long RETRY_NS = 250_000_000;
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .enable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN)
+            .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
             .build();
 
     /** Told on the polling thread. */
@@ -40,78 +41,71 @@ final class RpcSocket implements AutoCloseable {
         void onNotice(String method, JsonNode params);
     }
 
-    /** What a connection has told: that it is open (with its socket), a text, or that it is lost (neither). */
-    private record Told(int connection, WebSocket socket, String text) {}
-
     private record Waiting(String method, CompletableFuture<JsonNode> answer) {}
 
-    private final HttpClient http =
-            HttpClient.newBuilder().connectTimeout(CONNECT_PATIENCE).build();
-    private final Queue<Told> inbox = new ConcurrentLinkedQueue<>();
-    private final Map<Long, Waiting> waiting = new HashMap<>();
+    private final Map<Long, Waiting> waiting = new TreeMap<>();
     private final URI url;
+    private final Protocol protocol;
+    private final Tap tap;
     private final Reader reader;
-    private int connection;
-    private boolean isConnecting;
-    private WebSocket socket;
-    private CompletableFuture<WebSocket> sending;
+    private HttpClient http;
+    private Link link;
+    private boolean isOpen;
     private long nextNs;
     private long heardNs;
     private long lastId;
 
-    RpcSocket(URI url, Reader reader) {
-        this.url = url;
+    RpcSocket(DeribitVenue.Access access, Tap tap, Reader reader) {
+        url = access.url();
+        protocol = new RpcProtocol(access.secret());
+        this.tap = tap;
         this.reader = reader;
     }
 
     /** Gives out what has come, and connects if there is no connection. @return messages */
     int poll(long nowNs) {
-        if (socket == null && !isConnecting && nowNs - nextNs >= 0) {
-            connect();
+        if (link == null && nowNs - nextNs >= 0) {
+            link = tap.connect(protocol, this::connect);
         }
         int messages = 0;
-        for (Told told = inbox.poll(); told != null; told = inbox.poll()) {
-            // What an earlier connection still tells is not wanted.
-            if (told.connection() == connection) {
-                messages++;
-                handle(told, nowNs);
-            }
+        for (Link.Told told = next(); told != null; told = next()) {
+            messages++;
+            handle(told, nowNs);
         }
         return messages;
     }
 
-    private void connect() {
-        isConnecting = true;
-        int number = ++connection;
-        http.newWebSocketBuilder()
-                .connectTimeout(CONNECT_PATIENCE)
-                .buildAsync(url, new Listener(number))
-                .whenComplete((opened, _) -> inbox.add(new Told(number, opened, null)));
+    private Link connect() {
+        http = http == null ? HttpClient.newHttpClient() : http;
+        return new WebSocketLink(http, url);
     }
 
-    private void handle(Told told, long nowNs) {
-        if (told.text() != null) {
-            heardNs = nowNs;
-            read(told.text());
-        } else if (told.socket() != null) {
-            isConnecting = false;
-            heardNs = nowNs;
-            socket = told.socket();
-            sending = CompletableFuture.completedFuture(socket);
-            reader.onOpen();
-        } else {
-            lose(nowNs);
+    private Link.Told next() {
+        return link == null ? null : link.poll();
+    }
+
+    private void handle(Link.Told told, long nowNs) {
+        switch (told.news()) {
+            case HEARD -> {
+                heardNs = nowNs;
+                read(told.text());
+            }
+            case OPENED -> {
+                heardNs = nowNs;
+                isOpen = true;
+                reader.onOpen();
+            }
+            case LOST -> lose(nowNs);
         }
     }
 
     /** Gives the connection up. */
     void lose(long nowNs) {
-        if (socket != null) {
-            socket.abort();
+        if (link != null) {
+            link.abort();
         }
-        socket = null;
-        isConnecting = false;
-        connection++;
+        link = null;
+        isOpen = false;
         nextNs = nowNs + RETRY_NS;
         List<Waiting> lost = new ArrayList<>(waiting.values());
         waiting.clear();
@@ -144,21 +138,13 @@ final class RpcSocket implements AutoCloseable {
 
     /** Sends a request, once. The answer is its result, or an {@link RpcException}. */
     CompletableFuture<JsonNode> call(String method, Map<String, ?> params) {
-        if (socket == null) {
+        if (!isOpen) {
             return CompletableFuture.failedFuture(RpcException.lost(method));
         }
         CompletableFuture<JsonNode> answer = new CompletableFuture<>();
         long id = ++lastId;
         waiting.put(id, new Waiting(method, answer));
-        String text = JSON.writeValueAsString(Map.of("jsonrpc", "2.0", "id", id, "method", method, "params", params));
-        int number = connection;
-        // A WebSocket takes one message after the other.
-        sending = sending.thenCompose(open -> open.sendText(text, true));
-        sending.whenComplete((_, error) -> {
-            if (error != null) {
-                inbox.add(new Told(number, null, null));
-            }
-        });
+        link.send(JSON.writeValueAsString(Map.of("jsonrpc", "2.0", "id", id, "method", method, "params", params)));
         return answer;
     }
 
@@ -168,49 +154,16 @@ final class RpcSocket implements AutoCloseable {
     }
 
     boolean isOpen() {
-        return socket != null;
+        return isOpen;
     }
 
-    /** Closes in order, so that the venue knows that nobody comes back. */
     @Override
     public void close() {
-        if (socket != null) {
-            sending.thenCompose(open -> open.sendClose(WebSocket.NORMAL_CLOSURE, ""))
-                    .exceptionally(_ -> null)
-                    .join();
+        if (isOpen) {
+            link.close();
         }
-        http.shutdownNow();
-    }
-
-    /** Puts what comes into the queue. */
-    private final class Listener implements WebSocket.Listener {
-        private final int number;
-        private final StringBuilder text = new StringBuilder();
-
-        private Listener(int number) {
-            this.number = number;
-        }
-
-        @Override
-        public CompletionStage<?> onText(WebSocket from, CharSequence data, boolean last) {
-            text.append(data);
-            if (last) {
-                inbox.add(new Told(number, null, text.toString()));
-                text.setLength(0);
-            }
-            from.request(1);
-            return null;
-        }
-
-        @Override
-        public CompletionStage<?> onClose(WebSocket from, int code, String reason) {
-            inbox.add(new Told(number, null, null));
-            return null;
-        }
-
-        @Override
-        public void onError(WebSocket from, Throwable error) {
-            inbox.add(new Told(number, null, null));
+        if (http != null) {
+            http.shutdownNow();
         }
     }
 }

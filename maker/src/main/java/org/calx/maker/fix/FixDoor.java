@@ -4,9 +4,12 @@ import java.nio.file.Path;
 import java.time.LocalTime;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.calx.maker.EmergencyLine;
-import org.calx.maker.Venue;
-import org.calx.maker.VenueDoor;
+import org.calx.maker.port.Playback;
+import org.calx.maker.port.Port;
+import org.calx.maker.port.PortDoor;
+import org.calx.maker.port.Tap;
 
 /**
  * Where a venue that speaks FIX is, and how it is logged on to.
@@ -25,7 +28,7 @@ public record FixDoor(
         int heartbeatSeconds,
         boolean asksForPositions,
         Sequence sequence)
-        implements VenueDoor {
+        implements PortDoor {
 
     /** What is spoken. */
     public enum Version {
@@ -79,8 +82,16 @@ public record FixDoor(
     public record Sequence(Path folder, boolean resetsAtLogon, Optional<LocalTime> dayStart) {}
 
     @Override
-    public Venue open(List<String> products) {
-        return new FixVenue(this, products);
+    public Port open(List<String> products, Tap tap) {
+        return new FixVenue(this, products, tap);
+    }
+
+    /** Plays the beginning of a session, up to the logon. */
+    @Override
+    public void rehearse(List<String> products) {
+        Stream<String> lines = Stream.of("= life 1", "+", "= next-sent 1", "= next-heard 1");
+        Playback.play(
+                this, products, lines.map(line -> "2000-01-01T00:00:00Z " + line).iterator(), new Playback.Viewer() {});
     }
 
     @Override

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Set;
 import org.calx.maker.VenueRefusal;
+import org.calx.maker.port.Link;
+import org.calx.maker.port.Tap;
 import quickfix.ApplicationAdapter;
 import quickfix.ConfigError;
 import quickfix.DefaultMessageFactory;
@@ -24,6 +26,9 @@ import quickfix.SessionSettings;
 final class FixSession implements AutoCloseable {
     private static final long RETRY_NS = 250_000_000;
     private static final long TIMERS_NS = 100_000_000;
+    /** When a session is played its heartbeats are the recorded ones. */
+    private static final long NEVER_SECONDS = 86_400;
+
     private static final String LOGON = "A";
     private static final String SEQUENCE_RESET = "4";
     private static final Set<String> ANSWERS_TO_LOGON = Set.of("3", "5");
@@ -43,10 +48,11 @@ final class FixSession implements AutoCloseable {
     }
 
     private final FixDoor door;
+    private final Tap tap;
     private final Reader reader;
     private final SessionID id;
     private final Session session;
-    private Wire wire;
+    private Link wire;
     private boolean wasReached;
     private boolean isGone;
     private boolean isLosing;
@@ -57,8 +63,9 @@ final class FixSession implements AutoCloseable {
     private long timersNs;
     private long heardNs;
 
-    FixSession(FixDoor door, Reader reader) {
+    FixSession(FixDoor door, Tap tap, Reader reader) {
         this.door = door;
+        this.tap = tap;
         this.reader = reader;
         id = new SessionID(
                 door.version().beginString(), door.key().sender(), door.key().target());
@@ -78,7 +85,8 @@ final class FixSession implements AutoCloseable {
     private SessionSettings settings() {
         SessionSettings settings = new SessionSettings();
         settings.setString(id, "ConnectionType", "initiator");
-        settings.setLong(id, Session.SETTING_HEARTBTINT, door.heartbeatSeconds());
+        settings.setLong(id, Session.SETTING_HEARTBTINT, tap.isPlayed() ? NEVER_SECONDS : door.heartbeatSeconds());
+        settings.setBool(id, Session.SETTING_CHECK_LATENCY, !tap.isPlayed());
         settings.setString(id, Session.SETTING_DEFAULT_APPL_VER_ID, "FIX.5.0SP2");
         settings.setBool(id, Session.SETTING_USE_DATA_DICTIONARY, false);
         settings.setBool(id, Session.SETTING_PERSIST_MESSAGES, false);
@@ -87,7 +95,7 @@ final class FixSession implements AutoCloseable {
         settings.setString(
                 id,
                 FileStoreFactory.SETTING_FILE_STORE_PATH,
-                door.sequence().folder().toString());
+                tap.folder(door.sequence().folder()).toString());
         settings.setLong(id, FileStoreFactory.SETTING_FILE_STORE_MAX_CACHED_MSGS, 0);
         door.sequence()
                 .dayStart()
@@ -108,10 +116,10 @@ final class FixSession implements AutoCloseable {
             trouble = null;
             wasReached = false;
             isGone = false;
-            wire = Wire.open(door);
+            wire = tap.connect(new FixProtocol(door.key().password()), () -> Wire.open(door));
         }
         int messages = 0;
-        for (Wire.Told told = next(); told != null; told = next()) {
+        for (Link.Told told = next(); told != null; told = next()) {
             messages++;
             take(told, nowNs);
         }
@@ -119,9 +127,12 @@ final class FixSession implements AutoCloseable {
             timersNs = nowNs + TIMERS_NS;
             drive();
         }
+        if (!tap.due().isEmpty() && !isGone) {
+            repeat(Fields.of(tap.due()));
+        }
         if (isGone) {
             isGone = false;
-            wire.finish();
+            wire.close();
             wire = null;
             nextNs = nowNs + RETRY_NS;
             reader.onLost(wasReached, said == null ? trouble : said);
@@ -129,25 +140,52 @@ final class FixSession implements AutoCloseable {
         return messages;
     }
 
-    private Wire.Told next() {
+    private Link.Told next() {
         return wire == null || isGone ? null : wire.poll();
     }
 
-    private void take(Wire.Told told, long nowNs) {
-        if (told.message() != null) {
+    private void take(Link.Told told, long nowNs) {
+        if (told.news() == Link.News.HEARD) {
             heardNs = nowNs;
             hasFilledGap = false;
-            read(told.message());
+            read(told.text());
             if (hasFilledGap && isLoggedOn()) {
                 reader.onGapFilled();
             }
-        } else if (told.lost() == null) {
+        } else if (told.news() == Link.News.OPENED) {
             wasReached = true;
+            keepNumbers();
             session.setResponder(new Sender());
             drive();
         } else {
-            trouble = trouble == null ? told.lost() : trouble;
+            trouble = trouble == null ? told.text() : trouble;
             lose();
+        }
+    }
+
+    /** A session that is played counts on from where the real one was. */
+    private void keepNumbers() {
+        long sent = tap.keep("next-sent", session.getExpectedSenderNum());
+        long heard = tap.keep("next-heard", session.getExpectedTargetNum());
+        try {
+            if (tap.isPlayed()) {
+                session.setNextSenderMsgSeqNum(Math.toIntExact(sent));
+                session.setNextTargetMsgSeqNum(Math.toIntExact(heard));
+            }
+        } catch (IOException e) {
+            throw failed(e);
+        }
+    }
+
+    /** Sends what the timers of the real session have sent. */
+    private void repeat(Fields message) {
+        switch (message.text(Tag.MSG_TYPE)) {
+            case "0" -> session.generateHeartbeat();
+            case "1" -> session.generateTestRequest(message.text(Tag.TEST_REQ_ID));
+            case "5" -> session.generateLogout();
+            default -> {
+                // Not of a timer.
+            }
         }
     }
 
@@ -222,7 +260,7 @@ final class FixSession implements AutoCloseable {
         }
         lose();
         if (wire != null) {
-            wire.finish();
+            wire.close();
         }
         try {
             session.close();

@@ -3,19 +3,21 @@ package org.calx.maker.fix;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.calx.maker.Decision;
+import org.calx.maker.ListedInstrument;
 import org.calx.maker.ListedMonths;
 import org.calx.maker.Picture;
 import org.calx.maker.ProtectionMirror;
-import org.calx.maker.QuoteChanges;
-import org.calx.maker.Venue;
 import org.calx.maker.VenueRefusal;
+import org.calx.maker.port.Port;
+import org.calx.maker.port.QuoteRequest;
+import org.calx.maker.port.Tap;
 import org.calx.model.Side;
 
 /**
  * A venue that speaks FIX. After each logon it is asked for its instruments, positions and orders, one after the other, and last for each order that
  * it has not told of; then this is {@link #isReady ready} again. What it said while nobody listened comes by itself, from the session.
  */
-public final class FixVenue implements Venue {
+public final class FixVenue implements Port {
     private static final long ASK_AFTER_NS = 500_000_000;
     private static final long PATIENCE_NS = 10_000_000_000L;
 
@@ -36,14 +38,15 @@ public final class FixVenue implements Venue {
     private long askedNs;
 
     /** One that has sent nothing. @param products whose options are looked at */
-    FixVenue(FixDoor door, List<String> products) {
+    FixVenue(FixDoor door, List<String> products, Tap tap) {
         this.door = door;
-        journal = new Journal(door.sequence().folder());
-        session = new FixSession(door, new Messages());
-        orders = new OwnOrders(session, door.key().account(), journal.life(), this::byId);
+        journal = new Journal(tap.folder(door.sequence().folder()));
+        long life = tap.keep("life", journal.life());
+        session = new FixSession(door, tap, new Messages());
+        orders = new OwnOrders(session, door.key().account(), life, this::byId);
         market = new Market(products, journal);
         months = new ListedMonths(products, orders);
-        inquiry = new Inquiry(door, journal.life(), session, market, orders, this::refuse);
+        inquiry = new Inquiry(door, life, session, market, orders, this::refuse);
     }
 
     private Listed byId(int instrumentId) {
@@ -104,12 +107,6 @@ public final class FixVenue implements Venue {
         return session.isLoggedOn() && inquiry.isDone() && cleared.isDone() && !cleared.isCompletedExceptionally();
     }
 
-    /** Each order waits for its answer. */
-    @Override
-    public boolean isFast() {
-        return false;
-    }
-
     @Override
     public long heardNs() {
         return session.heardNs();
@@ -131,8 +128,31 @@ public final class FixVenue implements Venue {
     }
 
     @Override
-    public void quote(QuoteChanges changes) {
-        orders.quote(changes);
+    public ListedInstrument instrument(int instrumentId) {
+        return market.byId(instrumentId);
+    }
+
+    @Override
+    public Picture.Quote quoted(int instrumentId, Side side) {
+        return orders.quoted(instrumentId, side);
+    }
+
+    @Override
+    public void quote(int instrumentId, Side side, long priceTicks, long lots) {
+        orders.quote(instrumentId, side, priceTicks, lots);
+    }
+
+    @Override
+    public List<QuoteRequest> requests() {
+        return market.requests.drain();
+    }
+
+    @Override
+    public void answer(QuoteRequest request) {
+        int id = request.instrumentId();
+        session.send(Outgoing.quote(request.id(), byId(id), quoted(id, Side.BUY), quoted(id, Side.SELL))
+                .set(Tag.QUOTE_ID, inquiry.nextId())
+                .setIfAny(Tag.ACCOUNT, door.key().account()));
     }
 
     @Override
@@ -228,6 +248,7 @@ public final class FixVenue implements Venue {
                 case "9" -> orders.refuse(message);
                 case "W" -> refresh(message, true);
                 case "X" -> refresh(message, false);
+                case "R" -> ask(message);
                 case "f" -> market.setStatus(message);
                 case "y" -> inquiry.tellListings(message);
                 case "d" -> inquiry.add(message);
@@ -251,6 +272,13 @@ public final class FixVenue implements Venue {
         private void refresh(Fields message, boolean isFull) {
             if (!message.is(Tag.POSS_DUP_FLAG, "Y")) {
                 market.refresh(message, inquiry.subject(message), isFull);
+            }
+        }
+
+        /** One that comes again was asked long ago. */
+        private void ask(Fields message) {
+            if (!message.is(Tag.POSS_DUP_FLAG, "Y")) {
+                market.ask(message);
             }
         }
 

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.calx.maker.VenueRefusal;
+import org.calx.maker.port.Turn;
 
 /**
  * What a port must still know after {@code kill -9}: which start of the maker this is, and what each order has traded. A text file with a line for
@@ -31,7 +31,7 @@ final class Journal implements AutoCloseable {
     private record Traded(String instrument, long lots) {}
 
     private final Map<String, Traded> byOrder = new LinkedHashMap<>();
-    private final FileChannel lock;
+    private final Turn lock;
     private final FileChannel file;
     private final long life;
 
@@ -39,7 +39,6 @@ final class Journal implements AutoCloseable {
     Journal(Path folder) {
         Path path = folder.resolve(NAME);
         try {
-            Files.createDirectories(folder);
             lock = lock(folder.resolve("lock"));
             long last = Files.exists(path) ? read(path) : 0;
             // Seconds, so that a lost file does not bring old ids back.
@@ -53,17 +52,13 @@ final class Journal implements AutoCloseable {
         }
     }
 
-    private static FileChannel lock(Path path) throws IOException {
-        FileChannel channel = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        try {
-            if (channel.tryLock() != null) {
-                return channel;
-            }
-        } catch (OverlappingFileLockException e) {
-            // In this process.
+    private static Turn lock(Path path) {
+        Turn turn = new Turn(path);
+        if (!turn.take()) {
+            turn.close();
+            throw new VenueRefusal(path + ": another maker works in this folder", null);
         }
-        channel.close();
-        throw new VenueRefusal(path + ": another maker works in this folder", null);
+        return turn;
     }
 
     /** @return the last life */

@@ -12,6 +12,8 @@ import java.util.concurrent.TimeUnit;
 import org.calx.maker.ListedMonths;
 import org.calx.maker.Picture;
 import org.calx.maker.ProtectionMirror;
+import org.calx.maker.port.QuoteRequest;
+import org.calx.maker.port.QuoteRequests;
 
 /** What the venue has told of the products: listings, books, and what own orders have traded. Makes pictures of it. */
 final class Market {
@@ -21,6 +23,7 @@ final class Market {
     private static final List<String> POSITIONS = List.of("TQ", "TOT", "FIN");
 
     final ProtectionMirror protection = new ProtectionMirror();
+    final QuoteRequests requests = new QuoteRequests();
 
     private final List<String> products;
     private final Journal journal;
@@ -35,9 +38,9 @@ final class Market {
         this.journal = journal;
     }
 
-    /** By its id. */
+    /** Null for none. */
     Listed byId(int id) {
-        return listed.get(id - 1);
+        return id < 1 || id > listed.size() ? null : listed.get(id - 1);
     }
 
     /** Null for one of no interest. */
@@ -102,6 +105,31 @@ final class Market {
                     continue;
                 }
             }
+        }
+    }
+
+    /** Takes in a QuoteRequest, about one instrument or several. Those that have ended, or cannot be read, are passed over. */
+    void ask(Fields message) {
+        for (Fields entry : message.has(Tag.NO_RELATED_SYM) ? message.group(Tag.NO_RELATED_SYM) : List.of(message)) {
+            Listed about = byName(entry);
+            long lifeNs = lifeNs(entry);
+            if (about != null && lifeNs >= 0) {
+                requests.add(new QuoteRequest(message.text(Tag.QUOTE_REQ_ID), about.id(), lifeNs));
+            }
+        }
+    }
+
+    /** By the venue's own clock; 0 if it is not said, below 0 if it is over. */
+    private long lifeNs(Fields request) {
+        Tag end = request.has(Tag.EXPIRE_TIME) ? Tag.EXPIRE_TIME : Tag.VALID_UNTIL_TIME;
+        if (!request.has(end)) {
+            return 0;
+        }
+        try {
+            long lifeMs = request.time(end).toEpochMilli() - nowMs();
+            return lifeMs > 0 ? TimeUnit.MILLISECONDS.toNanos(lifeMs) : -1;
+        } catch (MisfitException e) {
+            return -1;
         }
     }
 

@@ -6,6 +6,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import org.calx.maker.Picture;
 import quickfix.FieldNotFound;
 import quickfix.Group;
 import quickfix.Message;
@@ -45,6 +46,20 @@ final class Outgoing extends Message {
                 .set(Tag.ACCOUNT_TYPE, "1")
                 .set(Tag.CLEARING_BUSINESS_DATE, LocalDate.now(ZoneOffset.UTC).format(DateTimeFormatter.BASIC_ISO_DATE))
                 .setTime();
+    }
+
+    /** Tells who has asked of two orders in the book. It is indicative: what trades are the orders. */
+    static Outgoing quote(String requestId, Listed instrument, Picture.Quote bid, Picture.Quote ask) {
+        Outgoing quote = new Outgoing("S")
+                .setIfAny(Tag.QUOTE_REQ_ID, requestId)
+                .set(Tag.QUOTE_TYPE, "0")
+                .set(Tag.BID_PX, instrument.price(bid.priceTicks()))
+                .set(Tag.BID_SIZE, bid.lots())
+                .set(Tag.OFFER_PX, instrument.price(ask.priceTicks()))
+                .set(Tag.OFFER_SIZE, ask.lots())
+                .setTime();
+        instrument.names().forEach(quote::set);
+        return quote;
     }
 
     Outgoing set(Tag tag, String value) {

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.IntFunction;
 import org.calx.maker.Picture;
 import org.calx.maker.RecentIds;
@@ -25,7 +26,14 @@ final class OwnOrders implements SingleOrders {
     private static final String DAY = "0";
     private static final String IMMEDIATE_OR_CANCEL = "3";
 
-    private record Place(int instrumentId, Side side) {}
+    /** In an order that is the same in each run, so that a session can be played again. */
+    private record Place(int instrumentId, Side side) implements Comparable<Place> {
+        @Override
+        public int compareTo(Place other) {
+            int byInstrument = Integer.compare(instrumentId, other.instrumentId);
+            return byInstrument != 0 ? byInstrument : side.compareTo(other.side);
+        }
+    }
 
     /** An order that rests. @param lots what is left of it */
     private record Standing(OrderId id, long priceTicks, long lots, long filledLots) {}
@@ -41,7 +49,7 @@ final class OwnOrders implements SingleOrders {
     /** @param id of the request, or of the order that is asked about @param order that it is about */
     private record Request(Kind kind, OrderId id, String order, long priceTicks, long sequenceNumber) {}
 
-    private final Map<Place, Standing> standing = new HashMap<>();
+    private final Map<Place, Standing> standing = new TreeMap<>();
     private final Map<Place, Request> waiting = new HashMap<>();
     private final ReplyTimes replies = new ReplyTimes();
     private final Map<Place, Long> refusedNs = new HashMap<>();
@@ -140,7 +148,7 @@ final class OwnOrders implements SingleOrders {
 
     /** Takes each order away by itself, for a venue that does not do it at once. */
     void cancelEach() {
-        Map.copyOf(standing).forEach((place, order) -> {
+        new TreeMap<>(standing).forEach((place, order) -> {
             if (!waiting.containsKey(place)) {
                 cancel(place, order);
             }
@@ -294,7 +302,7 @@ final class OwnOrders implements SingleOrders {
     void endSnapshot() {
         // Messages keep their order: what was not carried out by now was never heard.
         waiting.values().removeIf(request -> told.contains(request.order()));
-        Map<Place, OrderId> doubts = new HashMap<>();
+        Map<Place, OrderId> doubts = new TreeMap<>();
         waiting.forEach((place, request) -> doubts.put(place, request.id()));
         standing.forEach((place, order) -> {
             if (!told.contains(order.id().root())) {

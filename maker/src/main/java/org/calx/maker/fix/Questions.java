@@ -10,6 +10,7 @@ import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.calx.maker.VenueRefusal;
+import org.calx.maker.port.Tap;
 
 /** A session in which one asks and waits for the whole answer. Only requests that do no harm twice: what a gap fill has skipped is sent again. */
 final class Questions implements AutoCloseable {
@@ -78,7 +79,7 @@ final class Questions implements AutoCloseable {
     Questions(FixDoor door, Supplier<String> ids, Consumer<Fields> listener) {
         this.ids = ids;
         this.listener = listener;
-        session = new FixSession(door, new Messages());
+        session = new FixSession(door, Tap.NONE, new Messages());
     }
 
     /** @throws VenueRefusal if the venue is not there or does not let it in */

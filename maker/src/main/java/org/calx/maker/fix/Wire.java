@@ -21,17 +21,15 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
+import org.calx.maker.port.Link;
 
 /** One connection. Its threads cut the bytes into messages and write what is sent; all else is the work of who polls. */
-final class Wire {
+final class Wire implements Link {
     private static final int PATIENCE_MS = 10_000;
     private static final int MOST_BYTES = 16 << 20;
     private static final byte END = 1;
     private static final int TRAILER_BYTES = 7;
     private static final byte[] LAST = {};
-
-    /** What has come: that it is open (neither), a message, or why it is lost. */
-    record Told(String message, String lost) {}
 
     private final Queue<Told> inbox = new ConcurrentLinkedQueue<>();
     private final BlockingQueue<byte[]> outbox = new LinkedBlockingQueue<>();
@@ -48,35 +46,36 @@ final class Wire {
         return wire;
     }
 
-    /** The next thing that has come, null for none. */
-    Told poll() {
+    @Override
+    public Told poll() {
         return inbox.poll();
     }
 
-    void send(String message) {
+    @Override
+    public void send(String message) {
         outbox.add(message.getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    /** Closes it when all is written. */
-    void finish() {
+    @Override
+    public void close() {
         outbox.add(LAST);
     }
 
     private void work() {
         try (Socket socket = connect()) {
-            inbox.add(new Told(null, null));
+            inbox.add(Told.OPENED);
             Thread.ofVirtual().name("fix-write").start(() -> write(socket));
             DataInputStream in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
             for (String message = read(in); message != null; message = read(in)) {
                 if (!message.isEmpty()) {
-                    inbox.add(new Told(message, null));
+                    inbox.add(Told.heard(message));
                 }
             }
-            inbox.add(new Told(null, "the connection was closed"));
+            inbox.add(Told.lost("the connection was closed"));
         } catch (IOException | GeneralSecurityException e) {
-            inbox.add(new Told(null, e.getMessage() == null ? e.toString() : e.getMessage()));
+            inbox.add(Told.lost(e));
         }
-        finish();
+        close();
     }
 
     private void write(Socket socket) {

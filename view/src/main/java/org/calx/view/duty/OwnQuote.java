@@ -18,11 +18,7 @@ final class OwnQuote {
     static boolean isThere(MakerDuty terms, AccountView account, InstrumentView instrument) {
         long bid = ticks(terms, account, instrument, Side.BUY);
         long ask = ticks(terms, account, instrument, Side.SELL);
-        if (bid == NONE || ask == NONE) {
-            return false;
-        }
-        long widest = Math.max(terms.spreadTicks(), Math.abs(bid) * terms.spreadBps() / MakerDuty.WHOLE_BPS);
-        return ask - bid <= widest;
+        return bid != NONE && ask != NONE && DutyRules.isNarrow(terms, bid, ask);
     }
 
     /** The price up to which a side has the lots that are owed; hidden ones do not count. */

@@ -22,23 +22,18 @@ final class SeriesOwed {
                 .sorted(Comparator.comparingInt((InstrumentView month) -> month.spec.firstFixingDay())
                         .thenComparingInt(month -> month.spec.instrumentId()))
                 .limit(terms.months())
-                .filter(month -> terms.lastDaysFree() == 0 || month.spec.lastTradingDay() - day > terms.lastDaysFree())
+                .filter(month -> DutyRules.isOwed(terms, month.spec.lastTradingDay(), day))
                 .flatMap(month -> terms.options() ? options(terms, month, listings) : Stream.of(month))
                 .toList();
     }
 
-    /** Calls and puts at the strikes nearest to the month's mark, the lower one of two that are as near. */
+    /** Calls and puts at the strikes that are owed. */
     private static Stream<InstrumentView> options(MakerDuty terms, InstrumentView month, Listings listings) {
         List<InstrumentView> all = listings.live().stream()
                 .filter(instrument -> instrument.underlying() == month && instrument.exerciseStyle() == null)
                 .toList();
-        List<Long> strikes = all.stream()
-                .map(option -> option.spec.option().strikeMicros())
-                .distinct()
-                .sorted(Comparator.comparingLong((Long strike) -> Math.abs(strike - month.markMicros()))
-                        .thenComparing(Comparator.naturalOrder()))
-                .limit(terms.strikes())
-                .toList();
+        List<Long> strikes = DutyRules.strikes(
+ terms, all.stream().map(option -> option.spec.option().strikeMicros()), month.markMicros());
         return all.stream()
                 .filter(option -> strikes.contains(option.spec.option().strikeMicros()));
     }

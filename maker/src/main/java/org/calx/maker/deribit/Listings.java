@@ -1,0 +1,65 @@
+package org.calx.maker.deribit;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+
+/** The linear futures and options of some products. A product keeps the {@link Grid} of its first listing; what does not fit it later is left out. */
+final class Listings {
+    private final List<String> products;
+    private final Map<String, Grid> grids = new HashMap<>();
+    private final Map<String, Listed> byName = new LinkedHashMap<>();
+    private final Map<Integer, Listed> byId = new HashMap<>();
+    private boolean isCalx;
+
+    Listings(List<String> products) {
+        this.products = products;
+    }
+
+    /** Takes in {@code public/get_instruments}. */
+    void add(JsonNode rows) {
+        isCalx = rows.valueStream().anyMatch(Grid::isInLots);
+        for (String product : products) {
+            List<JsonNode> own =
+                    rows.valueStream().filter(row -> isOf(product, row)).toList();
+            for (JsonNode row : own) {
+                Grid grid = grids.computeIfAbsent(product, _ -> Grid.of(own));
+                if (of(row) == null && grid.fits(row)) {
+                    Listed listed = new Listed(row, grid);
+                    byName.put(listed.name, listed);
+                    byId.put(listed.id, listed);
+                }
+            }
+        }
+    }
+
+    private static boolean isOf(String product, JsonNode row) {
+        return Set.of("future", "option").contains(row.path("kind").asString(""))
+                && "linear".equals(row.path("instrument_type").asString("linear"))
+                && product.equals(row.path("base_currency").asString(""))
+                && Grid.number(row.path("tick_size")).signum() > 0;
+    }
+
+    /** Whether the venue is a gateway of this exchange, which has channels of its own. */
+    boolean isCalx() {
+        return isCalx;
+    }
+
+    /** What a row with an {@code instrument_name} is about; null for one of no interest. */
+    Listed of(JsonNode row) {
+        return byName.get(row.path("instrument_name").asString(""));
+    }
+
+    /** Null for none. */
+    Listed byId(int id) {
+        return byId.get(id);
+    }
+
+    Collection<Listed> all() {
+        return byName.values();
+    }
+}

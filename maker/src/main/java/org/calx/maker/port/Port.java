@@ -1,0 +1,33 @@
+package org.calx.maker.port;
+
+import java.util.List;
+import org.calx.maker.ListedInstrument;
+import org.calx.maker.QuoteChanges;
+import org.calx.maker.SingleOrders;
+import org.calx.maker.Venue;
+
+/** A venue elsewhere, at which each quote is an order of its own. */
+public interface Port extends Venue, SingleOrders {
+
+    /** By the id that pictures and requests have; null for none. */
+    ListedInstrument instrument(int instrumentId);
+
+    /** Requests for quotes that have come since the last call; none if the venue does not tell of them. */
+    default List<QuoteRequest> requests() {
+        return List.of();
+    }
+
+    /** Tells who has asked of the two orders that rest; nothing where the book is all the answer. */
+    default void answer(QuoteRequest request) {}
+
+    @Override
+    default void quote(QuoteChanges changes) {
+        SingleOrders.super.quote(changes);
+    }
+
+    /** Each order waits for its answer. */
+    @Override
+    default boolean isFast() {
+        return false;
+    }
+}
