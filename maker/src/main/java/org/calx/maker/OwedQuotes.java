@@ -21,18 +21,25 @@ public final class OwedQuotes {
     /** How much more than the share of the time is quoted, so that the end of the day finds it reached. */
     private static final int SPARE_BPS = 200;
 
-    /** @param owedNs at the last look @param stepNs the most that has been added from one look to the next */
-    private record Progress(long owedNs, long stepNs) {}
+    /** @param owedNs at the last look @param stepNs the most that has been added from one look to the next @param isBehind whether quotes were owed then */
+    private record Progress(long owedNs, long stepNs, boolean isBehind) {}
 
     private final OrderPort orders;
+    private final long restNs;
     private final Map<DutyCount<?>, Progress> progress = new HashMap<>();
 
     /** Options of the duties in which somebody has asked, and that no look has been free to quote since. */
     private final Set<Integer> asked = new HashSet<>();
 
-    /** @param orders tells which sides are busy */
-    public OwedQuotes(OrderPort orders) {
+    /**
+     * One that has owed nothing.
+     *
+     * @param orders tells which sides are busy
+     * @param restNs quotes that are narrow stay so until they can be wide for so long; with 0 they may change at each look
+     */
+    public OwedQuotes(OrderPort orders, long restNs) {
         this.orders = orders;
+        this.restNs = restNs;
     }
 
     /** Somebody has asked for prices, which matters if one of today's duties is about this option. */
@@ -74,11 +81,13 @@ public final class OwedQuotes {
 
     private boolean isBehind(DutyCount<?> day) {
         long owedNs = day.owedNs();
-        Progress before = progress.getOrDefault(day, new Progress(owedNs, 0));
+        Progress before = progress.getOrDefault(day, new Progress(owedNs, 0, false));
         long stepNs = Math.max(before.stepNs(), owedNs - before.owedNs());
-        progress.put(day, new Progress(owedNs, stepNs));
+        long aheadNs = stepNs + (before.isBehind() ? restNs * day.series().size() : 0);
         int wanted = Math.min(MakerDuty.WHOLE_BPS, day.terms.timeShareBps() + SPARE_BPS);
-        return (double) day.quotedNs() * MakerDuty.WHOLE_BPS <= (double) (owedNs + stepNs) * wanted;
+        boolean isBehind = (double) day.quotedNs() * MakerDuty.WHOLE_BPS <= (double) (owedNs + aheadNs) * wanted;
+        progress.put(day, new Progress(owedNs, stepNs, isBehind));
+        return isBehind;
     }
 
     /** A picture in which nothing is owed, with what is. */

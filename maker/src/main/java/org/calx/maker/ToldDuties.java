@@ -15,7 +15,7 @@ final class ToldDuties implements EventReader {
     ToldDuties(VenueMirror mirror, int accountId, OrderPort orders) {
         this.mirror = mirror;
         this.accountId = accountId;
-        owed = new OwedQuotes(orders);
+        owed = new OwedQuotes(orders, 0);
     }
 
     @Override

@@ -26,6 +26,9 @@ public final class DutyPort extends ForwardingPort {
 
     private static final long MOST_LIFE_NS = TimeUnit.HOURS.toNanos(1);
 
+    /** Each change between wide and narrow costs two messages an option, and venues count these. */
+    private static final long REST_NS = TimeUnit.SECONDS.toNanos(10);
+
     /** A request that has not ended. */
     private static final class Standing {
         private final QuoteRequest request;
@@ -52,7 +55,7 @@ public final class DutyPort extends ForwardingPort {
     public DutyPort(Port port, Map<String, MakerDuty> terms) {
         super(port);
         this.terms = Map.copyOf(terms);
-        owed = new OwedQuotes(port);
+        owed = new OwedQuotes(port, REST_NS);
     }
 
     /** How far the duties are kept since the business date or this port has begun, by product; as of the last poll that brought something. */
