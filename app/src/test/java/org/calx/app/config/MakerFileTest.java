@@ -18,6 +18,8 @@ import org.calx.maker.Rule;
 import org.calx.maker.Tactics;
 import org.calx.maker.deribit.DeribitVenue;
 import org.calx.maker.fix.FixDoor;
+import org.calx.maker.port.WireRecorder;
+import org.calx.model.MakerDuty;
 import org.calx.model.QuoteGroupLimits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -193,6 +195,42 @@ class MakerFileTest {
                         "key = HELP", "venue.emergency.key is not a key")
                 .forEach((wrong, told) -> assertThatExceptionOfType(UserError.class)
                         .isThrownBy(() -> MakerFile.read(Files.writeString(path, text.replace("sender = HELP", wrong))))
+                        .withMessageContaining(told));
+    }
+
+    private static final String ELSEWHERE = "ops = \"127.0.0.1:9300\"\nrecordings = seen\nproducts = [H100]\n"
+            + "venue { type = deribit, url = \"ws://127.0.0.1:8080/ws/api/v2\", key = a, secret = b }\n";
+
+    private MakerFile elsewhere(String more) throws IOException {
+        return MakerFile.read(Files.writeString(folder.resolve("maker.conf"), ELSEWHERE + more));
+    }
+
+    @Test
+    void aVenueElsewhereMayHaveItsWireRecordedDutiesAndASecondProcess() throws IOException {
+        MakerFile file = elsewhere("""
+                standby = true, lock = turn, venue.wire.size = 2m
+                venue.duties.H100 { months = 2, strikes = 3, lots = 5, spread-ticks = 4, spread-share = 0.1
+                  time-share = 0.8, answer-share = 0.7, answer = 2s, shown = 3s, fill-grace = 4s, last-days-free = 6 }
+                """);
+        long secondNs = 1_000_000_000;
+
+        assertThat(file.lock()).contains(folder.toAbsolutePath().resolve("turn"));
+        assertThat(file.port().orElseThrow().wire())
+                .contains(new WireRecorder.Shelf(folder.toAbsolutePath().resolve("seen/wire"), 2 << 20));
+        assertThat(file.port().orElseThrow().duties())
+                .isEqualTo(Map.of("H100", new MakerDuty(
+                        0, 0, true, 2, 3, 0, 5, 4, 1_000, 8_000, 7_000, 2 * secondNs, 3 * secondNs, 4 * secondNs, 6, 0, 0)));
+
+        refuses("products = [H100]\nlock = turn", "lock is for venues elsewhere alone");
+        Map.of(
+                        "standby = true", "maker.conf:5: standby at a venue elsewhere needs lock",
+                        "venue.wire.size = 10k", "venue.wire.size must be 1m at least",
+                        "venue.duties.B200 { lots = 1 }", "venue.duties.B200 is not a key",
+                        "venue.duties.H100 { lots = 1, time-share = 0.8 }", "must have spread-ticks or spread-share",
+                        "venue.duties.H100 { lots = 1, spread-ticks = 4 }", "must have time-share or answer-share",
+                        "venue.duties.H100 { spread-ticks = 4, time-share = 80 }", "time-share must be a number from 0")
+                .forEach((wrong, told) -> assertThatExceptionOfType(UserError.class)
+                        .isThrownBy(() -> elsewhere(wrong))
                         .withMessageContaining(told));
     }
 

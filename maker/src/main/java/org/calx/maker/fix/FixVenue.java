@@ -42,7 +42,13 @@ public final class FixVenue implements Port {
         this.door = door;
         journal = new Journal(tap.folder(door.sequence().folder()));
         long life = tap.keep("life", journal.life());
-        session = new FixSession(door, tap, new Messages());
+        try {
+            session = new FixSession(door, tap, new Messages());
+        } catch (VenueRefusal e) {
+            // One who takes over tries again.
+            journal.close();
+            throw e;
+        }
         orders = new OwnOrders(session, door.key().account(), life, this::byId);
         market = new Market(products, journal);
         months = new ListedMonths(products, orders);
