@@ -51,7 +51,8 @@ final class FixExchangeProgram {
                     HIT_EVERY_MS,
                     HIT_EVERY_MS,
                     TimeUnit.MILLISECONDS);
-            clock.scheduleAtFixedRate(() -> ask(exchange, 1 + random.nextInt(chain.size() - 1)), 2, 2, TimeUnit.SECONDS);
+            clock.scheduleAtFixedRate(
+                    () -> ask(exchange, 1 + random.nextInt(chain.size() - 1)), 2, 2, TimeUnit.SECONDS);
             clock.awaitTermination(Long.parseLong(arguments[2]), TimeUnit.SECONDS);
             clock.shutdownNow();
         }

@@ -41,15 +41,21 @@ final class GatewayProgram {
     private static void move(GatewayVenue venue, Random random) {
         VenueMirror mirror = new VenueMirror(Detail.ORDERS);
         venue.tell(mirror);
-        List<OrderView> quotes = List.copyOf(mirror.accounts().get(GatewayVenue.TRADER_ACCOUNT).openOrders());
+        List<OrderView> quotes =
+                List.copyOf(mirror.accounts().get(GatewayVenue.TRADER_ACCOUNT).openOrders());
         if (!quotes.isEmpty()) {
             OrderView quote = quotes.get(random.nextInt(quotes.size()));
             venue.done(venue.operator.submitOrder(OrderRequest.limit(
-                    GatewayVenue.MAKER_ACCOUNT, quote.instrument.spec.instrumentId(), quote.side.opposite(), quote.priceTicks(), 4)));
-            venue.done(venue.operator.requestQuote(GatewayVenue.MAKER_ACCOUNT, CALL + random.nextInt(2), 0, 1, SECOND_NS, true));
+                    GatewayVenue.MAKER_ACCOUNT,
+                    quote.instrument.spec.instrumentId(),
+                    quote.side.opposite(),
+                    quote.priceTicks(),
+                    4)));
+            venue.done(venue.operator.requestQuote(
+                    GatewayVenue.MAKER_ACCOUNT, CALL + random.nextInt(2), 0, 1, SECOND_NS, true));
         }
         DutyDay day = mirror.duties().of(GatewayVenue.TRADER_ACCOUNT).getFirst();
-        System.out.println(quotes.size() + " rest, quoted " + day.quotedNs() / 1_000_000 + " of " + day.owedNs() / 1_000_000 + " ms, "
-                + day.answers() + " of " + day.requests() + " requests answered");
+        System.out.println(quotes.size() + " rest, quoted " + day.quotedNs() / 1_000_000 + " of "
+                + day.owedNs() / 1_000_000 + " ms, " + day.answers() + " of " + day.requests() + " requests answered");
     }
 }

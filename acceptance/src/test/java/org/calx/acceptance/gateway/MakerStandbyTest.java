@@ -41,7 +41,8 @@ class MakerStandbyTest {
                     limits.position { most = 12, action = stop }, hedge-band-lots = 100
                     venue { type = fix, version = "4.4", address = "127.0.0.1:%d", tls = false, positions = false
                       sender = MAKER, target = %s, password = "%s" }
-                    """.formatted(exchange.port(), exchange.name(), FixExchange.PASSWORD));
+                    """.formatted(
+                            exchange.port(), exchange.name(), FixExchange.PASSWORD));
             Process first = start(file);
             await(first, "quotes");
             Process second = start(file);

@@ -95,8 +95,8 @@ final class PortCounter implements AutoCloseable {
         if (gateway == null) {
             exchange.ask(instrumentId - 1, life);
         } else {
-            gateway.done(
-                    gateway.operator.requestQuote(GatewayVenue.MAKER_ACCOUNT, instrumentId, 0, 1, life.toNanos(), true));
+            gateway.done(gateway.operator.requestQuote(
+                    GatewayVenue.MAKER_ACCOUNT, instrumentId, 0, 1, life.toNanos(), true));
         }
     }
 

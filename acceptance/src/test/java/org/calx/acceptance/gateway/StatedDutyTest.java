@@ -58,7 +58,23 @@ class StatedDutyTest {
 
     private static MakerDuty duty(int timeShareBps) {
         return new MakerDuty(
-                GatewayVenue.TRADER_ACCOUNT, 1, true, 1, 1, 0, 1, 4, 0, timeShareBps, 8_000, 5 * SECOND_NS, 0, 0, 0, 0, 0);
+                GatewayVenue.TRADER_ACCOUNT,
+                1,
+                true,
+                1,
+                1,
+                0,
+                1,
+                4,
+                0,
+                timeShareBps,
+                8_000,
+                5 * SECOND_NS,
+                0,
+                0,
+                0,
+                0,
+                0);
     }
 
     private void begin(Speech speech, Map<String, MakerDuty> duties) throws IOException {
@@ -99,7 +115,8 @@ class StatedDutyTest {
     }
 
     private long spreadTicks() {
-        return port.quoted(call, Side.SELL).priceTicks() - port.quoted(call, Side.BUY).priceTicks();
+        return port.quoted(call, Side.SELL).priceTicks()
+                - port.quoted(call, Side.BUY).priceTicks();
     }
 
     private DutyCount<?> day() {
@@ -122,7 +139,9 @@ class StatedDutyTest {
         long narrow = seconds.stream().filter(each -> each).count();
 
         assertThat(narrow).isBetween(50L, 60L);
-        assertThat(IntStream.range(1, 100).filter(i -> !seconds.get(i).equals(seconds.get(i - 1))).count())
+        assertThat(IntStream.range(1, 100)
+                        .filter(i -> !seconds.get(i).equals(seconds.get(i - 1)))
+                        .count())
                 .isBetween(2L, 10L);
         SeriesCount counted = day().series().getFirst();
         assertThat(List.of(counted.owedNs(), counted.quotedNs())).containsExactly(100 * SECOND_NS, narrow * SECOND_NS);
@@ -146,7 +165,8 @@ class StatedDutyTest {
         long offer = quote.getDecimal(133).movePointRight(2).longValueExact();
         assertThat(offer - bid).isBetween(1L, 4L);
         assertThat(counter.exchange.resting())
-                .contains("BUY " + quote.getString(134) + " at " + bid, "SELL " + quote.getString(135) + " at " + offer);
+                .contains(
+                        "BUY " + quote.getString(134) + " at " + bid, "SELL " + quote.getString(135) + " at " + offer);
         pass(1);
         assertThat(List.of(day().requests(), day().answers())).containsExactly(1, 1);
         assertThat(spreadTicks()).as("while the request stands").isLessThanOrEqualTo(4);

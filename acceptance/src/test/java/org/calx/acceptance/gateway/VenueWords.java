@@ -42,7 +42,8 @@ final class VenueWords {
     }
 
     static String order(String symbol, boolean buys, long lots, BigDecimal price) {
-        return symbol + (buys ? " bid " : " offer ") + lots + " at " + price.stripTrailingZeros().toPlainString();
+        return symbol + (buys ? " bid " : " offer ") + lots + " at "
+                + price.stripTrailingZeros().toPlainString();
     }
 
     private void hear(String message) {
@@ -68,11 +69,20 @@ final class VenueWords {
         boolean buys = "buy".equals(node.path("direction").asString(""));
         String symbol = node.path("instrument_name").asString("");
         if (node.has("trade_id")) {
-            trade(node.get("trade_id").asString(), symbol, buys, node.get("amount").asLong());
+            trade(
+                    node.get("trade_id").asString(),
+                    symbol,
+                    buys,
+                    node.get("amount").asLong());
         } else if (node.has("order_state")) {
             long left = node.get("amount").asLong() - node.get("filled_amount").asLong();
             boolean isOpen = "open".equals(node.get("order_state").asString());
-            rest(node.get("order_id").asString(), symbol, buys, isOpen ? left : 0, node.get("price").toString());
+            rest(
+                    node.get("order_id").asString(),
+                    symbol,
+                    buys,
+                    isOpen ? left : 0,
+                    node.get("price").toString());
         } else {
             node.forEach(this::hear);
         }

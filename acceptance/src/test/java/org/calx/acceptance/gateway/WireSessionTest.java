@@ -150,7 +150,9 @@ class WireSessionTest {
         VenueWords said = new VenueWords(session);
 
         assertThat(result.difference()).isEmpty();
-        assertThat(result.heard()).isEqualTo(session.stream().filter(line -> line.contains("Z < ")).count());
+        assertThat(result.heard())
+                .isEqualTo(
+                        session.stream().filter(line -> line.contains("Z < ")).count());
         assertThat(known.held).hasSize(2).isEqualTo(said.held());
         assertThat(known.resting).isNotEmpty().containsExactlyInAnyOrderElementsOf(said.resting());
         assertThat(known.requests).hasSize(1);
@@ -160,17 +162,23 @@ class WireSessionTest {
     @EnumSource
     void theFirstDifferenceIsToldWithItsLine(Speech speech) throws IOException {
         List<String> session = kept(speech.session);
-        int call = session.indexOf(session.stream().filter(line -> line.endsWith(" BUY 16 7")).findFirst().orElseThrow());
+        int call = session.indexOf(session.stream()
+                .filter(line -> line.endsWith(" BUY 16 7"))
+                .findFirst()
+                .orElseThrow());
         String time = session.get(call).split(" ")[0];
 
         assertThat(with(speech, session, call, session.get(call).replace("16 7", "18 7")))
                 .startsWith("line " + (call + 2) + ": the port sends ")
                 .contains("0.18");
-        assertThat(with(speech, session, call, "# no call")).isEqualTo("line " + (call + 2) + ": the port does not send it");
+        assertThat(with(speech, session, call, "# no call"))
+                .isEqualTo("line " + (call + 2) + ": the port does not send it");
         assertThat(with(speech, session, call, time + " ! quote 99 BUY 16 7"))
                 .isEqualTo("line " + (call + 1) + ": names an instrument that the port does not know");
-        assertThat(with(speech, session, call, "yesterday < 8=FIX")).isEqualTo("line " + (call + 1) + ": does not begin with a time");
-        assertThat(play(speech, session.subList(call, session.size()), new Knowledge()).difference())
+        assertThat(with(speech, session, call, "yesterday < 8=FIX"))
+                .isEqualTo("line " + (call + 1) + ": does not begin with a time");
+        assertThat(play(speech, session.subList(call, session.size()), new Knowledge())
+                        .difference())
                 .contains("not begin here");
     }
 
@@ -188,7 +196,10 @@ class WireSessionTest {
     void deribitsOwnAmountsTicksAndPositionsAreUnderstood() throws IOException {
         Knowledge known = new Knowledge();
         Playback.Result result = Playback.play(
-                Speech.JSON_RPC.door(NO_PORT, "", folder), List.of("SOL"), kept("deribit-shapes.wire").iterator(), known);
+                Speech.JSON_RPC.door(NO_PORT, "", folder),
+                List.of("SOL"),
+                kept("deribit-shapes.wire").iterator(),
+                known);
 
         assertThat(result.difference()).isEmpty();
         Month month = known.picture.months().getFirst();
@@ -204,9 +215,14 @@ class WireSessionTest {
     }
 
     private Playback.Result play(Speech speech, List<String> session, Knowledge known) {
-        String target = TARGET.matcher(String.join("", session)).results().findFirst().map(found -> found.group(1)).orElse("");
+        String target = TARGET.matcher(String.join("", session))
+                .results()
+                .findFirst()
+                .map(found -> found.group(1))
+                .orElse("");
         Path real = folder.resolve("real");
-        Playback.Result result = Playback.play(speech.door(NO_PORT, target, real), PortCounter.PRODUCTS, session.iterator(), known);
+        Playback.Result result =
+                Playback.play(speech.door(NO_PORT, target, real), PortCounter.PRODUCTS, session.iterator(), known);
         assertThat(real).doesNotExist();
         return result;
     }

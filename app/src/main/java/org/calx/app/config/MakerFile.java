@@ -86,8 +86,7 @@ public record MakerFile(
             "emergency",
             "record-flow",
             "page");
-    private static final List<String> KEYS_HERE =
-            List.of("members", "host", "sender", "account", "record-flow");
+    private static final List<String> KEYS_HERE = List.of("members", "host", "sender", "account", "record-flow");
 
     private static final Set<String> PROTECTION_KEYS = Set.of("window", "freeze", "lots", "delta", "fills");
 
@@ -169,7 +168,8 @@ public record MakerFile(
 
     private static Optional<Path> lock(ConfigFile config, boolean isHere) {
         if (isHere && config.has("lock")) {
-            throw config.wrong("lock", "is for venues elsewhere alone: this exchange itself refuses the earlier of two");
+            throw config.wrong(
+                    "lock", "is for venues elsewhere alone: this exchange itself refuses the earlier of two");
         }
         if (!isHere && config.yes("standby", false) && !config.has("lock")) {
             throw config.wrong("standby", "at a venue elsewhere needs lock, a file that both processes share");

@@ -9,9 +9,9 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import org.calx.maker.port.PortDoor;
 import org.calx.maker.deribit.DeribitVenue;
 import org.calx.maker.fix.FixDoor;
+import org.calx.maker.port.PortDoor;
 
 /** Reads {@code venue} of a market maker's file: a venue elsewhere, by its type. */
 final class VenueSection {

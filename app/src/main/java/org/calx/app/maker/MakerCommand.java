@@ -58,7 +58,8 @@ public final class MakerCommand implements Callable<Integer> {
                 TraderPage page = config.page().map(this::startPage).orElse(null)) {
             if (turn != null && !config.standsBy() && !turn.take()) {
                 throw new UserError(
-                        ExitCode.CONFLICT, config.lock().orElseThrow() + ": another maker has it; standby = true waits for it");
+                        ExitCode.CONFLICT,
+                        config.lock().orElseThrow() + ": another maker has it; standby = true waits for it");
             }
             ops.page("/metrics", OpsServer.METRICS, metrics::scrape);
             ops.page("/duties", "text/plain", this::duties);

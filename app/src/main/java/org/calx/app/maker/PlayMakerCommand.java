@@ -38,7 +38,8 @@ public final class PlayMakerCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Map<String, MakerFile> all = MakerFile.readAll(file);
-        MakerFile config = name.isEmpty() && all.size() == 1 ? all.values().iterator().next() : all.get(name);
+        MakerFile config =
+                name.isEmpty() && all.size() == 1 ? all.values().iterator().next() : all.get(name);
         if (config == null) {
             throw new UserError(ExitCode.USAGE, "--venue must name one of the venues of " + file);
         }
@@ -52,7 +53,9 @@ public final class PlayMakerCommand implements Callable<Integer> {
         }
         try {
             return play(door, config.settings().products());
-        } catch (VenueRefusal | UncheckedIOException e) {
+        } catch (UncheckedIOException e) {
+            throw new UserError(ExitCode.FAILED, "the session cannot be read as text: " + e.getMessage(), e);
+        } catch (VenueRefusal e) {
             throw new UserError(ExitCode.FAILED, e.getMessage(), e);
         }
     }
@@ -60,7 +63,10 @@ public final class PlayMakerCommand implements Callable<Integer> {
     private int play(PortDoor door, List<String> products) {
         List<String> known = new ArrayList<>();
         Playback.Result result;
-        try (Stream<String> lines = files.stream().map(PlayMakerCommand::lines).reduce(Stream::concat).orElseThrow()) {
+        try (Stream<String> lines = files.stream()
+                .map(PlayMakerCommand::lines)
+                .reduce(Stream::concat)
+                .orElseThrow()) {
             result = Playback.play(door, products, lines.iterator(), new Playback.Viewer() {
                 @Override
                 public void onEnd(Port port) {

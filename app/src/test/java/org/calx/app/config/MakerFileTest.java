@@ -218,8 +218,26 @@ class MakerFileTest {
         assertThat(file.port().orElseThrow().wire())
                 .contains(new WireRecorder.Shelf(folder.toAbsolutePath().resolve("seen/wire"), 2 << 20));
         assertThat(file.port().orElseThrow().duties())
-                .isEqualTo(Map.of("H100", new MakerDuty(
-                        0, 0, true, 2, 3, 0, 5, 4, 1_000, 8_000, 7_000, 2 * secondNs, 3 * secondNs, 4 * secondNs, 6, 0, 0)));
+                .isEqualTo(Map.of(
+                        "H100",
+                        new MakerDuty(
+                                0,
+                                0,
+                                true,
+                                2,
+                                3,
+                                0,
+                                5,
+                                4,
+                                1_000,
+                                8_000,
+                                7_000,
+                                2 * secondNs,
+                                3 * secondNs,
+                                4 * secondNs,
+                                6,
+                                0,
+                                0)));
 
         refuses("products = [H100]\nlock = turn", "lock is for venues elsewhere alone");
         Map.of(

@@ -78,7 +78,9 @@ final class DeribitLine implements EmergencyLine {
         Map<String, BigDecimal> held = new HashMap<>();
         for (JsonNode position : ask("private/get_positions", Map.of("currency", "any"))) {
             Listed listed = listings.of(position);
-            held.put(symbol(position), lots(position, listed == null ? number(position, "size") : listed.size(position)));
+            held.put(
+                    symbol(position),
+                    lots(position, listed == null ? number(position, "size") : listed.size(position)));
         }
         return held;
     }

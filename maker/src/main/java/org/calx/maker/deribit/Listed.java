@@ -44,7 +44,9 @@ final class Listed implements ListedInstrument {
         currency = row.path("settlement_currency")
                 .asString(row.path("quote_currency").asString());
         expiryMs = row.path("expiration_timestamp").asLong();
-        units = isInLots ? Math.max(1, row.path("contract_size").asInt(1)) : grid.lot().intValueExact();
+        units = isInLots
+                ? Math.max(1, row.path("contract_size").asInt(1))
+                : grid.lot().intValueExact();
         isOption = "option".equals(row.path("kind").asString());
         isCall = "call".equals(row.path("option_type").asString(""));
         strikeMicros = isOption ? micros(row.path("strike")) : 0;

@@ -97,9 +97,11 @@ final class OwnOrders implements SingleOrders {
                                     order.filled().add(instrument.grid.amount(lots)),
                                     "price",
                                     instrument.grid.price(priceTicks),
- "post_only", true,
-// Else Deribit moves the price of what would trade.
- "reject_post_only", true)));
+                                    "post_only",
+                                    true,
+                                    // Else Deribit moves the price of what would trade.
+                                    "reject_post_only",
+                                    true)));
         }
     }
 

@@ -5,8 +5,8 @@ import org.calx.maker.port.Protocol;
 
 /** JSON-RPC in a recording: without the key, its secret and the tokens that it has brought. */
 final class RpcProtocol implements Protocol {
-    private static final Pattern SECRETS = Pattern.compile(
-            "(\"(?:client_id|client_secret|access_token|refresh_token|signature|password)\"\\s*:\\s*)"
+    private static final Pattern SECRETS =
+            Pattern.compile("(\"(?:client_id|client_secret|access_token|refresh_token|signature|password)\"\\s*:\\s*)"
                     + "\"(?:[^\"\\\\]++|\\\\.)*+\"");
 
     private final String secret;

@@ -91,7 +91,10 @@ public record FixDoor(
     public void rehearse(List<String> products) {
         Stream<String> lines = Stream.of("= life 1", "+", "= next-sent 1", "= next-heard 1");
         Playback.play(
-                this, products, lines.map(line -> "2000-01-01T00:00:00Z " + line).iterator(), new Playback.Viewer() {});
+                this,
+                products,
+                lines.map(line -> "2000-01-01T00:00:00Z " + line).iterator(),
+                new Playback.Viewer() {});
     }
 
     @Override

@@ -114,7 +114,8 @@ public final class DutyPort extends ForwardingPort {
     private boolean isQuoted(int id) {
         return series(id)
                 .map(SeriesCount::isQuoted)
-                .orElseGet(() -> quoted(id, Side.BUY).lots() > 0 && quoted(id, Side.SELL).lots() > 0);
+                .orElseGet(() ->
+                        quoted(id, Side.BUY).lots() > 0 && quoted(id, Side.SELL).lots() > 0);
     }
 
     @Override

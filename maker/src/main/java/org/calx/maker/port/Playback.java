@@ -50,8 +50,7 @@ public final class Playback {
      * @param lines of the session, from its beginning
      * @throws VenueRefusal if the venue has refused the port in this session
      */
-    public static Result play(
-            PortDoor door, List<String> products, Iterator<String> lines, Viewer viewer) {
+    public static Result play(PortDoor door, List<String> products, Iterator<String> lines, Viewer viewer) {
         try {
             Path folder = Files.createTempDirectory("calx-playback");
             try {

@@ -118,12 +118,13 @@ final class Script implements Tap {
             if (next == null || next.timeNs() != nowNs) {
                 return null;
             }
-            Told told = switch (next.kind()) {
-                case OPENED -> Told.OPENED;
-                case HEARD -> Told.heard(next.text());
-                case LOST -> Told.lost(next.text());
-                case SENT, CALL, KEPT -> null;
-            };
+            Told told =
+                    switch (next.kind()) {
+                        case OPENED -> Told.OPENED;
+                        case HEARD -> Told.heard(next.text());
+                        case LOST -> Told.lost(next.text());
+                        case SENT, CALL, KEPT -> null;
+                    };
             if (told != null) {
                 heard += next.kind() == Kind.HEARD ? 1 : 0;
                 hasEnded |= next.kind() == Kind.LOST;

@@ -60,7 +60,8 @@ final class WireFiles implements AutoCloseable {
         List<Path> all;
         try (Stream<Path> files = Files.list(folder)) {
             all = files.filter(each -> each.toString().endsWith(ENDING))
-                    .sorted(Comparator.comparingLong((Path each) -> each.toFile().lastModified())
+                    .sorted(Comparator.comparingLong(
+                                    (Path each) -> each.toFile().lastModified())
                             .thenComparing(Comparator.naturalOrder()))
                     .toList();
         }

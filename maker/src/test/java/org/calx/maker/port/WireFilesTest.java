@@ -36,7 +36,9 @@ class WireFilesTest {
     private String written() throws IOException {
         StringBuilder text = new StringBuilder();
         try (Stream<Path> files = Files.list(folder)) {
-            for (Path file : files.filter(each -> each.toString().endsWith(".wire")).sorted().toList()) {
+            for (Path file : files.filter(each -> each.toString().endsWith(".wire"))
+                    .sorted()
+                    .toList()) {
                 text.append(Files.readString(file));
             }
         }

@@ -33,7 +33,7 @@ final class SeriesOwed {
                 .filter(instrument -> instrument.underlying() == month && instrument.exerciseStyle() == null)
                 .toList();
         List<Long> strikes = DutyRules.strikes(
- terms, all.stream().map(option -> option.spec.option().strikeMicros()), month.markMicros());
+                terms, all.stream().map(option -> option.spec.option().strikeMicros()), month.markMicros());
         return all.stream()
                 .filter(option -> strikes.contains(option.spec.option().strikeMicros()));
     }
