@@ -27,10 +27,7 @@ public final class Playback {
 
     /** Is shown what the port knows. */
     public interface Viewer {
-        /** After each poll or call. @param lines how many are played by now */
-        default void onStep(Port port, long lines) {}
-
-        /** After the last one. */
+        /** After the last line that is played. */
         default void onEnd(Port port) {}
     }
 
@@ -54,11 +51,7 @@ public final class Playback {
         try {
             Path folder = Files.createTempDirectory("calx-playback");
             try {
-                Script script = new Script(lines, folder);
-                try (Port port = door.open(products, script)) {
-                    new Playback(script, port).play(viewer);
-                }
-                return script.result();
+                return play(door, products, new Script(lines, folder), viewer);
             } finally {
                 delete(folder);
             }
@@ -67,9 +60,15 @@ public final class Playback {
         }
     }
 
+    private static Result play(PortDoor door, List<String> products, Script script, Viewer viewer) {
+        try (Port port = door.open(products, script)) {
+            new Playback(script, port).play(viewer);
+        }
+        return script.result();
+    }
+
     private void play(Viewer viewer) {
         for (WireLine line = script.next(); line != null; line = script.next()) {
-            long number = script.number();
             script.setTime(line.timeNs());
             if (line.kind() != Kind.CALL || line.timeNs() != polledNs) {
                 polledNs = line.timeNs();
@@ -79,9 +78,6 @@ public final class Playback {
                 call(line);
             } else if (script.next() == line) {
                 script.differ(line.kind() == Kind.SENT ? "the port does not send it" : "the port does not take it in");
-            }
-            if (script.number() != number) {
-                viewer.onStep(port, script.number() - 1);
             }
         }
         viewer.onEnd(port);

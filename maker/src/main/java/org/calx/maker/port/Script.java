@@ -28,11 +28,6 @@ final class Script implements Tap {
         return next;
     }
 
-    /** Of that line, from 1; past the last one at the end. */
-    long number() {
-        return number;
-    }
-
     void advance() {
         next = null;
         for (number++; lines.hasNext(); number++) {
