@@ -17,10 +17,8 @@ import org.calx.maker.port.DutyPort;
 import org.calx.maker.port.Port;
 import org.calx.maker.port.Tap;
 import org.calx.maker.port.WireRecorder;
-import org.calx.model.MakerDuty;
 import org.calx.view.Detail;
 import org.calx.view.VenueMirror;
-import org.calx.view.duty.DutyCount;
 
 /** Connects a maker to the venue that its file names: a cluster of this exchange, or one elsewhere. */
 final class MakerVenues implements AutoCloseable {
@@ -60,21 +58,8 @@ final class MakerVenues implements AutoCloseable {
     Connected connectElsewhere(Port port) {
         DutyPort dutiful = new DutyPort(port, config.port().orElseThrow().duties());
         return new Connected(dutiful, () -> dutiful.days().entrySet().stream()
-                .map(day -> state(day.getKey(), day.getValue()))
+                .map(day -> DutyState.of(day.getKey(), day.getValue()))
                 .toList());
-    }
-
-    private static DutyState state(String product, DutyCount<?> day) {
-        return new DutyState(
-                product,
-                true,
-                day.isKept(),
-                day.owedNs() == 0 ? 1 : (double) day.quotedNs() / day.owedNs(),
-                (double) day.terms.timeShareBps() / MakerDuty.WHOLE_BPS,
-                day.requests(),
-                day.answers(),
-                day.leftNs() < 0 ? -1 : Math.ceilDiv(day.leftNs(), 1_000_000_000L),
-                Math.max(0, day.leftAnswers()));
     }
 
     /**

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import org.calx.model.MakerDuty;
 import org.calx.view.VenueMirror;
+import org.calx.view.duty.DutyCount;
 import org.calx.view.duty.DutyDay;
 
 /**
@@ -33,8 +34,13 @@ public record DutyState(
     }
 
     private static DutyState of(DutyDay day) {
+        return of(day.product.spec.code(), day);
+    }
+
+    /** Of a duty in a product, whoever counts it. */
+    public static DutyState of(String product, DutyCount<?> day) {
         return new DutyState(
-                day.product.spec.code(),
+                product,
                 day.terms.options(),
                 day.isKept(),
                 day.owedNs() == 0 ? 1 : (double) day.quotedNs() / day.owedNs(),
