@@ -22,7 +22,7 @@ import org.calx.table.LeftOut;
  * All benchmarks of the venue, ready to publish: one per GPU model, and German power, base and peak.
  *
  * <p>A user's file replaces the kinds of price that it holds: GPU rows replace all built-in GPU rows, hours of DE-LU replace the
- * built-in power. The project's table is fixed by {@code calx-1}, a user's, which may have a few providers only, by
+ * built-in power. Models are fixed by {@code calx-1}; those of a user's file that have too few providers for it on most days by
  * {@code calx-1-few}.
  */
 public final class ReferencePrices {
@@ -48,7 +48,8 @@ public final class ReferencePrices {
 
     /** The benchmarks of the tables that the project carries. */
     public static ReferencePrices builtIn() {
-        return of(PriceTableReader.builtIn(), Methodology.CALX_1);
+        PriceTable table = PriceTableReader.builtIn();
+        return of(byVenuesRules(table.offers()), table.hours(), table.attributions());
     }
 
     /**
@@ -88,24 +89,50 @@ public final class ReferencePrices {
                 ? joined(user.attributions(), builtIn.attributions())
                 : user.attributions();
         List<PowerHour> hours = ownPower ? user.hours() : builtIn.hours();
-        return user.offers().isEmpty()
-                ? of(new PriceTable(builtIn.offers(), hours, attributions), Methodology.CALX_1)
-                : of(new PriceTable(user.offers(), hours, attributions), Methodology.CALX_1_FEW, log);
+        return of(
+                user.offers().isEmpty() ? byVenuesRules(builtIn.offers()) : byRulesThatFit(user.offers(), log),
+                hours,
+                attributions);
     }
 
     private static List<String> joined(Collection<String> first, Collection<String> second) {
         return Stream.concat(first.stream(), second.stream()).distinct().toList();
     }
 
-    private static ReferencePrices of(PriceTable table, Methodology rules) {
-        return of(table, rules, RowLog.counting(List.of(Path.of("prices"))));
+    private static SequencedMap<String, IndexSeries> byVenuesRules(List<GpuOffer> offers) {
+        return ReferenceFixings.of(offers, Methodology.CALX_1, RowLog.counting(List.of(Path.of("prices"))));
     }
 
-    private static ReferencePrices of(PriceTable table, Methodology rules, RowLog log) {
+    /**
+     * A chain keeps the level of its first day for months. Where one contributor is enough, that may be the price of one provider who came
+     * a day before all others: so those rules are for the models alone that cannot have the venue's.
+     */
+    private static SequencedMap<String, IndexSeries> byRulesThatFit(List<GpuOffer> offers, RowLog log) {
+        SequencedMap<String, IndexSeries> series = ReferenceFixings.of(offers, Methodology.CALX_1_FEW, log);
+        if (series.values().stream().anyMatch(ReferencePrices::hasPanel)) {
+            SequencedMap<String, IndexSeries> usual = byVenuesRules(offers);
+            series.replaceAll((model, few) -> hasPanel(few) ? usual.getOrDefault(model, few) : few);
+        }
+        return series;
+    }
+
+    /** Whether most days with offers have as many contributors as the venue's rules ask for. */
+    private static boolean hasPanel(IndexSeries series) {
+        List<Integer> panels = series.fixings().values().stream()
+                .map(IndexFixing::contributors)
+                .filter(contributors -> contributors > 0)
+                .toList();
+        long enough = panels.stream()
+                .filter(contributors -> contributors >= Methodology.CALX_1.fewestContributors())
+                .count();
+        return 2 * enough > panels.size();
+    }
+
+    private static ReferencePrices of(
+            SequencedMap<String, IndexSeries> series, List<PowerHour> hours, List<String> attributions) {
         TreeMap<String, IndexReplay> compute = new TreeMap<>();
-        ReferenceFixings.of(table.offers(), rules, log)
-                .forEach((model, series) -> compute.put(model, IndexReplay.backAndForth(series)));
-        return new ReferencePrices(compute, table.hours(), table.attributions());
+        series.forEach((model, figures) -> compute.put(model, IndexReplay.backAndForth(figures)));
+        return new ReferencePrices(compute, hours, attributions);
     }
 
     /** GPU models that have a benchmark, in alphabetical order. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.LocalDate;
 import java.time.YearMonth;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -43,6 +44,41 @@ class ReplayTest {
         assertThat(own.models()).containsExactly("H100.EU");
         assertThat(own.compute("H100.EU").fixing(monday.plusDays(1)))
                 .contains(new IndexFixing("H100.EU", monday.plusDays(1), 2_100_000, 1));
+    }
+
+    /** Its first day has one provider of H100, at 3.99; the second has nine. */
+    @Test
+    void theProjectsOffersInAFileOfOnesOwnHaveTheSameFigures() {
+        List<GpuOffer> offers = PriceTableReader.builtIn().offers();
+
+        ReferencePrices own = ReferencePrices.withTable(new PriceTable(offers, List.of(), List.of()));
+
+        assertThat(own.models()).isEqualTo(prices.models());
+        for (String model : prices.models()) {
+            assertThat(own.compute(model).series().fixings())
+                    .isEqualTo(prices.compute(model).series().fixings());
+        }
+    }
+
+    @Test
+    void aProviderWhoComesBeforeAPanelDoesNotSetItsLevel() {
+        LocalDate monday = LocalDate.of(2025, 3, 10);
+        List<GpuOffer> offers = new ArrayList<>();
+        for (int day = 0; day < 3; day++) {
+            offers.add(new GpuOffer(monday.plusDays(day), "B200", "a", 6_000_000));
+            offers.add(new GpuOffer(monday.plusDays(day), "H100", "a", day == 0 ? 3_000_000 : 2_000_000));
+            for (String provider : day == 0 ? List.<String>of() : List.of("b", "c", "d", "e")) {
+                offers.add(new GpuOffer(monday.plusDays(day), "H100", provider, 2_000_000));
+            }
+        }
+
+        ReferencePrices own = ReferencePrices.withTable(new PriceTable(offers, List.of(), List.of()));
+
+        assertThat(own.compute("H100").series().fixings().values())
+                .containsExactly(
+                        new IndexFixing("H100", monday.plusDays(1), 2_000_000, 5),
+                        new IndexFixing("H100", monday.plusDays(2), 2_000_000, 5));
+        assertThat(own.compute("B200").fixing(monday)).contains(new IndexFixing("B200", monday, 6_000_000, 1));
     }
 
     @Test
