@@ -47,7 +47,7 @@ class AuctionAndWaterfallTest {
     }
 
     /**
-     * The first from the HKEX's page on the closing auction, the second from the ASX's on its four principles, the third from MarketGrid's manual,
+     * The first is example 1 of HKEX's examples of its closing auction session, the second from the ASX's on its four principles, the third from MarketGrid's manual,
      * the last two from CME Globex, "Application of the Indicative Opening Price Rules", rules 1 and 2.
      */
     @ParameterizedTest
@@ -99,6 +99,11 @@ class AuctionAndWaterfallTest {
         assertThat(auction("5@ | 7@", "--reference", "2.5"))
                 .isEqualTo("{\"price\":2.5,\"volume\":5,\"surplus\":2,\"side\":\"sell\"}");
         assertThat(auction("5@10 | 5@12")).isEqualTo(NOBODY);
+    }
+
+    @Test
+    void ordersOfOneSideNeedNoReferencePrice() throws IOException {
+        assertThat(run("auction", "--orders", "side,price,quantity\nbuy,,10\n").out().strip()).isEqualTo(NOBODY);
     }
 
     @Test

@@ -86,6 +86,9 @@ public final class AuctionCommand implements Callable<Integer> {
     }
 
     private AuctionPrice find(TreeMap<Long, Lots> limits, Lots market) {
+        if (limits.isEmpty() && (market.buy == 0 || market.sell == 0)) {
+            return AuctionPrice.NONE;
+        }
         if (limits.isEmpty() && reference == null) {
             throw new UserError(
                     ExitCode.USAGE, file + ": no order has a price; say with --reference at which they trade");
