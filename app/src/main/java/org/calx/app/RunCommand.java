@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.calx.lab.scenario.ScenarioException;
@@ -18,13 +19,15 @@ final class RunCommand implements Callable<Integer> {
     private Path scenario;
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() {
         if (!Files.isRegularFile(scenario)) {
             throw new UserError(ExitCode.NOT_FOUND, "--scenario: there is no file " + scenario);
         }
         try (PrintWriter out = new PrintWriter(System.out, false, StandardCharsets.UTF_8)) {
             ScenarioRunner.run(scenario, out);
-        } catch (ScenarioException e) {
+        } catch (NoSuchFileException e) {
+            throw new UserError(ExitCode.NOT_FOUND, scenario + ": there is no file " + e.getFile() + " to include", e);
+        } catch (ScenarioException | IOException e) {
             throw new UserError(ExitCode.FAILED, e.getMessage(), e);
         }
         return ExitCode.OK;

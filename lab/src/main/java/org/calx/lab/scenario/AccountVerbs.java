@@ -5,7 +5,6 @@ import org.calx.core.engine.CommandHeader;
 import org.calx.core.engine.Exchange;
 import org.calx.model.BlockKind;
 import org.calx.model.BlockTerms;
-import org.calx.model.Currency;
 import org.calx.model.OrderSelection;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.ShortText;
@@ -47,20 +46,7 @@ final class AccountVerbs {
                 }
             }
             case "block", "efp", "swap" -> block(verb, speaker, words, exchange, header, isLater);
-            case "request-quote" -> {
-                int instrumentId = names.instruments.id(words.next("an instrument"));
-                int sides = words.take("buys") ? OrderSelection.BUYS : words.take("sells") ? OrderSelection.SELLS : 0;
-                long lots = words.take("lots") ? words.nextLong("a quantity in lots") : 0;
-                words.expect("for");
-                long durationNs = ScenarioTime.durationNs(words.next("a duration"));
-                boolean anonymous = !words.take("named");
-                if (isLater) {
-                    exchange.refuseLater(header);
-                } else {
-                    exchange.accountDesk()
-                            .requestQuote(header, speaker.getAsInt(), instrumentId, sides, lots, durationNs, anonymous);
-                }
-            }
+            case "request-quote" -> requestQuote(speaker, words, exchange, header, isLater);
             case "request-withdrawal" -> new PaymentWords(names).request(words, exchange, header, speaker.getAsInt());
             case "cancel-withdrawal" ->
                 exchange.accountDesk()
@@ -81,6 +67,35 @@ final class AccountVerbs {
         return true;
     }
 
+    private void requestQuote(
+            IntSupplier speaker, Words words, Exchange exchange, CommandHeader header, boolean isLater) {
+        int instrumentId = names.instruments.id(words.next("an instrument"));
+        int sides = 0;
+        long lots = 0;
+        String duration = null;
+        boolean anonymous = true;
+        while (words.hasNext() || duration == null) {
+            String field = words.next("'for'");
+            switch (field) {
+                case "buys" -> sides = OrderSelection.BUYS;
+                case "sells" -> sides = OrderSelection.SELLS;
+                case "lots" -> lots = words.nextLong("a quantity in lots");
+                case "for" -> duration = words.next("a duration");
+                case "named" -> anonymous = false;
+                default ->
+                    throw new IllegalArgumentException(
+                            "expected one of buys, sells, lots, for, named, found '" + field + "'");
+            }
+        }
+        long durationNs = ScenarioTime.durationNs(duration);
+        if (isLater) {
+            exchange.refuseLater(header);
+        } else {
+            exchange.accountDesk()
+                    .requestQuote(header, speaker.getAsInt(), instrumentId, sides, lots, durationNs, anonymous);
+        }
+    }
+
     /** One side of a trade agreed outside the book, or the other if it names a block. */
     private void block(
             String verb, IntSupplier speaker, Words words, Exchange exchange, CommandHeader header, boolean isLater) {
@@ -88,7 +103,7 @@ final class AccountVerbs {
         Side side = words.nextConstant(Side.class, "the side");
         long lots = words.nextLong("a quantity in lots");
         int instrumentId = names.instruments.id(words.next("an instrument"));
-        int months = "swap".equals(verb) && words.take("months") ? (int) words.nextLong("a number of months") : 1;
+        int months = "swap".equals(verb) && words.take("months") ? words.nextInt("a number of months") : 1;
         words.expect("at");
         long priceTicks = SpecWords.ticks(words.nextMicros("a price"), names.tickMicros(instrumentId));
         words.expect("nonce");
@@ -127,7 +142,7 @@ final class AccountVerbs {
                 case "product" -> productId = names.products.id(words.next("a product"));
                 case "currency" ->
                     currencies |=
-                            1 << Currency.valueOf(words.next("a currency")).ordinal();
+                            1 << new SpecWords(names).currency(words).ordinal();
                 case "buys" -> sides |= OrderSelection.BUYS;
                 case "sells" -> sides |= OrderSelection.SELLS;
                 case "in-book" -> states |= OrderSelection.IN_BOOK;

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.calx.table.TableFault;
 import org.calx.table.TextFile;
 
@@ -18,6 +19,12 @@ record Scenario(List<Line> lines) {
     static final long MAX_BYTES = 1 << 20;
 
     private static final String INCLUDE = "include ";
+
+    /** What web pages and word processors put for a blank. */
+    private static final char NO_BREAK_SPACE = '\u00a0';
+
+    /** A quoted text, in which no comment begins; {@code #} at the begin of a line, unless it is an id; or {@code #} as a word. */
+    private static final Pattern COMMENT = Pattern.compile("(?<=^|\\s)\"[^\"]*\"|^\\s*#(?![-+]?\\d)|\\s#(?=\\s|$)");
 
     /**
      * A line.
@@ -56,7 +63,7 @@ record Scenario(List<Line> lines) {
         int number = 0;
         for (String line : text(file).split("\r\n?|\n", -1)) {
             number++;
-            String said = withoutComment(line).strip();
+            String said = withoutComment(line.replace(NO_BREAK_SPACE, ' ')).strip();
             if (!said.isEmpty()) {
                 lines.add(new Line(source, number, said));
             }
@@ -72,12 +79,12 @@ record Scenario(List<Line> lines) {
         }
     }
 
-    /** A comment is {@code #} and a blank, at the begin of a line or after a blank, and what follows. */
     private static String withoutComment(String line) {
-        if (line.startsWith("# ")) {
-            return "";
-        }
-        int comment = line.indexOf(" # ");
-        return comment < 0 ? line : line.substring(0, comment);
+        return COMMENT.matcher(line)
+                .results()
+                .filter(found -> !found.group().startsWith("\""))
+                .findFirst()
+                .map(found -> line.substring(0, found.start()))
+                .orElse(line);
     }
 }

@@ -9,6 +9,7 @@ import org.calx.core.engine.CommandHeader;
 import org.calx.core.engine.Exchange;
 import org.calx.core.snapshot.TextSnapshotReader;
 import org.calx.core.snapshot.TextSnapshotWriter;
+import org.calx.model.ProtocolVersion;
 
 /**
  * Runs a scenario on a fresh exchange: gives its commands one after the other and writes what the exchange tells.
@@ -21,6 +22,7 @@ public final class ScenarioRunner {
     private static final String OPERATOR = "operator";
     private static final String AGAIN = "again";
     private static final String NEW_LEADER = "log: new leader";
+    private static final String NEWEST_PROTOCOL = ": protocol newest";
     private static final long COMMAND_INTERVAL_NS = 1_000_000L;
 
     private final ScenarioDictionary names = new ScenarioDictionary();
@@ -81,12 +83,10 @@ public final class ScenarioRunner {
             try {
                 if (line.text().startsWith("at ") || line.text().startsWith("after ")) {
                     moveTime(new Words(line.text()));
+                } else if (line.text().endsWith(NEWEST_PROTOCOL)) {
+                    sayEveryProtocol(line.text(), restartBefore);
                 } else {
-                    if (restartBefore.test(commands)) {
-                        restart();
-                    }
-                    commands++;
-                    say(line.text());
+                    say(line.text(), restartBefore);
                 }
             } catch (IllegalArgumentException | ArithmeticException e) {
                 throw new ScenarioException(line.source(), line.number(), e.getMessage(), e);
@@ -106,7 +106,20 @@ public final class ScenarioRunner {
         words.expectEnd();
     }
 
-    private void say(String said) {
+    /** The exchange takes versions one by one, so each is a command of its own. */
+    private void sayEveryProtocol(String said, IntPredicate restartBefore) {
+        String speaker = said.substring(0, said.length() - NEWEST_PROTOCOL.length());
+        int newest = ProtocolVersion.newest().number();
+        for (int version = exchange.protocolVersion().number() + 1; version <= newest; version++) {
+            say(speaker + ": protocol " + version, restartBefore);
+        }
+    }
+
+    private void say(String said, IntPredicate restartBefore) {
+        if (restartBefore.test(commands)) {
+            restart();
+        }
+        commands++;
         fireTimers();
         text.line(ScenarioTime.text(nextTimestampNs) + " " + said);
         if (said.equals(NEW_LEADER)) {

@@ -6,10 +6,12 @@ import static org.calx.model.ProtocolVersion.POST_ONLY_AMENDMENTS_AND_LONG_LABEL
 import static org.calx.model.ProtocolVersion.QUALIFIED_ORDERS;
 import static org.calx.model.ProtocolVersion.SPREADS_AND_PROTECTIONS;
 
+import java.util.Arrays;
 import org.calx.core.engine.CommandHeader;
 import org.calx.core.engine.Exchange;
 import org.calx.core.trading.OrderEntry;
 import org.calx.model.AuctionOnly;
+import org.calx.model.LongLabel;
 import org.calx.model.OrderType;
 import org.calx.model.Pricing;
 import org.calx.model.SelfMatch;
@@ -59,18 +61,17 @@ final class TraderVerbs {
         order.quantityLots = words.nextLong("a quantity in lots");
         order.instrumentId = names.instruments.id(words.next("an instrument"));
         price(words);
-        order.timeInForce =
-                order.type == OrderType.MARKET ? TimeInForce.IMMEDIATE_OR_CANCEL : TimeInForce.GOOD_TIL_CANCELLED;
+        TimeInForce said = null;
         String clientOrderId = "";
         String label = "";
         String alias = null;
         while (words.hasNext()) {
             String field = words.next("a field");
             switch (field) {
-                case "gtc" -> order.timeInForce = TimeInForce.GOOD_TIL_CANCELLED;
-                case "day" -> order.timeInForce = TimeInForce.DAY;
-                case "ioc" -> order.timeInForce = TimeInForce.IMMEDIATE_OR_CANCEL;
-                case "fok" -> order.timeInForce = TimeInForce.FILL_OR_KILL;
+                case "gtc" -> said = TimeInForce.GOOD_TIL_CANCELLED;
+                case "day" -> said = TimeInForce.DAY;
+                case "ioc" -> said = TimeInForce.IMMEDIATE_OR_CANCEL;
+                case "fok" -> said = TimeInForce.FILL_OR_KILL;
                 case "post-only" -> order.postOnly = true;
                 case "id" -> clientOrderId = words.next("a client order id");
                 case "label" -> label = words.next("a label");
@@ -78,13 +79,15 @@ final class TraderVerbs {
                 default -> rareTerm(field, words);
             }
         }
+        order.timeInForce = said == null ? usualTimeInForce() : said;
         order.clientOrderIdHigh = ShortText.high(clientOrderId);
         order.clientOrderIdLow = ShortText.low(clientOrderId);
-        order.labelHigh = ShortText.high(label);
-        order.labelLow = ShortText.low(label);
+        label(label);
         text.nameNextOrder(alias);
         boolean isStop = order.triggerTicks != OrderEntry.NO_TRIGGER;
         boolean isLater = isStop && exchange.protocolVersion().compareTo(ORDER_TERMS) < 0
+                || LongLabel.isLong(label)
+                        && exchange.protocolVersion().compareTo(POST_ONLY_AMENDMENTS_AND_LONG_LABELS) < 0
                 || order.minimumLots != 0 && exchange.protocolVersion().compareTo(MINIMUM_QUANTITIES_AND_YEARS) < 0
                 || isQualified() && exchange.protocolVersion().compareTo(QUALIFIED_ORDERS) < 0
                 || isInstructed() && exchange.protocolVersion().compareTo(SPREADS_AND_PROTECTIONS) < 0;
@@ -94,6 +97,22 @@ final class TraderVerbs {
             exchange.submitOrder(header, order);
         }
         text.nameNextOrder(null);
+    }
+
+    private TimeInForce usualTimeInForce() {
+        return order.type == OrderType.MARKET && order.auctionOnly == AuctionOnly.NONE
+                ? TimeInForce.IMMEDIATE_OR_CANCEL
+                : TimeInForce.GOOD_TIL_CANCELLED;
+    }
+
+    private void label(String label) {
+        if (!LongLabel.fits(label)) {
+            throw new IllegalArgumentException("a label must have at most " + LongLabel.MAX_LENGTH
+                    + " printable ASCII characters, found '" + label + "'");
+        }
+        order.labelHigh = ShortText.high(LongLabel.beginning(label));
+        order.labelLow = ShortText.low(LongLabel.beginning(label));
+        Arrays.setAll(order.restOfLabel, index -> LongLabel.rest(label, index));
     }
 
     /** Terms that few orders have. */
@@ -117,10 +136,7 @@ final class TraderVerbs {
             case "profit" -> order.profitTicks = ticks(order.instrumentId, words.nextMicros("a price"));
             case "loss" -> order.lossTicks = ticks(order.instrumentId, words.nextMicros("a price"));
             case "take" -> order.takesProfit = true;
-            case "auction" -> {
-                order.auctionOnly = words.nextConstant(AuctionOnly.class, "the auction");
-                order.timeInForce = order.type == OrderType.MARKET ? TimeInForce.GOOD_TIL_CANCELLED : order.timeInForce;
-            }
+            case "auction" -> order.auctionOnly = words.nextConstant(AuctionOnly.class, "the auction");
             case "trail" -> order.trailTicks = ticks(order.instrumentId, words.nextMicros("a distance"));
             default ->
                 throw new IllegalArgumentException("expected one of gtc, day, ioc, fok, post-only, id, label, in, oco,"

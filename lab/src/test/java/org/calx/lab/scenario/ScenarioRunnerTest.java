@@ -7,6 +7,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.calx.model.ProtocolVersion;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +65,9 @@ class ScenarioRunnerTest {
         operator: account bob "Bob                  | a quotation is not closed
         operator: mark H100-31DEC26                 | expected a price, found the end of the line
         operator: mark H100-31DEC26 2.50 USD        | unexpected 'USD'
+        alice: cancel-orders currency GBP           | a currency must be one of USD, EUR, CNY, found 'GBP'
+        alice: request-quote H100-31DEC26 lots 5    | expected 'for', found the end of the line
+        alice: buy 1 H100-31DEC26 at 2.50 label ü   | a label must have at most 64 printable ASCII characters, found 'ü'
         at noon                                     | a time must be such as 2026-11-02T09:00:00Z, found 'noon'
         after 5 minutes                             | a duration must be such as 500ms, 30s, 5m or 8h, found '5'
         """)
@@ -69,6 +75,44 @@ class ScenarioRunnerTest {
         assertThatThrownBy(() -> run(VENUE + line + "\n"))
                 .isInstanceOf(ScenarioException.class)
                 .hasMessage("test.scenario:7: " + reason);
+    }
+
+    @Test
+    void theExamplesOfTheManualAreCarriedOutWhole() throws IOException {
+        String out = run(examples());
+
+        assertThat(out.lines().filter(line -> line.contains("commandResult")))
+                .isNotEmpty()
+                .allMatch(line -> line.contains("reason=NONE"));
+        assertThat(out).contains("operator: protocol " + ProtocolVersion.newest().number(), "price=-0.08 remaining=2");
+    }
+
+    @Test
+    void aLongLabelTellsOrdersApartByItsEnd() throws IOException {
+        String out = run(examples() + """
+            bob: buy 1 H100-31DEC26 at 2.40 label "hedge of the training run in May" as may
+            bob: buy 1 H100-31DEC26 at 2.40 label "hedge of the training run in June" as june
+            bob: cancel-orders label "hedge of the training run in June"
+            """);
+
+        assertThat(out).contains("orderCancelled order=june").doesNotContain("orderCancelled order=may");
+    }
+
+    @Test
+    void fieldsStandInAnyOrder() throws IOException {
+        assertThat(events("bob: buy 1 H100-31DEC26 market day auction closing"))
+                .contains("timeInForce=DAY")
+                .isEqualTo(events("bob: buy 1 H100-31DEC26 market auction closing day"));
+        assertThat(events("bob: request-quote H100-31DEC26 named for 10s lots 5 buys"))
+                .contains("quoteRequested")
+                .isEqualTo(events("bob: request-quote H100-31DEC26 buys lots 5 for 10s named"));
+    }
+
+    @Test
+    void commentsAndBlanksAreAsPeopleTypeThem() throws IOException {
+        assertThat(run("#\n#####\n#the venue\noperator:\u00a0open\t# a \"small one\noperator: account bob \"Desk # 3\" #\n"))
+                .isEqualTo(run("operator: open\noperator: account bob \"Desk # 3\"\n"))
+                .contains("name=\"Desk # 3\"");
     }
 
     @Test
@@ -89,6 +133,21 @@ class ScenarioRunnerTest {
         assertThatThrownBy(() -> run("#".repeat((int) Scenario.MAX_BYTES + 1)))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("at most");
+    }
+
+    /** The blocks of the manual's page, one after the other. */
+    private static String examples() throws IOException {
+        return Pattern.compile("(?s)```\n(.*?)```")
+                .matcher(Files.readString(Path.of("../docs/spec/scenario.md")))
+                .results()
+                .map(block -> block.group(1))
+                .collect(Collectors.joining());
+    }
+
+    /** What a command brings after the manual's examples. */
+    private String events(String command) throws IOException {
+        String out = run(examples() + command);
+        return out.substring(out.indexOf(command) + command.length());
     }
 
     private String run(String scenario) throws IOException {
