@@ -43,7 +43,8 @@ final class EventTally implements EventReader {
     }
 
     private void count(ExchangeEvent.CommandResult result) {
-        if (result.reason() != RejectReason.NONE && !result.duplicate()) {
+        // A sequence below 1 is no command, but how a client that starts finds its epoch.
+        if (result.reason() != RejectReason.NONE && !result.duplicate() && result.sequence() > 0) {
             rejects.merge(result.reason(), 1L, Long::sum);
         }
     }
