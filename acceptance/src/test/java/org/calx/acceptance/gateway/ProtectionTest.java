@@ -112,6 +112,8 @@ class ProtectionTest {
                 + "\"instrument_name\":\"H100-31DEC26\",\"price\":2.52,\"amount\":12}]}";
         JsonNode tooLong = client.error("private/verify_block_trade", swap.formatted(24));
         assertThat(tooLong.at("/data/reason").asString()).isEqualTo("UNKNOWN_INSTRUMENT");
+        // A trade in the book, so that trades and blocks are not numbered alike.
+        venue.makerOrder(Side.BUY, 251, 1);
         String signature = client.result("private/verify_block_trade", swap.formatted(1))
                 .get("signature")
                 .asString();
@@ -125,6 +127,8 @@ class ProtectionTest {
         assertThat(cleared.at("/0/trades")).hasSize(1);
         assertThat(client.result("private/get_block_trade", "{\"id\":" + cleared.at("/0/id") + "}"))
                 .isEqualTo(cleared.get(0));
+        assertThat(cleared.at("/0/trades/0/block_trade_id")).isEqualTo(cleared.at("/0/id"));
+        assertThat(cleared.at("/0/signature").asString()).isEqualTo(signature);
     }
 
     @Test

@@ -25,13 +25,15 @@ public final class BlockShape {
     /** One that was cleared: its trade, of a swap those of all its months. */
     public static ObjectNode traded(List<BlockView> trades, int accountId) {
         BlockView first = trades.getFirst();
-        ObjectNode json =
-                Json.object().put("id", Long.toString(first.tradeId())).put("timestamp", Prices.ms(first.timeNs()));
+        ObjectNode json = Json.object()
+                .put("id", Long.toString(first.tradeId()))
+                .put("signature", Long.toString(first.blockId()))
+                .put("timestamp", Prices.ms(first.timeNs()));
         ArrayNode all = json.putArray("trades");
         for (BlockView trade : trades) {
             all.add(leg(trade, accountId)
                     .put("trade_id", Long.toString(trade.tradeId()))
-                    .put("block_trade_id", Long.toString(trade.blockId()))
+                    .put("block_trade_id", Long.toString(first.tradeId()))
                     .put("fee", Json.micros(trade.feeMicros(accountId)))
                     .put("timestamp", Prices.ms(trade.timeNs())));
         }
