@@ -20,6 +20,7 @@ final class SimulationReport {
 
     private static final Set<Count> RARE = EnumSet.of(
             Count.EXPIRED_SPREAD_ORDERS,
+            Count.QUARTERS_FROM_YEARS,
             Count.BACKSTOPS,
             Count.FORCED_REDUCTIONS,
             Count.DELIVERIES,
@@ -29,6 +30,8 @@ final class SimulationReport {
             Count.FAILOVERS,
             Count.SNAPSHOT_RECOVERIES,
             Count.EXPIRIES,
+            Count.MONTHS_FROM_QUARTERS,
+            Count.QUARTERS_FROM_YEARS,
             Count.FUNDINGS,
             Count.OPTION_TRADES,
             Count.GRID_TRADES,
@@ -51,6 +54,7 @@ final class SimulationReport {
             Count.SELF_MATCHES,
             Count.PORTIONS_SHOWN,
             Count.PRICES_FROM_BOOKS,
+            Count.MINIMUM_TRADES,
             Count.QUOTES,
             Count.QUOTES_PROTECTED,
             Count.QUOTES_CAPPED,

@@ -19,6 +19,7 @@ import org.calx.model.AuctionEnd;
 import org.calx.model.BlockKind;
 import org.calx.model.CancelReason;
 import org.calx.model.Currency;
+import org.calx.model.InstrumentSpec;
 import org.calx.model.MarginCallStatus;
 import org.calx.model.ParameterStatus;
 import org.calx.model.RejectReason;
@@ -102,10 +103,7 @@ final class Replies {
             if (at < expected.size() && isSame(expected.get(at), event)) {
                 at++;
                 count(event);
-                boolean isOfAuction = what instanceof Request.SetPhase && event instanceof ExchangeEvent.Trade;
-                tally.add(Count.AUCTION_TRADES, isOfAuction ? 1 : 0);
-                boolean isByMark = what instanceof Request.SetMark && event instanceof ExchangeEvent.OrderTriggered;
-                tally.add(Count.MARK_TRIGGERS, isByMark ? 1 : 0);
+                countByCause(what, event);
             } else if (!isTrueBesides(event) && !(imageRuns && isOutdated(event, told.subList(i + 1, told.size())))) {
                 ExchangeEvent wanted = at < expected.size() ? expected.get(at) : null;
                 throw new Defect("entry " + index + ", " + what + ": expected " + wanted + ", told " + event);
@@ -113,6 +111,25 @@ final class Replies {
         }
         if (at < expected.size()) {
             throw new Defect("entry " + index + ", " + what + ": not told " + expected.get(at));
+        }
+    }
+
+    /** What an event alone does not show: the command that has brought it does. */
+    private void countByCause(Object what, ExchangeEvent event) {
+        switch (what) {
+            case Request.SetPhase _ when event instanceof ExchangeEvent.Trade -> tally.add(Count.AUCTION_TRADES);
+            case Request.SetMark _ when event instanceof ExchangeEvent.OrderTriggered -> tally.add(Count.MARK_TRIGGERS);
+            case Request.Submit submit
+            when event instanceof ExchangeEvent.Trade ->
+                tally.add(Count.MINIMUM_TRADES, submit.order().terms().minimumLots() > 0 ? 1 : 0);
+            case Request.Expire expiry
+            when event instanceof ExchangeEvent.PositionChanged held
+                    && held.instrumentId() != expiry.instrumentId() -> {
+                InstrumentSpec ended = model.facts().spec(expiry.instrumentId());
+                tally.add(Count.MONTHS_FROM_QUARTERS, ended.quarter() == null ? 0 : 1);
+                tally.add(Count.QUARTERS_FROM_YEARS, ended.year() == null ? 0 : 1);
+            }
+            default -> {}
         }
     }
 

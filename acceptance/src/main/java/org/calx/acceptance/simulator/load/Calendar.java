@@ -18,9 +18,11 @@ import org.calx.model.PolicyKind;
 import org.calx.model.ProductClass;
 import org.calx.model.ProductParameters;
 import org.calx.model.ProductSpec;
+import org.calx.model.QuarterTerms;
 import org.calx.model.ShortOptionMethod;
 import org.calx.model.SpreadTerms;
 import org.calx.model.VenueLimits;
+import org.calx.model.YearTerms;
 
 /**
  * What is listed in a simulation, and when: products of short months, so that one ends every other day. Two are scanned in 16 scenarios,
@@ -57,6 +59,7 @@ public final class Calendar {
     private final List<InstrumentSpec> live = new ArrayList<>();
     private final List<InstrumentSpec> spreads = new ArrayList<>();
     private final List<InstrumentSpec> single = new ArrayList<>();
+    private final List<Integer> hidden = new ArrayList<>();
     private final List<Integer> tradable = new ArrayList<>();
     private final Map<Integer, Long> centers = new TreeMap<>();
     private int lastInstrumentId;
@@ -154,6 +157,32 @@ public final class Calendar {
         live.add(spec);
         single.add(spec);
         return spec;
+    }
+
+    /** A quarter or a year over so many months of one day, from the first on. */
+    InstrumentSpec strip(int productId, int lastDay, int firstDay, int months, QuarterTerms quarter, YearTerms year) {
+        int id = ++lastInstrumentId;
+        InstrumentSpec spec = new InstrumentSpec(
+                id,
+                "GPU" + productId + "-" + id,
+                productId,
+                firstDay,
+                firstDay + months - 1,
+                lastDay,
+                months * UNITS_PER_LOT,
+                CENTER_TICKS * TICK_MICROS,
+                null,
+                quarter,
+                year,
+                null);
+        live.add(spec);
+        single.add(spec);
+        return spec;
+    }
+
+    /** Traders will not know of it. */
+    void hide(InstrumentSpec spec) {
+        hidden.add(spec.instrumentId());
     }
 
     /** Whether another month is listed when this one ends. */
@@ -261,7 +290,7 @@ public final class Calendar {
     void setTradable(int instrumentId) {
         boolean isLive =
                 Stream.concat(live.stream(), spreads.stream()).anyMatch(spec -> spec.instrumentId() == instrumentId);
-        if (isLive && !tradable.contains(instrumentId)) {
+        if (isLive && !tradable.contains(instrumentId) && !hidden.contains(instrumentId)) {
             tradable.add(instrumentId);
         }
     }

@@ -16,6 +16,7 @@ final class InstructedLoad {
     private static final int EXITS_PER_MILLE = 60;
     private static final int AUCTIONS_PER_MILLE = 90;
     private static final int BRACKETS_PER_MILLE = 60;
+    private static final int MINIMUMS_PER_MILLE = 50;
 
     private final Calendar calendar;
     private final Chance chance;
@@ -45,7 +46,14 @@ final class InstructedLoad {
         if (chance.perMille(calendar.hasStops() ? AUCTIONS_PER_MILLE : 1)) {
             return forAuction(order);
         }
-        return chance.perMille(calendar.hasStops() ? PRICED_PER_MILLE : 2) ? priced(order) : order;
+        OrderRequest priced = chance.perMille(calendar.hasStops() ? PRICED_PER_MILLE : 2) ? priced(order) : order;
+        return chance.perMille(calendar.hasStops() ? MINIMUMS_PER_MILLE : 1) ? withMinimum(priced) : priced;
+    }
+
+    /** The order with some of its lots that must trade at once, now and then more than it has. */
+    private OrderRequest withMinimum(OrderRequest order) {
+        long lots = chance.perMille(20) ? order.quantityLots() + 1 : 1 + order.quantityLots() / chance.between(2, 6);
+        return order.with(order.terms().withMinimumLots(lots));
     }
 
     /** The order for an auction alone, now and then one that wants more than that. */

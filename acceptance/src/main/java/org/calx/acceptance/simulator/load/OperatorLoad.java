@@ -13,7 +13,6 @@ import org.calx.model.Currency;
 import org.calx.model.FixingStatus;
 import org.calx.model.InstrumentSpec;
 import org.calx.model.MarketPhase;
-import org.calx.model.OptionType;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.RejectReason;
 import org.calx.model.SenderRole;
@@ -56,6 +55,7 @@ public final class OperatorLoad implements Load {
 
     private boolean hasShares;
     private final PerpetualLoad perpetuals;
+    private final StripLoad strips;
     private int today = Calendar.FIRST_DAY;
     /** Whether the present call is the closing one. */
     private boolean endsTrading;
@@ -82,6 +82,7 @@ public final class OperatorLoad implements Load {
         marks = new PriceLoad(chance);
         house = new HouseLoad(calendar, chance.split());
         perpetuals = new PerpetualLoad(calendar, chance.split());
+        strips = new StripLoad(calendar, chance.split());
         open();
     }
 
@@ -116,15 +117,15 @@ public final class OperatorLoad implements Load {
         rounds.add(fees.begin(calendar.hasStops()));
         rounds.add(fees.hasBegun() ? house.begin() : List.of());
         registerSenders();
-        Listings listings = new Listings();
+        Listings listings = new Listings(calendar, marks, chance, today);
         listings.list(1, 0);
         listings.list(1, 2);
         listings.list(2, 1);
         listings.list(Calendar.BY_GRID, 1);
         listings.list(Calendar.BY_PERCENT, 1);
         listings.list(perpetuals.list(calendar.hasStops()));
-        listings.listEarly(today);
-        listings.plan();
+        listEarly(listings, today);
+        rounds.addAll(listings.rounds());
     }
 
     /** At the beginning, or on some evening of a venue that has seen some days. */
@@ -149,58 +150,11 @@ public final class OperatorLoad implements Load {
         rounds.add(List.of(request));
     }
 
-    /** What ends and what comes after it, in rounds: a month before its option, and prices when both are there. */
-    private final class Listings {
-        private final List<Request> months = new ArrayList<>();
-        private final List<Request> options = new ArrayList<>();
-        private final List<Request> spreads = new ArrayList<>();
-        private final List<Request> prices = new ArrayList<>();
-
-        /** Lists a product's next month, and an option on it where the product has some. */
-        private void list(int productId, int days) {
-            InstrumentSpec month = calendar.next(productId, today, days);
-            months.add(new Request.ListInstrument(month));
-            price(month);
-            if (productId == Calendar.WITH_OPTIONS || productId == Calendar.BY_GRID) {
-                InstrumentSpec option = calendar.option(month, chance.of(OptionType.CALL, OptionType.PUT));
-                options.add(new Request.ListInstrument(option));
-                price(option);
-            }
-            calendar.spreads(month).forEach(spread -> spreads.add(new Request.ListInstrument(spread)));
-        }
-
-        private void list(List<InstrumentSpec> perpetuals) {
-            perpetuals.forEach(perpetual -> months.add(new Request.ListInstrument(perpetual)));
-            perpetuals.forEach(this::price);
-        }
-
-        /** On the first date and some others, what is exercised or delivered after them. */
-        private void listEarly(int lastDay) {
-            if (fees.hasBegun() && (lastDay == Calendar.FIRST_DAY || chance.perMille(EARLY_PER_MILLE))) {
-                house.contracts(lastDay).forEach((spec, listing) -> {
-                    (spec.isOption() ? options : months).add(listing);
-                    price(spec);
-                });
-            }
-        }
-
-        private void price(InstrumentSpec spec) {
-            if (Calendar.scenarios(spec.productId()) != 0) {
-                prices.add(marks.riskArray(spec));
-            }
-            prices.add(marks.mark(spec));
-        }
-
-        private void expire(InstrumentSpec spec) {
-            (spec.isOption() ? options : months).add(new Request.Expire(spec.instrumentId(), today));
-            calendar.expire(spec);
-        }
-
-        private void plan() {
-            rounds.add(months);
-            rounds.add(options);
-            rounds.add(prices);
-            rounds.add(spreads);
+    /** On the first date and some others, what is exercised, delivered or turned into others after them. */
+    private void listEarly(Listings listings, int lastDay) {
+        if (fees.hasBegun() && (lastDay == Calendar.FIRST_DAY || chance.perMille(EARLY_PER_MILLE))) {
+            listings.list(house.contracts(lastDay));
+            listings.list(strips.next(lastDay));
         }
     }
 
@@ -247,7 +201,7 @@ public final class OperatorLoad implements Load {
         rounds.add(fees.hasBegun() ? house.reductions(rules) : List.of());
         rounds.add(awaitSecond);
         List<Request> settlements = marks.fixings(FixingStatus.PRELIMINARY, today);
-        Listings listings = new Listings();
+        Listings listings = new Listings(calendar, marks, chance, today);
         int days = chance.between(1, 3);
         for (InstrumentSpec spec : List.copyOf(calendar.live())) {
             settlements.add(new Request.Settle(spec.instrumentId(), today));
@@ -265,8 +219,8 @@ public final class OperatorLoad implements Load {
             rounds.add(payments.endOfDay(today));
         }
         listings.list(perpetuals.list(second.hasGoneToNewest()));
-        listings.listEarly(today + 1);
-        listings.plan();
+        listEarly(listings, today + 1);
+        rounds.addAll(listings.rounds());
         rounds.add(fees.hasBegun() ? house.meters() : List.of());
         if (!calendar.hasStops() && chance.perMille(UPGRADES_PER_MILLE)) {
             goToNewestVersion();

@@ -35,6 +35,7 @@ final class ModelChecks {
         if (ModelStops.isStop(order) && order.postOnly()
                 || hides && !(mayHide && displayLots > 0)
                 || endsWithoutRest
+                || !fitsMinimum(order)
                 || !ModelPrices.fits(order)
                 || !ModelCallOrders.fits(order)
                 || !ModelStops.fits(order)
@@ -47,6 +48,13 @@ final class ModelChecks {
             return RejectReason.UNKNOWN_INSTRUMENT;
         }
         return state.accounts.containsKey(order.accountId()) ? RejectReason.NONE : RejectReason.UNKNOWN_ACCOUNT;
+    }
+
+    private static boolean fitsMinimum(OrderRequest order) {
+        long lots = order.terms().minimumLots();
+        boolean mayTradeAtOnce =
+                !order.postOnly() && !ModelStops.isStop(order) && order.terms().quoteGroup() == 0;
+        return lots == 0 || lots > 0 && lots <= order.quantityLots() && mayTradeAtOnce;
     }
 
     RejectReason check(OrderRequest order, boolean clientOrderIdTaken) {
@@ -177,7 +185,9 @@ final class ModelChecks {
                 || order.timeInForce() == TimeInForce.FILL_OR_KILL;
         boolean wrong =
                 order.type() == OrderType.MARKET ? !immediate || order.postOnly() : immediate && order.postOnly();
-        boolean atOnce = immediate || order.terms().pricing() == Pricing.MARKET_TO_LIMIT;
+        boolean atOnce = immediate
+                || order.terms().pricing() == Pricing.MARKET_TO_LIMIT
+                || order.terms().minimumLots() > 0;
         boolean cannotWait = atOnce && !ModelStops.isStop(order) && ModelAuctions.isCall(instrument);
         return wrong || cannotWait ? RejectReason.TIME_IN_FORCE_NOT_ALLOWED : RejectReason.NONE;
     }

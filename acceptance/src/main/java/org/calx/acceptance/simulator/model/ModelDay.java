@@ -1,7 +1,5 @@
 package org.calx.acceptance.simulator.model;
 
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +11,6 @@ import org.calx.model.JournalKind;
 import org.calx.model.MarketPhase;
 import org.calx.model.OptionTerms;
 import org.calx.model.OptionType;
-import org.calx.model.ProductParameters;
 import org.calx.model.RejectReason;
 import org.calx.model.SettlementTier;
 import org.calx.model.TimeInForce;
@@ -173,8 +170,8 @@ final class ModelDay {
         if (reason != RejectReason.NONE) {
             return reason;
         }
-        SettlementTier tier = tier(instrument);
-        long priceMicros = priceMicros(instrument, tier);
+        SettlementTier tier = ModelSettlementPrice.tier(instrument, state.nowNs);
+        long priceMicros = ModelSettlementPrice.priceMicros(instrument, tier);
         record(instrument, businessDay, priceMicros);
         state.say(new ExchangeEvent.SettlementPriceSet(instrumentId, businessDay, priceMicros, tier));
         for (ModelPosition position : instrument.positions.values()) {
@@ -217,40 +214,6 @@ final class ModelDay {
         return funding.pay(instrument, businessDay, checkSettlement(instrument, businessDay));
     }
 
-    private SettlementTier tier(ModelInstrument instrument) {
-        ProductParameters parameters = instrument.product.parameters;
-        if (instrument.closingLots >= parameters.settlementMinLots()) {
-            return SettlementTier.VOLUME_WEIGHTED;
-        }
-        boolean narrow = !instrument.bids.isEmpty()
-                && !instrument.asks.isEmpty()
-                && !ModelAuctions.isCrossed(instrument)
-                && instrument.asks.getFirst().priceTicks - instrument.bids.getFirst().priceTicks
-                        <= parameters.settlementSpreadTicks();
-        if (narrow) {
-            return SettlementTier.BOOK_MID;
-        }
-        return instrument.hasFreshMark(state.nowNs) ? SettlementTier.MARK : SettlementTier.PREVIOUS;
-    }
-
-    private static long priceMicros(ModelInstrument instrument, SettlementTier tier) {
-        long tick = instrument.product.spec.tickMicros();
-        return switch (tier) {
-            case VOLUME_WEIGHTED -> divide(instrument.closingTicksLots * tick, instrument.closingLots);
-            case BOOK_MID ->
-                divide((instrument.bids.getFirst().priceTicks + instrument.asks.getFirst().priceTicks) * tick, 2);
-            case MARK -> instrument.markMicros;
-            default -> instrument.settlementMicros;
-        };
-    }
-
-    /** Rounded half away from zero. */
-    private static long divide(long dividend, long divisor) {
-        return BigDecimal.valueOf(dividend)
-                .divide(BigDecimal.valueOf(divisor), 0, RoundingMode.HALF_UP)
-                .longValueExact();
-    }
-
     RejectReason expire(int instrumentId, int businessDay) {
         ModelInstrument instrument = state.instruments.get(instrumentId);
         RejectReason reason = checkSettlement(instrument, businessDay);
@@ -263,6 +226,10 @@ final class ModelDay {
         if (reason == RejectReason.NONE && instrument.isOption()) {
             return expireOption(instrument, businessDay);
         }
+        if (reason == RejectReason.NONE
+                && !ModelStrips.parts(state, instrument.spec).isEmpty()) {
+            return expireStrip(instrument, businessDay);
+        }
         List<Fixing> month = reason == RejectReason.NONE ? month(instrument) : List.of();
         if (reason == RejectReason.NONE && month.stream().anyMatch(f -> f.status() != FixingStatus.FINAL)) {
             reason = RejectReason.NOT_SETTLED;
@@ -273,7 +240,19 @@ final class ModelDay {
         if (reason == RejectReason.NONE) {
             long sum = month.stream().mapToLong(Fixing::priceMicros).sum();
             long unit = (long) month.size() * FIXING_ROUNDING_MICROS;
-            end(instrument, businessDay, divide(sum, unit) * FIXING_ROUNDING_MICROS, month.size());
+            end(instrument, businessDay, ModelSettlementPrice.divide(sum, unit) * FIXING_ROUNDING_MICROS, month.size());
+        }
+        return reason;
+    }
+
+    /** A quarter or a year ends at what its parts are worth. */
+    private RejectReason expireStrip(ModelInstrument strip, int businessDay) {
+        List<ModelInstrument> parts = ModelStrips.parts(state, strip.spec);
+        RejectReason reason = ModelStrips.checkExpiry(parts);
+        if (reason == RejectReason.NONE) {
+            long priceMicros = ModelSettlementPrice.divide(ModelStrips.lotMicros(parts), strip.spec.unitsPerLot());
+            end(strip, businessDay, priceMicros, 0);
+            ModelStrips.cut(parts, matching);
         }
         return reason;
     }
@@ -332,7 +311,8 @@ final class ModelDay {
         instrument.expired = true;
         record(instrument, businessDay, priceMicros);
         state.say(new ExchangeEvent.InstrumentExpired(instrumentId, businessDay, priceMicros, fixings));
-        long feePerLot = instrument.product.parameters.settlementFeeMicrosPerLot();
+        List<ModelInstrument> parts = ModelStrips.parts(state, instrument.spec);
+        long feePerLot = parts.isEmpty() ? instrument.product.parameters.settlementFeeMicrosPerLot() : 0;
         for (ModelPosition position : instrument.positions.values()) {
             if (position.lots != 0 || position.openValueMicros != 0) {
                 payVariation(instrument, position, priceMicros, JournalKind.FINAL_SETTLEMENT);
@@ -342,9 +322,11 @@ final class ModelDay {
                         ModelMoney.FEES,
                         instrument.product.spec.currency(),
                         Math.abs(position.lots) * feePerLot));
+                long lots = position.lots;
                 position.lots = 0;
                 position.openValueMicros = 0;
                 sayPosition(instrument, position);
+                ModelStrips.hold(state, parts, position.accountId, lots, priceMicros);
             }
         }
         instrument.positions.clear();

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.model.Currency;
+import org.calx.model.InstrumentSpec;
 import org.calx.model.MatchingAlgorithm;
 import org.calx.model.PolicyKind;
 import org.calx.model.Side;
@@ -291,6 +292,11 @@ public final class ModelFacts {
     public boolean isRatio(int instrumentId) {
         return isSpread(instrumentId)
                 && !state.instruments.get(instrumentId).spec.spread().isLotForLot();
+    }
+
+    /** The instrument as it was listed. */
+    public InstrumentSpec spec(int instrumentId) {
+        return state.instruments.get(instrumentId).spec;
     }
 
     /** Whether the instrument is a leg of a spread that trades. */

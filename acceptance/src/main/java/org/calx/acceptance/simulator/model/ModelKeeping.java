@@ -14,6 +14,7 @@ import org.calx.model.TriggerPrice;
 /** The version of its protocol that the venue is at, and whose events are retained. */
 final class ModelKeeping {
     private static final int VERSION_OF_RETAINED_EVENTS = 2;
+    private static final int VERSION_OF_MINIMUMS = 6;
     private static final int VERSION_OF_AUCTIONS = 7;
     private static final int VERSION_OF_QUALIFIED_ORDERS = 8;
     private static final int VERSION_OF_INSTRUCTED_ORDERS = 9;
@@ -62,6 +63,9 @@ final class ModelKeeping {
                 || request instanceof Request.Submit submit
                         && ModelStops.isStop(submit.order())
                         && version < VERSION_OF_ORDER_TERMS
+                || request instanceof Request.Submit least
+                        && least.order().terms().minimumLots() != 0
+                        && version < VERSION_OF_MINIMUMS
                 || request instanceof Request.Submit submitted
                         && isQualified(submitted.order().terms())
                         && version < VERSION_OF_QUALIFIED_ORDERS

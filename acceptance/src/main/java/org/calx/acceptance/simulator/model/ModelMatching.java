@@ -71,8 +71,8 @@ final class ModelMatching {
             return;
         }
         long reachTicks = volatility.reachTicks(order);
-        if (order.timeInForce == TimeInForce.FILL_OR_KILL
-                && ModelPaper.matchableLots(state, margin, order, reachTicks, mostFills()) < order.remainingLots) {
+        if (order.atOnceLots() > 0
+                && ModelPaper.matchableLots(state, margin, order, reachTicks, mostFills()) < order.atOnceLots()) {
             end(order, CancelReason.NOT_FILLABLE_IN_FULL);
             return;
         }
@@ -101,8 +101,8 @@ final class ModelMatching {
     /** Price by price, the book before what others imply at the same price, and each trade through a spread for two. */
     private void trade(ModelOrder order, long limitTicks, long most) {
         Side opposite = order.side.opposite();
-        // What must trade whole asks its own book alone whether it can.
-        long made = order.timeInForce == TimeInForce.FILL_OR_KILL ? tradeInBook(order, limitTicks, most) : 0;
+        // What must trade at once asks its own book alone whether it can.
+        long made = order.atOnceLots() > 0 ? tradeInBook(order, limitTicks, most) : 0;
         while (made < most && isLeft(order) && order.instrument.crosses(order.side, limitTicks)) {
             ModelOffer implied = ModelOffer.best(order.instrument, opposite);
             if (implied != null && implied.isBetterThan(order.instrument.ownTicks(opposite))) {

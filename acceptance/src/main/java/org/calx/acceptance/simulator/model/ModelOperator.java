@@ -125,6 +125,10 @@ final class ModelOperator {
         if (request.spec().spread() != null) {
             return listSpread(request.spec());
         }
+        RejectReason ofParts = ModelStrips.checkListing(ModelStrips.parts(state, request.spec()));
+        if (ofParts != RejectReason.NONE) {
+            return ofParts;
+        }
         ModelProduct product = state.products.get(request.spec().productId());
         ModelInstrument instrument = new ModelInstrument(request.spec(), product);
         state.instruments.put(instrumentId, instrument);

@@ -64,6 +64,9 @@ final class ModelOrder {
     /** When it ends, 0 for at no time. */
     long goodTilNs;
 
+    /** Lots that must trade as it is entered, 0 for none and from then on. */
+    long minimumLots;
+
     /** The most lots that the book shows at once, 0 for all. */
     long displayLots;
 
@@ -105,6 +108,17 @@ final class ModelOrder {
         legs = instrument.isSpread()
                 ? List.of(leg(instrument.first, side), leg(instrument.second, side.opposite()))
                 : null;
+    }
+
+    /** What its owner has asked for besides price and lots, once it is accepted. */
+    void takeTerms(OrderRequest order) {
+        type = order.type();
+        label = order.label();
+        selfMatch = order.terms().selfMatch();
+        displayLots = order.terms().displayLots();
+        reduceOnly = order.terms().reduceOnly();
+        goodTilNs = order.terms().goodTilNs();
+        pricing = order.terms().pricing();
     }
 
     private ModelOrder leg(ModelInstrument leg, Side ofLeg) {
@@ -162,6 +176,11 @@ final class ModelOrder {
     /** Where it stands while it waits. */
     List<ModelOrder> waitingPlace() {
         return auctionOnly == AuctionOnly.NONE ? instrument.waiting : instrument.waitingForCalls;
+    }
+
+    /** Lots that must trade at once, or it ends. */
+    long atOnceLots() {
+        return timeInForce == TimeInForce.FILL_OR_KILL ? remainingLots : minimumLots;
     }
 
     long filledLots() {

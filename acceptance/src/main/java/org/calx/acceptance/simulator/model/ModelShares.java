@@ -7,7 +7,6 @@ import java.util.SequencedMap;
 import org.calx.model.MatchingAlgorithm;
 import org.calx.model.MatchingRules;
 import org.calx.model.SelfMatch;
-import org.calx.model.TimeInForce;
 
 /** Who of the orders at the best price gets how much of one that comes in: written down before the first of them trades. */
 final class ModelShares {
@@ -22,7 +21,7 @@ final class ModelShares {
         this.incoming = incoming;
         this.opposite = opposite;
         isByTime = incoming.instrument.product.matching.algorithm() == MatchingAlgorithm.PRICE_TIME
-                || incoming.timeInForce == TimeInForce.FILL_OR_KILL;
+                || incoming.atOnceLots() > 0;
     }
 
     /** The order that it meets next, of which there is one. @param fillsLeft how many more it may meet */

@@ -88,13 +88,7 @@ final class ModelTrading {
             return ModelAnswer.refused(RejectReason.UNKNOWN_SESSION);
         }
         entered.sessionId = sessionId;
-        entered.type = order.type();
-        entered.label = order.label();
-        entered.selfMatch = order.terms().selfMatch();
-        entered.displayLots = order.terms().displayLots();
-        entered.reduceOnly = order.terms().reduceOnly();
-        entered.goodTilNs = order.terms().goodTilNs();
-        entered.pricing = order.terms().pricing();
+        entered.takeTerms(order);
         accept(account, order, entered);
         if (linked != null) {
             entered.link(linked);
@@ -108,7 +102,9 @@ final class ModelTrading {
         callOrders.accept(entered, order);
         brackets.accept(entered, order);
         if (!entered.waits) {
+            entered.minimumLots = order.terms().minimumLots();
             matching.match(entered, order.type());
+            entered.minimumLots = 0;
         }
         return ModelAnswer.done(orderId);
     }
