@@ -17,6 +17,9 @@ public record DemoKeys(SigningKey operator, SigningKey emergency, SigningKey ser
     /** File of the service's key. */
     public static final String SERVICE_FILE = "service.pem";
 
+    /** A venue for trials, which takes its operators at their word: days that pass in no time are not spent on signatures. */
+    static final DemoKeys NONE = new DemoKeys(null, null, null);
+
     /** New keys. */
     public static DemoKeys generate() {
         return new DemoKeys(SigningKey.generate(), SigningKey.generate(), SigningKey.generate());

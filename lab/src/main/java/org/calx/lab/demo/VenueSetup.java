@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.SigningKey;
 import org.calx.index.IndexFixing;
@@ -93,8 +94,11 @@ final class VenueSetup {
     }
 
     private void setKey(StepRunner.Batch batch, int senderId, SenderRole role, SigningKey key) {
-        if (venue.senders().find(senderId).filter(SenderView::hasKey).isEmpty()) {
+        Optional<SenderView> sender = venue.senders().find(senderId);
+        if (key != null && sender.filter(SenderView::hasKey).isEmpty()) {
             batch.add("key of sender " + senderId, operator.setOperatorKey(senderId, role, key.publicKey()));
+        } else if (sender.isEmpty()) {
+            batch.add("sender " + senderId, operator.registerSender(senderId, role, 0));
         }
     }
 

@@ -29,7 +29,7 @@ class DemoClockTest {
     @Test
     void daysFlyByUntilAMonthExpiresAndTheClockNeverGoesBack() {
         reader.addReader(venue);
-        DemoRoster roster = new DemoRoster(List.of(), List.of(), DemoKeys.generate());
+        DemoRoster roster = new DemoRoster(List.of(), List.of(), DemoKeys.NONE);
         try (DemoMarket market = new DemoMarket(
                 (senderId, key) -> new SequencedClient(senderId, 1, key, exchange, exchange.feed(0)),
                 ReferencePrices.builtIn(),

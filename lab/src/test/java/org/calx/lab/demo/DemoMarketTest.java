@@ -31,10 +31,7 @@ class DemoMarketTest {
     private static final long STEP_NS = 4_000_000;
     private static final long DAY_NS = 2_000_000_000L;
     private static final DemoConfig CONFIG = new DemoConfig(DAY_NS, 7, 120);
-    private static final DemoRoster ROSTER = new DemoRoster(
-            List.of(new DemoParticipant(1, 0, "guest", 1_000_000_000_000L, 0, 0)),
-            List.of(new ApiKey("guest-key", 1, ApiKey.READ | ApiKey.TRADE)),
-            DemoKeys.generate());
+    private static final DemoKeys KEYS = DemoKeys.generate();
 
     /** What one market told on some of its dates, for all that only look at it. */
     private static Fortnight fortnight;
@@ -138,8 +135,7 @@ class DemoMarketTest {
         DemoMarket market = market(TestPrices.FEW, 1, 0);
         runUntil(market, LocalDate.of(2026, 8, 4));
 
-        ExchangeClient operator =
-                client(DemoRoster.OPERATOR_SENDER, 2, ROSTER.keys().operator(), exchange.lastEventSequence());
+        ExchangeClient operator = client(DemoRoster.OPERATOR_SENDER, 2, KEYS.operator(), exchange.lastEventSequence());
         operator.requestImage();
         runFor(market, DAY_NS / 20);
         operator.close();
@@ -256,8 +252,7 @@ class DemoMarketTest {
     /** There the exchange lets any step end a halt, so the day must not take one. */
     @Test
     void aHaltHoldsOnAVenueOfAnEarlierProtocolVersion() {
-        ExchangeClient founder =
-                client(DemoRoster.OPERATOR_SENDER, 1, ROSTER.keys().operator(), 0);
+        ExchangeClient founder = client(DemoRoster.OPERATOR_SENDER, 1, KEYS.operator(), 0);
         LocalDate start = DemoMarket.startDate(TestPrices.FEW);
         done(founder, founder.openVenue(VenueLimits.defaults()));
         int firstDay = (int) start.toEpochDay();
@@ -281,8 +276,7 @@ class DemoMarketTest {
         DemoMarket first = market(1, 0);
         runUntil(first, LocalDate.of(2026, 7, 30));
         first.close();
-        ExchangeClient client =
-                client(DemoRoster.SERVICE_SENDER, 1, ROSTER.keys().service(), exchange.lastEventSequence());
+        ExchangeClient client = client(DemoRoster.SERVICE_SENDER, 1, null, exchange.lastEventSequence());
         ManualDay hand = new ManualDay(OperatorClient.open(client, new VenueMirror(Detail.LISTINGS)));
         for (LocalDate next : List.of(LocalDate.of(2026, 7, 31), LocalDate.of(2026, 8, 3))) {
             hand.phase(hand.markets(null), MarketPhase.CLOSED, null);
@@ -299,8 +293,7 @@ class DemoMarketTest {
 
     /** Phases of both markets, as somebody sees them who may take a hand in the day. */
     private ExchangeClient byHand() {
-        ExchangeClient hand =
-                client(DemoRoster.SERVICE_SENDER, 1, ROSTER.keys().service(), exchange.lastEventSequence());
+        ExchangeClient hand = client(DemoRoster.SERVICE_SENDER, 1, KEYS.service(), exchange.lastEventSequence());
         hand.addReader((sequence, timestampNs, last, event) -> {
             if (event instanceof ExchangeEvent.MarketPhaseChanged changed) {
                 phases.add(LocalDate.ofEpochDay(changed.businessDay()) + " " + changed.phase());
@@ -362,13 +355,18 @@ class DemoMarketTest {
         }
     }
 
+    /** The whole market settles hundreds of options a day, so it is the small one that signs. */
     private DemoMarket market(int epoch, long afterSequence) {
         return market(TestPrices.BUILT_IN, epoch, afterSequence);
     }
 
     private DemoMarket market(ReferencePrices prices, int epoch, long afterSequence) {
+        DemoRoster roster = new DemoRoster(
+                List.of(new DemoParticipant(1, 0, "guest", 1_000_000_000_000L, 0, 0)),
+                List.of(new ApiKey("guest-key", 1, ApiKey.READ | ApiKey.TRADE)),
+                prices == TestPrices.FEW ? KEYS : DemoKeys.NONE);
         Connector connector = (senderId, key) -> client(senderId, epoch, key, afterSequence);
-        DemoMarket market = new DemoMarket(connector, prices, ROSTER, CONFIG, notices::add);
+        DemoMarket market = new DemoMarket(connector, prices, roster, CONFIG, notices::add);
         markets.add(market);
         return market;
     }

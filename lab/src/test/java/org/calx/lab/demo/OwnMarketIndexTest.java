@@ -35,7 +35,7 @@ class OwnMarketIndexTest {
     @Test
     void theDemosTradesMakeAnIndexThatSaysItIsGenerated() throws IOException {
         InProcessExchange exchange = new InProcessExchange(() -> 1_785_000_000_000_000_000L + nowNs);
-        DemoRoster roster = new DemoRoster(List.of(), List.of(), DemoKeys.generate());
+        DemoRoster roster = new DemoRoster(List.of(), List.of(), DemoKeys.NONE);
         List<String> lines = new ArrayList<>(List.of(ObservationCsv.HEADER));
         OwnTrades trades = new OwnTrades(DemoRoster::isProgram, lines::add);
         try (DemoMarket market = new DemoMarket(
