@@ -103,7 +103,10 @@ class AuctionAndWaterfallTest {
 
     @Test
     void ordersOfOneSideNeedNoReferencePrice() throws IOException {
-        assertThat(run("auction", "--orders", "side,price,quantity\nbuy,,10\n").out().strip()).isEqualTo(NOBODY);
+        assertThat(run("auction", "--orders", "side,price,quantity\nbuy,,10\n")
+                        .out()
+                        .strip())
+                .isEqualTo(NOBODY);
     }
 
     @Test

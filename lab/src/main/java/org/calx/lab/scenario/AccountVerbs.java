@@ -141,8 +141,7 @@ final class AccountVerbs {
                 case "in" -> instrumentId = names.instruments.id(words.next("an instrument"));
                 case "product" -> productId = names.products.id(words.next("a product"));
                 case "currency" ->
-                    currencies |=
-                            1 << new SpecWords(names).currency(words).ordinal();
+                    currencies |= 1 << new SpecWords(names).currency(words).ordinal();
                 case "buys" -> sides |= OrderSelection.BUYS;
                 case "sells" -> sides |= OrderSelection.SELLS;
                 case "in-book" -> states |= OrderSelection.IN_BOOK;

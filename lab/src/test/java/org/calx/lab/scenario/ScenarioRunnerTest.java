@@ -84,7 +84,8 @@ class ScenarioRunnerTest {
         assertThat(out.lines().filter(line -> line.contains("commandResult")))
                 .isNotEmpty()
                 .allMatch(line -> line.contains("reason=NONE"));
-        assertThat(out).contains("operator: protocol " + ProtocolVersion.newest().number(), "price=-0.08 remaining=2");
+        assertThat(out)
+                .contains("operator: protocol " + ProtocolVersion.newest().number(), "price=-0.08 remaining=2");
     }
 
     @Test
@@ -110,7 +111,9 @@ class ScenarioRunnerTest {
 
     @Test
     void commentsAndBlanksAreAsPeopleTypeThem() throws IOException {
-        assertThat(run("#\n#####\n#the venue\noperator:\u00a0open\t# a \"small one\noperator: account bob \"Desk # 3\" #\n"))
+        assertThat(
+                        run(
+                                "#\n#####\n#the venue\noperator:\u00a0open\t# a \"small one\noperator: account bob \"Desk # 3\" #\n"))
                 .isEqualTo(run("operator: open\noperator: account bob \"Desk # 3\"\n"))
                 .contains("name=\"Desk # 3\"");
     }
