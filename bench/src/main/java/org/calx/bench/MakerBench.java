@@ -58,7 +58,10 @@ final class MakerBench implements Callable<Integer> {
             }
         }
         long bytes = threads.getCurrentThreadAllocatedBytes() - before;
-        JsonLine line = new JsonLine().put("bench", "maker").put("case", "tick-to-quotes").put("unit", "us");
+        JsonLine line = new JsonLine()
+                .put("bench", "maker")
+                .put("case", "tick-to-quotes")
+                .put("unit", "us");
         System.out.println(spread(line, micros)
                 .put("fixedWork", spread(new JsonLine(), baselineMicros))
                 .put("quotedPerTick", (double) quoted / ticks)

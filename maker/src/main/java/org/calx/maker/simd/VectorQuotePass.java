@@ -114,7 +114,10 @@ public final class VectorQuotePass extends QuotePass {
                     .sub(IntVector.fromArray(INTS, cells, at + SideRows.TICKS + j))
                     .abs()
                     .min(SideRows.MOST)
-                    .blend(1, IntVector.fromArray(INTS, cells, at + SideRows.LOTS + j).compare(EQ, 0))
+                    .blend(
+                            1,
+                            IntVector.fromArray(INTS, cells, at + SideRows.LOTS + j)
+                                    .compare(EQ, 0))
                     .blend(SideRows.MOST, lots.compare(EQ, 0))
                     .or(lots.lanewise(ASHR, 31))
                     .max(IntVector.fromArray(INTS, distances, row + j))

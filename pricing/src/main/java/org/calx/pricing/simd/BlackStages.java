@@ -117,7 +117,10 @@ final class BlackStages {
             DoubleVector inverted = sum.mul(shared);
             inverted.intoArray(scratch, INVERSE + j);
             forward.add(negative).mul(scale).mul(shared).intoArray(scratch, QUOTIENT + j);
-            octaves.add(ROUNDER_BITS - EXCESS).reinterpretAsDoubles().sub(ROUNDER).intoArray(scratch, OCTAVES + j);
+            octaves.add(ROUNDER_BITS - EXCESS)
+                    .reinterpretAsDoubles()
+                    .sub(ROUNDER)
+                    .intoArray(scratch, OCTAVES + j);
             deviation.intoArray(scratch, DEVIATION + j);
             forward.mul(inverted).intoArray(scratch, PER_DEVIATION + j);
         }
@@ -193,8 +196,9 @@ final class BlackStages {
             DoubleVector probability = in1.lanewise(FMA, 0.5, 0.5).sub(in1.mul(tail));
             DoubleVector scaled = forward.mul(plain);
             DoubleVector strike = DoubleVector.fromArray(SPECIES, inputs, at + STRIKE);
-            DoubleVector owed =
-                    in2.fma(scaled.mul(DoubleVector.fromArray(SPECIES, scratch, SECOND_RATIO + j)), in2.lanewise(FMA, -0.5, -0.5).mul(strike));
+            DoubleVector owed = in2.fma(
+                    scaled.mul(DoubleVector.fromArray(SPECIES, scratch, SECOND_RATIO + j)),
+                    in2.lanewise(FMA, -0.5, -0.5).mul(strike));
             DoubleVector discount = DoubleVector.fromArray(SPECIES, inputs, at + DISCOUNT);
             DoubleVector signed = sign.mul(discount);
             signed.mul(probability).intoArray(results, into + DELTA);
