@@ -2,11 +2,15 @@ package org.calx.maker;
 
 import java.util.Arrays;
 import org.calx.maker.rows.QuotePass;
+import org.calx.maker.rows.SideRows;
 
 /** Puts rows in the order of how far their quotes are off, the furthest first; those of the same distance are in the order of the picture. Allocates only to grow. */
 final class FurthestFirst {
     /** Rows that are fewer ticks off are put in order by counting. */
     private static final int FAR = 255;
+
+    /** How far off a quote counts that fails its duty: only one that is taken away goes before it. */
+    private static final int OWED = SideRows.MOST - 1;
 
     private final QuotePass pass = QuotePass.fastest();
 
@@ -27,6 +31,11 @@ final class FurthestFirst {
         Arrays.fill(starts, 0);
         for (QuotedMonth month : months) {
             pass.measure(rows.bids, rows.asks, month.firstRow, month.endRow(), distances);
+            for (int row : month.owedRows) {
+                if (distances[row] >= 0 && rows.failsDuty(row)) {
+                    distances[row] = Math.max(distances[row], OWED);
+                }
+            }
             count(month.firstRow, month.endRow());
         }
         int lastRank = 0;

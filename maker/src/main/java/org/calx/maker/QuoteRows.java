@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.calx.api.client.QuoteColumns;
 import org.calx.maker.Picture.Option;
+import org.calx.maker.Picture.Owed;
 import org.calx.maker.Picture.Quote;
 import org.calx.maker.rows.QuotePass;
 import org.calx.maker.rows.SideRows;
@@ -103,6 +104,13 @@ final class QuoteRows {
 
     private Quote quote(SideRows side, int row) {
         return side == bids ? options[row].bid() : options[row].ask();
+    }
+
+    /** Whether what stands in a row with a duty is too small or too wide for it. */
+    boolean failsDuty(int row) {
+        Owed owed = options[row].owed();
+        return Math.min(bids.lots(row), asks.lots(row)) < owed.lots()
+                || asks.ticks(row) - bids.ticks(row) > owed.mostTicks(bids.ticks(row));
     }
 
     /** Sends nothing of some months but the first of the chosen rows. They are few: so their lots are put aside while whole columns are cleared. */

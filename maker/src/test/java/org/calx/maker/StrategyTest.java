@@ -102,6 +102,19 @@ class StrategyTest {
                         new Place(Chain.CALL_AT_THE_MONEY, Side.SELL, 32, 15));
     }
 
+    @Test
+    void whereLittleMayGoAQuoteThatFailsItsDutyGoesFirst() {
+        MakerSettings little = Chain.settings("most-commands=2");
+        assertThat(ofCall(new Strategy(little).decide(chain.picture()))).isEmpty();
+
+        chain.callOwed = new Picture.Owed(10, 4, 0);
+        assertThat(ofCall(new Strategy(little).decide(chain.picture()))).hasSize(2);
+
+        chain.callBid = new Quote(7, 20, 10, false);
+        chain.callAsk = new Quote(8, 40, 10, false);
+        assertThat(ofCall(new Strategy(little).decide(chain.picture()))).hasSize(2);
+    }
+
     /** 20 calls have a delta of 11.19 lots, which is hedged to half of the band of 3. */
     @Test
     void deltaBeyondTheBandIsHedgedInTheFuture() {

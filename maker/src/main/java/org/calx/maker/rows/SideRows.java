@@ -111,6 +111,16 @@ public final class SideRows {
         }
     }
 
+    /** Of the quote that stands. */
+    public int ticks(int row) {
+        return cells[place(row) + TICKS];
+    }
+
+    /** Of the quote that stands, 0 for none. */
+    public int lots(int row) {
+        return cells[place(row) + LOTS];
+    }
+
     /** The price that is wanted; below 1 for no quote. */
     public int newTicks(int row) {
         return sent.get(row, sentTicks);
@@ -126,12 +136,11 @@ public final class SideRows {
         if (newLots(row) <= 0) {
             return newLots(row) == UNCHANGED ? -1 : MOST;
         }
-        int at = place(row);
-        return cells[at + LOTS] == 0 ? 1 : Math.min(MOST, Math.abs(newTicks(row) - cells[at + TICKS]));
+        return lots(row) == 0 ? 1 : Math.min(MOST, Math.abs(newTicks(row) - ticks(row)));
     }
 
     /** Whether a quote stands whose price is to rise. */
     public boolean rises(int row) {
-        return cells[place(row) + LOTS] != 0 && newTicks(row) > cells[place(row) + TICKS];
+        return lots(row) != 0 && newTicks(row) > ticks(row);
     }
 }

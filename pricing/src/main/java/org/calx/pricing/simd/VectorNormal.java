@@ -109,7 +109,6 @@ final class VectorNormal {
             low = square.lanewise(FMA, DoubleVector.fromArray(SPECIES, DENSITY, 3 * STEP), low);
             low = r.lanewise(FMA, DoubleVector.fromArray(SPECIES, DENSITY, 2 * STEP), low);
             low = middle.lanewise(FMA, fourth, low);
-
             LongVector power = shifted.reinterpretAsLongs().lanewise(LSHL, 52);
             low.lanewise(FMA, r, Coefficients.DENSITY_0)
                     .reinterpretAsLongs()
@@ -159,9 +158,8 @@ final class VectorNormal {
                 DoubleVector.fromArray(SPECIES, ABOVE, 3 * STEP),
                 DoubleVector.broadcast(SPECIES, Coefficients.ABOVE_0));
         low = square.lanewise(FMA, DoubleVector.fromArray(SPECIES, ABOVE, 2 * STEP), low);
-        low = x.lanewise(FMA, DoubleVector.fromArray(SPECIES, ABOVE, 1 * STEP), low);
-        low = middle.lanewise(FMA, fourth, low);
-        return low;
+        low = x.lanewise(FMA, DoubleVector.fromArray(SPECIES, ABOVE, STEP), low);
+        return middle.lanewise(FMA, fourth, low);
     }
 
     private static DoubleVector below(DoubleVector x) {
@@ -185,8 +183,7 @@ final class VectorNormal {
                 DoubleVector.fromArray(SPECIES, BELOW, 3 * STEP),
                 DoubleVector.broadcast(SPECIES, Coefficients.BELOW_0));
         low = square.lanewise(FMA, DoubleVector.fromArray(SPECIES, BELOW, 2 * STEP), low);
-        low = x.lanewise(FMA, DoubleVector.fromArray(SPECIES, BELOW, 1 * STEP), low);
-        low = middle.lanewise(FMA, fourth, low);
-        return low;
+        low = x.lanewise(FMA, DoubleVector.fromArray(SPECIES, BELOW, STEP), low);
+        return middle.lanewise(FMA, fourth, low);
     }
 }
