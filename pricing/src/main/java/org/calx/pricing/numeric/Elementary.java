@@ -76,34 +76,47 @@ public final class Elementary {
         return Double.longBitsToDouble(Double.doubleToRawLongBits(p) + (Double.doubleToRawLongBits(shifted) << 52));
     }
 
-    /** The constant term comes last, so that the others' rounding counts little. */
     private static double densitySeries(double r) {
         double square = r * r;
-        double fourth = square * square;
-        double high = Math.fma(r, DENSITY_10, Math.fma(square, DENSITY_11, DENSITY_9));
-        double middle = Math.fma(high, fourth, cubic(r, DENSITY_5, DENSITY_6, DENSITY_7, DENSITY_8));
-        double low = Math.fma(middle, fourth, cubic(r, DENSITY_1, DENSITY_2, DENSITY_3, DENSITY_4));
-        return Math.fma(low, r, DENSITY_0);
+        double even = Math.fma(DENSITY_10, square, DENSITY_8);
+        even = Math.fma(even, square, DENSITY_6);
+        even = Math.fma(even, square, DENSITY_4);
+        even = Math.fma(even, square, DENSITY_2);
+        even = Math.fma(even, square, DENSITY_0);
+        double odd = Math.fma(DENSITY_11, square, DENSITY_9);
+        odd = Math.fma(odd, square, DENSITY_7);
+        odd = Math.fma(odd, square, DENSITY_5);
+        odd = Math.fma(odd, square, DENSITY_3);
+        odd = Math.fma(odd, square, DENSITY_1);
+        return Math.fma(odd, r, even);
     }
 
     /** The numerator of Mills' ratio {@code N(-x) / n(x)}, x >= 0. */
     public static double aboveMills(double x) {
-        double fourth = x * x * (x * x);
-        double high = Math.fma(x, ABOVE_9, ABOVE_8);
-        double middle = Math.fma(high, fourth, cubic(x, ABOVE_4, ABOVE_5, ABOVE_6, ABOVE_7));
-        return Math.fma(middle, fourth, cubic(x, ABOVE_0, ABOVE_1, ABOVE_2, ABOVE_3));
+        double square = x * x;
+        double even = Math.fma(ABOVE_8, square, ABOVE_6);
+        even = Math.fma(even, square, ABOVE_4);
+        even = Math.fma(even, square, ABOVE_2);
+        even = Math.fma(even, square, ABOVE_0);
+        double odd = Math.fma(ABOVE_9, square, ABOVE_7);
+        odd = Math.fma(odd, square, ABOVE_5);
+        odd = Math.fma(odd, square, ABOVE_3);
+        odd = Math.fma(odd, square, ABOVE_1);
+        return Math.fma(odd, x, even);
     }
 
     /** The denominator of Mills' ratio. */
     public static double belowMills(double x) {
-        double fourth = x * x * (x * x);
-        double high = Math.fma(x, BELOW_9, Math.fma(x * x, BELOW_10, BELOW_8));
-        double middle = Math.fma(high, fourth, cubic(x, BELOW_4, BELOW_5, BELOW_6, BELOW_7));
-        return Math.fma(middle, fourth, cubic(x, BELOW_0, BELOW_1, BELOW_2, BELOW_3));
-    }
-
-    /** Four terms as a sum of powers, in which a vector's coefficient is an operand in memory and needs no instruction of its own. */
-    private static double cubic(double x, double c0, double c1, double c2, double c3) {
-        return Math.fma(x, c1, Math.fma(x * x, c2, Math.fma(x * x * x, c3, c0)));
+        double square = x * x;
+        double even = Math.fma(BELOW_10, square, BELOW_8);
+        even = Math.fma(even, square, BELOW_6);
+        even = Math.fma(even, square, BELOW_4);
+        even = Math.fma(even, square, BELOW_2);
+        even = Math.fma(even, square, BELOW_0);
+        double odd = Math.fma(BELOW_9, square, BELOW_7);
+        odd = Math.fma(odd, square, BELOW_5);
+        odd = Math.fma(odd, square, BELOW_3);
+        odd = Math.fma(odd, square, BELOW_1);
+        return Math.fma(odd, x, even);
     }
 }

@@ -18,6 +18,7 @@ import static org.calx.pricing.vanilla.OptionColumns.*;
 import static org.calx.pricing.vanilla.ValueColumns.*;
 
 import jdk.incubator.vector.DoubleVector;
+import jdk.incubator.vector.IntVector;
 import jdk.incubator.vector.LongVector;
 import jdk.incubator.vector.VectorMask;
 import org.calx.pricing.vanilla.Domain;
@@ -30,13 +31,11 @@ import org.calx.pricing.vanilla.VanillaModel;
  * The operations of {@code vanilla.BlackTerms} in stages over a block. Options outside the domain, or without volatility show
  * in the block's bits and are done again one by one.
  *
- * <p>Stages are short, so that their constants stay in registers and the processor sees several groups at once. What they hand on lies in one array, since
- * a base register for each of several would leave too few for the columns.
+ * <p>Polynomials are written out where a stage is long: the compiler inlines the vector library's own methods without end, but ours
+ * only until 8,000 bytecodes are inlined, which some thirty operations use up, and boxes what is handed to them after that. What
+ * stages hand on lies in one array, since a base register for each of several would leave too few for the columns.
  */
 final class BlackStages {
-    /** Options of a block: more than in other kernels, as the scratch is small and each stage begins with some hundred instructions of checks. */
-    static final int BLOCK = 192;
-
     private static final int STEP = SPECIES.length();
 
     /** Forwards and discounts are ordinary from 2^-64 to below 2^64. */
@@ -48,33 +47,29 @@ final class BlackStages {
     /** Of the bits of an ordinary number less those of the least one. */
     private static final int WIDTH_BITS = 59;
 
-    private static final int SLOT = BLOCK + VectorKernel.GAP;
+    /** A score whose square is less, of which the upper half of the bits tells, is not beyond the greatest that counts. */
+    private static final long FAR_BITS = Double.doubleToRawLongBits(GREATEST_SCORE * GREATEST_SCORE) >>> 32 << 32;
+
+    private static final int SLOT = VectorKernel.BLOCK + VectorKernel.GAP;
     private static final int INVERSE = 0;
     private static final int FIRST = SLOT;
     private static final int SECOND = 2 * SLOT;
     private static final int DENSITY = 3 * SLOT;
-    private static final int FIRST_RATIO = 4 * SLOT;
-    private static final int SECOND_RATIO = 5 * SLOT;
-
-    // What the scores are made of, in rows that are not needed yet.
-    private static final int QUOTIENT = FIRST;
-    private static final int OCTAVES = SECOND;
-    private static final int DEVIATION = FIRST_RATIO;
-    private static final int PER_DEVIATION = SECOND_RATIO;
+    private static final int TAIL = 4 * SLOT;
 
     private final ScalarKernel scalar = new ScalarKernel();
-    private final double[] scratch = new double[6 * SLOT];
+    private final double[] scratch = new double[5 * SLOT];
     private boolean ordinary;
     private boolean far;
 
-    private final Stage[] untilDensities = {this::quotients, this::scores, this::densities};
-    private final Stage[] clamped = {this::clamp, this::densities};
-    private final Stage[] figures = {this::firstRatios, this::secondRatios, this::values};
+    private final Stage[] untilTails = {this::scores, this::firstTails};
+    private final Stage[] clamped = {this::clamp, this::firstTails};
+    private final Stage[] figures = {this::values};
     private final Stage[] higher = {this::higher, this::charmAndSpeed};
 
     /** Values the options from {@code from} to before {@code to}. @return how many are outside the domain */
     int value(OptionColumns in, ValueColumns out, int from, int to, boolean all) {
-        run(untilDensities, in, out, from, to);
+        run(untilTails, in, out, from, to);
         if (far && ordinary) {
             run(clamped, in, out, from, to);
         }
@@ -92,14 +87,14 @@ final class BlackStages {
     }
 
     /**
-     * The terms of the logarithm, the inverse of forward times deviation, and whether forwards, discounts and deviations are ordinary. A strike
+     * Scores, the inverse of forward times deviation, and whether forwards, discounts and deviations are ordinary. A strike
      * that is no positive normal number is taken for one hundreds of octaves from an ordinary forward, so it has a far score.
      */
-    private void quotients(OptionColumns in, ValueColumns out, int from, int to) {
+    private void scores(OptionColumns in, ValueColumns out, int from, int to) {
         LongVector widths = LongVector.zero(LongVector.SPECIES_PREFERRED);
         double[] inputs = in.cells();
-        for (int j = 0; j < to - from; j += STEP) {
-            int at = OptionColumns.group(from) + OptionColumns.group(j);
+        for (int i = from, j = 0; i < to; i += STEP, j += STEP) {
+            int at = OptionColumns.group(i);
             DoubleVector forward = DoubleVector.fromArray(SPECIES, inputs, at + FORWARD);
             DoubleVector deviation = DoubleVector.fromArray(SPECIES, inputs, at + VOLATILITY)
                     .mul(DoubleVector.fromArray(SPECIES, inputs, at + ROOT_EXPIRY));
@@ -116,40 +111,78 @@ final class BlackStages {
             DoubleVector shared = DoubleVector.broadcast(SPECIES, 1).div(sum.mul(scale));
             DoubleVector inverted = sum.mul(shared);
             inverted.intoArray(scratch, INVERSE + j);
-            forward.add(negative).mul(scale).mul(shared).intoArray(scratch, QUOTIENT + j);
-            octaves.add(ROUNDER_BITS - EXCESS)
-                    .reinterpretAsDoubles()
-                    .sub(ROUNDER)
-                    .intoArray(scratch, OCTAVES + j);
-            deviation.intoArray(scratch, DEVIATION + j);
-            forward.mul(inverted).intoArray(scratch, PER_DEVIATION + j);
+            DoubleVector s = forward.add(negative).mul(scale).mul(shared);
+            DoubleVector w = s.mul(s);
+            DoubleVector square = w.mul(w);
+            DoubleVector p = square.lanewise(FMA, LOG_6, LOG_4);
+            p = p.lanewise(FMA, square, LOG_2);
+            p = p.lanewise(FMA, square, LOG_0);
+            DoubleVector pOdd = square.lanewise(FMA, LOG_7, LOG_5);
+            pOdd = pOdd.lanewise(FMA, square, LOG_3);
+            pOdd = pOdd.lanewise(FMA, square, LOG_1);
+            p = pOdd.fma(w, p);
+            DoubleVector whole =
+                    octaves.add(ROUNDER_BITS - EXCESS).reinterpretAsDoubles().sub(ROUNDER);
+            DoubleVector log = whole.lanewise(FMA, LN2_HIGH, s.mul(p));
+            DoubleVector first = log.fma(forward.mul(inverted), deviation.mul(0.5));
+            first.intoArray(scratch, FIRST + j);
+            first.sub(deviation).intoArray(scratch, SECOND + j);
         }
         ordinary = widths.reduceLanes(OR) >>> WIDTH_BITS == 0;
     }
 
-    private void scores(OptionColumns in, ValueColumns out, int from, int to) {
+    /** Density at the first score, {@code N(-|d1|)}, and whether a first score may be beyond the greatest that counts. */
+    private void firstTails(OptionColumns in, ValueColumns out, int from, int to) {
+        // Integers of 32 bits: for the least of the longs in a vector the compiler has instructions with AVX-512 alone,
+        // else an object.
+        IntVector most = IntVector.zero(IntVector.SPECIES_PREFERRED);
         for (int j = 0; j < to - from; j += STEP) {
-            DoubleVector log = VectorMath.logOf(
-                    DoubleVector.fromArray(SPECIES, scratch, QUOTIENT + j),
-                    DoubleVector.fromArray(SPECIES, scratch, OCTAVES + j));
-            DoubleVector deviation = DoubleVector.fromArray(SPECIES, scratch, DEVIATION + j);
-            DoubleVector first =
-                    log.fma(DoubleVector.fromArray(SPECIES, scratch, PER_DEVIATION + j), deviation.mul(0.5));
-            first.intoArray(scratch, FIRST + j);
-            first.sub(deviation).intoArray(scratch, SECOND + j);
+            DoubleVector x = DoubleVector.fromArray(SPECIES, scratch, FIRST + j).abs();
+            DoubleVector square = x.mul(x);
+            most = most.max(square.reinterpretAsInts());
+            DoubleVector shifted = square.lanewise(FMA, -HALF_LOG2_E, ROUNDER);
+            DoubleVector whole = DoubleVector.broadcast(SPECIES, ROUNDER).sub(shifted);
+            DoubleVector r = square.lanewise(FMA, DoubleVector.broadcast(SPECIES, -HALF_LOG2_E), whole);
+            DoubleVector rest = r.mul(r);
+            DoubleVector p = rest.lanewise(FMA, DENSITY_10, DENSITY_8);
+            p = p.lanewise(FMA, rest, DENSITY_6);
+            p = p.lanewise(FMA, rest, DENSITY_4);
+            p = p.lanewise(FMA, rest, DENSITY_2);
+            p = p.lanewise(FMA, rest, DENSITY_0);
+            DoubleVector pOdd = rest.lanewise(FMA, DENSITY_11, DENSITY_9);
+            pOdd = pOdd.lanewise(FMA, rest, DENSITY_7);
+            pOdd = pOdd.lanewise(FMA, rest, DENSITY_5);
+            pOdd = pOdd.lanewise(FMA, rest, DENSITY_3);
+            pOdd = pOdd.lanewise(FMA, rest, DENSITY_1);
+            p = pOdd.fma(r, p);
+            LongVector power = shifted.reinterpretAsLongs().lanewise(LSHL, 52);
+            DoubleVector plain = p.reinterpretAsLongs().add(power).reinterpretAsDoubles();
+            plain.intoArray(scratch, DENSITY + j);
+            DoubleVector a = square.lanewise(FMA, ABOVE_8, ABOVE_6);
+            a = a.lanewise(FMA, square, ABOVE_4);
+            a = a.lanewise(FMA, square, ABOVE_2);
+            a = a.lanewise(FMA, square, ABOVE_0);
+            DoubleVector aOdd = square.lanewise(FMA, ABOVE_9, ABOVE_7);
+            aOdd = aOdd.lanewise(FMA, square, ABOVE_5);
+            aOdd = aOdd.lanewise(FMA, square, ABOVE_3);
+            aOdd = aOdd.lanewise(FMA, square, ABOVE_1);
+            a = aOdd.fma(x, a);
+            DoubleVector b = square.lanewise(FMA, BELOW_10, BELOW_8);
+            b = b.lanewise(FMA, square, BELOW_6);
+            b = b.lanewise(FMA, square, BELOW_4);
+            b = b.lanewise(FMA, square, BELOW_2);
+            b = b.lanewise(FMA, square, BELOW_0);
+            DoubleVector bOdd = square.lanewise(FMA, BELOW_9, BELOW_7);
+            bOdd = bOdd.lanewise(FMA, square, BELOW_5);
+            bOdd = bOdd.lanewise(FMA, square, BELOW_3);
+            bOdd = bOdd.lanewise(FMA, square, BELOW_1);
+            b = bOdd.fma(x, b);
+            plain.mul(a.div(b)).intoArray(scratch, TAIL + j);
         }
-    }
-
-    private void densities(OptionColumns in, ValueColumns out, int from, int to) {
-        far = VectorNormal.densities(scratch, FIRST, scratch, DENSITY, to - from);
-    }
-
-    private void firstRatios(OptionColumns in, ValueColumns out, int from, int to) {
-        VectorNormal.millsRatios(scratch, FIRST, FIRST_RATIO, to - from);
-    }
-
-    private void secondRatios(OptionColumns in, ValueColumns out, int from, int to) {
-        VectorNormal.millsRatios(scratch, SECOND, SECOND_RATIO, to - from);
+        far = LongVector.broadcast(LongVector.SPECIES_PREFERRED, FAR_BITS - 1)
+                        .sub(most.reinterpretAsLongs())
+                        .reduceLanes(OR)
+                < 0;
     }
 
     /** Takes far scores to the greatest that counts, and looks at the strikes, which far scores may be of. */
@@ -179,10 +212,31 @@ final class BlackStages {
         LongVector signBit = LongVector.broadcast(LongVector.SPECIES_PREFERRED, Long.MIN_VALUE);
         double[] inputs = in.cells();
         double[] results = out.cells();
-        for (int j = 0; j < to - from; j += STEP) {
-            int at = OptionColumns.group(from) + OptionColumns.group(j);
-            int into = ValueColumns.group(from) + ValueColumns.group(j);
+        for (int i = from, j = 0; i < to; i += STEP, j += STEP) {
+            int at = OptionColumns.group(i);
+            int into = ValueColumns.group(i);
             DoubleVector score = DoubleVector.fromArray(SPECIES, scratch, SECOND + j);
+            DoubleVector x = score.abs();
+            DoubleVector square = x.mul(x);
+            DoubleVector a = square.lanewise(FMA, ABOVE_8, ABOVE_6);
+            a = a.lanewise(FMA, square, ABOVE_4);
+            a = a.lanewise(FMA, square, ABOVE_2);
+            a = a.lanewise(FMA, square, ABOVE_0);
+            DoubleVector aOdd = square.lanewise(FMA, ABOVE_9, ABOVE_7);
+            aOdd = aOdd.lanewise(FMA, square, ABOVE_5);
+            aOdd = aOdd.lanewise(FMA, square, ABOVE_3);
+            aOdd = aOdd.lanewise(FMA, square, ABOVE_1);
+            a = aOdd.fma(x, a);
+            DoubleVector b = square.lanewise(FMA, BELOW_10, BELOW_8);
+            b = b.lanewise(FMA, square, BELOW_6);
+            b = b.lanewise(FMA, square, BELOW_4);
+            b = b.lanewise(FMA, square, BELOW_2);
+            b = b.lanewise(FMA, square, BELOW_0);
+            DoubleVector bOdd = square.lanewise(FMA, BELOW_9, BELOW_7);
+            bOdd = bOdd.lanewise(FMA, square, BELOW_5);
+            bOdd = bOdd.lanewise(FMA, square, BELOW_3);
+            bOdd = bOdd.lanewise(FMA, square, BELOW_1);
+            b = bOdd.fma(x, b);
             DoubleVector forward = DoubleVector.fromArray(SPECIES, inputs, at + FORWARD);
             DoubleVector sign = DoubleVector.fromArray(SPECIES, inputs, at + SIGN);
             LongVector signs = sign.reinterpretAsLongs();
@@ -191,14 +245,13 @@ final class BlackStages {
                     signs.lanewise(XOR, first.reinterpretAsLongs().and(signBit)).reinterpretAsDoubles();
             DoubleVector in2 =
                     signs.lanewise(XOR, score.reinterpretAsLongs().and(signBit)).reinterpretAsDoubles();
-            DoubleVector plain = DoubleVector.fromArray(SPECIES, scratch, DENSITY + j);
-            DoubleVector tail = plain.mul(DoubleVector.fromArray(SPECIES, scratch, FIRST_RATIO + j));
+            DoubleVector tail = DoubleVector.fromArray(SPECIES, scratch, TAIL + j);
             DoubleVector probability = in1.lanewise(FMA, 0.5, 0.5).sub(in1.mul(tail));
+            DoubleVector plain = DoubleVector.fromArray(SPECIES, scratch, DENSITY + j);
             DoubleVector scaled = forward.mul(plain);
             DoubleVector strike = DoubleVector.fromArray(SPECIES, inputs, at + STRIKE);
-            DoubleVector owed = in2.fma(
-                    scaled.mul(DoubleVector.fromArray(SPECIES, scratch, SECOND_RATIO + j)),
-                    in2.lanewise(FMA, -0.5, -0.5).mul(strike));
+            DoubleVector owed =
+                    in2.fma(scaled.mul(a.div(b)), in2.lanewise(FMA, -0.5, -0.5).mul(strike));
             DoubleVector discount = DoubleVector.fromArray(SPECIES, inputs, at + DISCOUNT);
             DoubleVector signed = sign.mul(discount);
             signed.mul(probability).intoArray(results, into + DELTA);

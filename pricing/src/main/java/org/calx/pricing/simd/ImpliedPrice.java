@@ -34,12 +34,12 @@ final class ImpliedPrice {
     private final ImpliedStages.VectorLoop[] plain = {
         this::scores,
         this::slopes,
-        length -> VectorNormal.mills(near, aboveNear, belowNear, length),
-        length -> VectorNormal.mills(far, aboveFar, belowFar, length),
+        length -> VectorMath.mills(near, aboveNear, belowNear, length),
+        length -> VectorMath.mills(far, aboveFar, belowFar, length),
         this::values
     };
     private final ImpliedStages.VectorLoop[] fine = {
-        length -> VectorNormal.mills(h, aboveNear, belowNear, length), this::oddTerms, this::smallValues
+        length -> VectorMath.mills(h, aboveNear, belowNear, length), this::oddTerms, this::smallValues
     };
 
     ImpliedPrice(ImpliedGuess given) {

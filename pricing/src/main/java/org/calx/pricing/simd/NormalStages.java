@@ -31,8 +31,8 @@ final class NormalStages {
 
     private final Stage[] five = {
         this::scores,
-        (in, out, from, to) -> VectorNormal.densities(score, density, to - from),
-        (in, out, from, to) -> VectorNormal.mills(score, ratio, below, to - from),
+        (in, out, from, to) -> VectorMath.densities(score, density, to - from),
+        (in, out, from, to) -> VectorMath.mills(score, ratio, below, to - from),
         this::quotients,
         this::prices,
         this::deltas,

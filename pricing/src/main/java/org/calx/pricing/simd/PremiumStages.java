@@ -38,9 +38,9 @@ public final class PremiumStages implements AmericanKernel.PremiumKernel {
     };
     private final ImpliedStages.VectorLoop[] loops = {
         this::scores,
-        length -> VectorNormal.densities(z, density, length),
-        length -> VectorNormal.mills(z, above, below, length),
-        length -> VectorNormal.mills(later, aboveLater, belowLater, length),
+        length -> VectorMath.densities(z, density, length),
+        length -> VectorMath.mills(z, above, below, length),
+        length -> VectorMath.mills(later, aboveLater, belowLater, length),
         this::tails,
         this::add
     };

@@ -40,9 +40,8 @@ public final class VectorKernel implements VanillaKernel {
     private int value(VanillaModel model, OptionColumns options, ValueColumns values, boolean all) {
         int outside = 0;
         int length = options.length();
-        int block = model == VanillaModel.BLACK76 ? BlackStages.BLOCK : BLOCK;
-        for (int from = 0; from < length; from += block) {
-            int to = Math.min(from + block, length);
+        for (int from = 0; from < length; from += BLOCK) {
+            int to = Math.min(from + BLOCK, length);
             outside += model == VanillaModel.BLACK76
                     ? black.value(options, values, from, to, all)
                     : normal.value(options, values, from, to, all);

@@ -89,6 +89,38 @@ final class VectorMath {
         return odd.fma(r, even);
     }
 
+    /** The standard normal density for |x| <= 37.5. */
+    private static DoubleVector density(DoubleVector x) {
+        DoubleVector square = x.mul(x);
+        DoubleVector shifted = square.fma(constant(-HALF_LOG2_E), constant(ROUNDER));
+        DoubleVector p = densitySeries(
+                square.fma(constant(-HALF_LOG2_E), constant(ROUNDER).sub(shifted)));
+        LongVector power = shifted.reinterpretAsLongs().lanewise(LSHL, 52);
+        return p.reinterpretAsLongs().add(power).reinterpretAsDoubles();
+    }
+
+    private static DoubleVector densitySeries(DoubleVector r) {
+        DoubleVector square = r.mul(r);
+        DoubleVector even = square.fma(constant(DENSITY_10), constant(DENSITY_8));
+        even = even.fma(square, constant(DENSITY_6));
+        even = even.fma(square, constant(DENSITY_4));
+        even = even.fma(square, constant(DENSITY_2));
+        even = even.fma(square, constant(DENSITY_0));
+        DoubleVector odd = square.fma(constant(DENSITY_11), constant(DENSITY_9));
+        odd = odd.fma(square, constant(DENSITY_7));
+        odd = odd.fma(square, constant(DENSITY_5));
+        odd = odd.fma(square, constant(DENSITY_3));
+        odd = odd.fma(square, constant(DENSITY_1));
+        return odd.fma(r, even);
+    }
+
+    /** The standard normal density of each score. */
+    static void densities(double[] scores, double[] densities, int length) {
+        for (int j = 0; j < length; j += SPECIES.length()) {
+            density(DoubleVector.fromArray(SPECIES, scores, j)).intoArray(densities, j);
+        }
+    }
+
     /** The value, or the bound where it is not more: two instructions, and Java's maximum takes six for NaN and zeros. */
     static DoubleVector atLeast(DoubleVector value, double bound) {
         return value.blend(bound, value.compare(LE, bound));
@@ -97,5 +129,41 @@ final class VectorMath {
     /** The value between two bounds. */
     static DoubleVector clamped(DoubleVector value, double low, double high) {
         return atLeast(value.blend(high, value.compare(GT, high)), low);
+    }
+
+    /** Numerator and denominator of Mills' ratio at each score's distance from zero. */
+    static void mills(double[] scores, double[] above, double[] below, int length) {
+        for (int j = 0; j < length; j += SPECIES.length()) {
+            DoubleVector x = DoubleVector.fromArray(SPECIES, scores, j).abs();
+            aboveMills(x).intoArray(above, j);
+            belowMills(x).intoArray(below, j);
+        }
+    }
+
+    private static DoubleVector aboveMills(DoubleVector x) {
+        DoubleVector square = x.mul(x);
+        DoubleVector even = square.fma(constant(ABOVE_8), constant(ABOVE_6));
+        even = even.fma(square, constant(ABOVE_4));
+        even = even.fma(square, constant(ABOVE_2));
+        even = even.fma(square, constant(ABOVE_0));
+        DoubleVector odd = square.fma(constant(ABOVE_9), constant(ABOVE_7));
+        odd = odd.fma(square, constant(ABOVE_5));
+        odd = odd.fma(square, constant(ABOVE_3));
+        odd = odd.fma(square, constant(ABOVE_1));
+        return odd.fma(x, even);
+    }
+
+    private static DoubleVector belowMills(DoubleVector x) {
+        DoubleVector square = x.mul(x);
+        DoubleVector even = square.fma(constant(BELOW_10), constant(BELOW_8));
+        even = even.fma(square, constant(BELOW_6));
+        even = even.fma(square, constant(BELOW_4));
+        even = even.fma(square, constant(BELOW_2));
+        even = even.fma(square, constant(BELOW_0));
+        DoubleVector odd = square.fma(constant(BELOW_9), constant(BELOW_7));
+        odd = odd.fma(square, constant(BELOW_5));
+        odd = odd.fma(square, constant(BELOW_3));
+        odd = odd.fma(square, constant(BELOW_1));
+        return odd.fma(x, even);
     }
 }
