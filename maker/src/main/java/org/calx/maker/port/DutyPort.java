@@ -65,7 +65,9 @@ public final class DutyPort extends ForwardingPort {
 
     @Override
     public int poll(long clockNs) {
-        startNs = startNs == null ? clockNs : startNs;
+        if (startNs == null) {
+            startNs = clockNs;
+        }
         nowNs = clockNs - startNs;
         int work = port.poll(clockNs);
         if (work > 0 || wasReady != port.isReady()) {
