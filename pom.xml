@@ -16,25 +16,26 @@
   </licenses>
 
   <modules>
-    <module>model</module>
-    <module>table</module>
-    <module>margin</module>
-    <module>core</module>
-    <module>api</module>
-    <module>cluster</module>
-    <module>view</module>
-    <module>index</module>
-    <module>pricing</module>
-    <module>risk</module>
-    <module>maker</module>
-    <module>gateway</module>
-    <module>operations</module>
+    <module>exchange/model</module>
+    <module>analytics/table</module>
+    <module>exchange/margin</module>
+    <module>exchange/core</module>
+    <module>exchange/api</module>
+    <module>exchange/cluster</module>
+    <module>exchange/view</module>
+    <module>services/service</module>
+    <module>analytics/index</module>
+    <module>analytics/pricing</module>
+    <module>analytics/risk</module>
+    <module>trading/maker</module>
+    <module>exchange/gateway</module>
+    <module>services/operations</module>
     <module>lab</module>
     <module>app</module>
-    <module>acceptance</module>
-    <module>bench</module>
-    <module>bench/peer-exchange-core</module>
-    <module>bench/peer-strata</module>
+    <module>testing/acceptance</module>
+    <module>testing/bench</module>
+    <module>testing/bench/peer-exchange-core</module>
+    <module>testing/bench/peer-strata</module>
   </modules>
 
   <properties>
@@ -84,6 +85,7 @@
       <dependency><groupId>org.calx</groupId><artifactId>api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>cluster</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>view</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.calx</groupId><artifactId>service</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>index</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>pricing</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>risk</artifactId><version>${project.version}</version></dependency>
@@ -162,7 +164,7 @@
           <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.0.0</version>
           <configuration>
             <java>
-              <includes><include>src/*/java/**/*.java</include><include>catalogue/**/*.java</include></includes>
+              <includes><include>src/*/java/**/*.java</include><include>exchange/catalogue/**/*.java</include></includes>
               <palantirJavaFormat><version>2.80.0</version></palantirJavaFormat>
               <removeUnusedImports/>
             </java>

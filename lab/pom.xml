@@ -31,8 +31,8 @@
                 <argument>-d</argument>
                 <argument>${project.build.directory}/generator</argument>
                 <argument>-sourcepath</argument>
-                <argument>${project.basedir}/../catalogue</argument>
-                <argument>${project.basedir}/../catalogue/generator/Generate.java</argument>
+                <argument>${project.basedir}/../exchange/catalogue</argument>
+                <argument>${project.basedir}/../exchange/catalogue/generator/Generate.java</argument>
               </arguments>
             </configuration>
           </execution>
@@ -47,7 +47,7 @@
                 <argument>${project.build.directory}/generator</argument>
                 <argument>generator.Generate</argument>
                 <argument>lab</argument>
-                <argument>${project.basedir}/../catalogue/calx.xml</argument>
+                <argument>${project.basedir}/../exchange/catalogue/calx.xml</argument>
                 <argument>${project.build.directory}/generated-sources/catalogue</argument>
               </arguments>
               <sourceRoot>${project.build.directory}/generated-sources/catalogue</sourceRoot>

@@ -24,7 +24,7 @@ is_newer() {
 }
 
 sources() {
-  echo pom.xml catalogue
+  echo pom.xml exchange/catalogue
   for module in $modules; do echo "$module/pom.xml" "$module/src/main"; done
 }
 
@@ -70,16 +70,17 @@ build_exchange() {
 }
 
 build_bench() {
-  is_newer "$state/bench.stamp" $(sources) bench/pom.xml bench/src bench/peer-exchange-core/src bench/peer-strata/src || [ ! -d "$root/bench/target/classes" ] || return 0
+  is_newer "$state/bench.stamp" $(sources) testing/bench/pom.xml testing/bench/src testing/bench/peer-exchange-core/src \
+    testing/bench/peer-strata/src || [ ! -d "$root/testing/bench/target/classes" ] || return 0
   say "building the benchmarks"
   touch "$state/bench.begun"
-  package bench,bench/peer-exchange-core,bench/peer-strata
+  package testing/bench,testing/bench/peer-exchange-core,testing/bench/peer-strata
   mv "$state/bench.begun" "$state/bench.stamp"
 }
 
 # The C++ peer of `bench pricing`, where its compiler and its library are; the bench says how to get them.
 build_quantlib_peer() {
-  peer=bench/peer-quantlib
+  peer=testing/bench/peer-quantlib
   is_newer "$root/$peer/target/quantlib_peer" $peer/quantlib_peer.cpp || return 0
   echo '#include <ql/version.hpp>' | g++ -E -x c++ - >/dev/null 2>&1 || return 0
   say "building the peer QuantLib"
@@ -89,10 +90,10 @@ build_quantlib_peer() {
 }
 
 build_simulator() {
-  is_newer "$state/simulator.stamp" $(sources) acceptance/pom.xml acceptance/src/main || [ ! -d "$root/acceptance/target/classes" ] || return 0
+  is_newer "$state/simulator.stamp" $(sources) testing/acceptance/pom.xml testing/acceptance/src/main || [ ! -d "$root/testing/acceptance/target/classes" ] || return 0
   say "building the simulator"
   touch "$state/simulator.begun"
-  package acceptance
+  package testing/acceptance
   mv "$state/simulator.begun" "$state/simulator.stamp"
 }
 

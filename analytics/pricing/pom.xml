@@ -1,0 +1,26 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>org.calx</groupId><artifactId>calx</artifactId><version>0.1.0-SNAPSHOT</version><relativePath>../../pom.xml</relativePath></parent>
+  <artifactId>pricing</artifactId>
+  <name>Calx pricing</name>
+  <description>Option values and Greeks, volatility surfaces, futures curves: pure numerics.</description>
+  <properties>
+    <!-- Tests of the vector kernel need the incubating module; what is built runs without it. -->
+    <surefire.argLine>${jvm.exports} -Xmx1g --add-modules jdk.incubator.vector</surefire.argLine>
+  </properties>
+  <dependencies>
+    <dependency><groupId>org.calx</groupId><artifactId>model</artifactId></dependency>
+  </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <compilerArgs combine.children="append"><arg>--add-modules</arg><arg>jdk.incubator.vector</arg></compilerArgs>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>

@@ -1,0 +1,2 @@
+/** The runtime of every long-running process beside the exchange. */
+package org.calx.service;

@@ -1,0 +1,92 @@
+package org.calx.acceptance.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Function;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.calx.app.Main;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine.Command;
+
+/** {@code packaging/commands.txt} is what the launcher starts and what its help prints; program and manual agree with it. */
+class CommandListTest {
+    private static final String CHECKOUT = "In a checkout:";
+    private static final Pattern ENTRY = Pattern.compile("(?m)^  ([a-z-]+) +\\S");
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| `\\./calx ([a-z-]+).*\\|$");
+    private static final Pattern MORE_IN_ROW = Pattern.compile("`\\./calx ([a-z-]+)");
+    private static final Map<String, String> QUICK_START =
+            Map.of("CALX_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+
+    @Test
+    void launcherStartsEach() throws Exception {
+        Launcher.assumePackaged();
+        List<Callable<String>> starts = names(list()).stream()
+                .filter(CommandListTest::isBuilt)
+                .map(name -> (Callable<String>) () -> askForHelp(name))
+                .toList();
+        assertThat(starts).hasSizeGreaterThan(30);
+        List<String> answers = new ArrayList<>();
+        try (ExecutorService threads =
+                Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
+            for (Future<String> answer : threads.invokeAll(starts)) {
+                answers.add(answer.get());
+            }
+        }
+        assertThat(answers).allMatch(answer -> answer.matches("[a-z-]+ 0 Usage: .*"));
+    }
+
+    @Test
+    void namesWhatTheProgramKnows() throws IOException {
+        List<String> known = Main.COMMANDS.stream()
+                .map(command -> command.getAnnotation(Command.class).name())
+                .toList();
+        assertThat(names(list().split(CHECKOUT)[0])).containsExactlyInAnyOrderElementsOf(known);
+    }
+
+    @Test
+    void manualHasARowForEach() throws IOException {
+        String manual = Files.readString(Launcher.root().resolve("docs/spec/cli.md"));
+        List<String> described = ROW.matcher(manual)
+                .results()
+                .map(MatchResult::group)
+                .flatMap(row -> MORE_IN_ROW.matcher(row).results().map(found -> found.group(1)))
+                .filter(name -> !name.startsWith("--"))
+                .distinct()
+                .toList();
+        assertThat(described).containsExactlyInAnyOrderElementsOf(names(list()));
+    }
+
+    /** Benchmarks are built after these tests where everything is built anew. */
+    private static boolean isBuilt(String name) {
+        return !"bench".equals(name) || Files.isDirectory(Launcher.root().resolve("testing/bench/target/classes"));
+    }
+
+    private static String askForHelp(String name) {
+        try (Running help = Launcher.start(QUICK_START, name, "--help")) {
+            int exitCode = help.exitCode();
+            return name + " " + exitCode + " "
+                    + help.output().stream().findFirst().orElseGet(() -> String.join(" ", help.errors()));
+        }
+    }
+
+    private static String list() throws IOException {
+        Path file = Launcher.root().resolve("packaging/commands.txt");
+        return Files.readString(file);
+    }
+
+    private static List<String> names(String list) {
+        Function<MatchResult, String> name = entry -> entry.group(1);
+        return ENTRY.matcher(list).results().map(name).toList();
+    }
+}

@@ -1,0 +1,97 @@
+package org.calx.bench;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.calx.bench.maker.MadeUpDay;
+import org.calx.lab.fills.FillReplay;
+import org.calx.lab.fills.FillReport;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code bench maker-replay}: what {@code calx maker replay --fills} does with a day, and hftbacktest with the same file. */
+@Command(
+        name = "maker-replay",
+        mixinStandardHelpOptions = true,
+        description = "Time to trade a recorded day again with queue position and latencies, beside hftbacktest.")
+final class MakerReplayBench implements Callable<Integer> {
+    private static final long LEAST_ROWS = 10_000;
+
+    /** The peer's exit code where its libraries are missing. */
+    private static final int NOT_INSTALLED = 5;
+
+    @Option(
+            names = "--rows",
+            description = "Of others' orders in a made-up day, 53 bytes each on disk (default ${DEFAULT-VALUE}).")
+    private long rows = 100_000_000;
+
+    @Option(names = "--seed", description = "Of that day (default ${DEFAULT-VALUE}).")
+    private long seed = 1;
+
+    @Option(
+            names = "--file",
+            description = "A recording with flow; if there is none, the made-up day is written here and kept.")
+    private Path file;
+
+    @Option(
+            names = "--python",
+            paramLabel = "PROGRAM",
+            description = "One that has hftbacktest (default ${DEFAULT-VALUE}).")
+    private String python = "python3";
+
+    @Option(names = "--no-peer", description = "Leave hftbacktest out.")
+    private boolean alone;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (rows < LEAST_ROWS) {
+            throw new IllegalArgumentException("--rows must be " + LEAST_ROWS + " or more");
+        }
+        if (file != null) {
+            return run(file);
+        }
+        Path folder = Files.createTempDirectory("calx-day");
+        Path day = folder.resolve("day.txt");
+        // Also where the run is interrupted: the file has gigabytes.
+        folder.toFile().deleteOnExit();
+        day.toFile().deleteOnExit();
+        return run(day);
+    }
+
+    private int run(Path day) throws IOException, InterruptedException {
+        if (!Files.exists(day)) {
+            MadeUpDay.write(day, rows, seed);
+        }
+        Conditions conditions = Conditions.now();
+        long startNs = System.nanoTime();
+        FillReport report = FillReplay.of(day, Map.of(), 0);
+        double seconds = (System.nanoTime() - startNs) / 1e9;
+        System.out.println(new JsonLine()
+                .put("bench", "maker-replay")
+                .put("replay", "ours")
+                .put("rows", report.flowRows())
+                .put("bytes", Files.size(day))
+                .put("seconds", Math.round(10 * seconds) / 10.0)
+                .put("ownOrders", report.orders())
+                .put("tradedLots", report.total().replayedLots())
+                .put("conditions", conditions.json()));
+        return alone ? 0 : peer(day);
+    }
+
+    private int peer(Path day) throws IOException, InterruptedException {
+        Path home = Path.of(System.getProperty("calx.root", "."), "testing", "bench", "peer-hftbacktest");
+        Process peer = new ProcessBuilder(python, home.resolve("replay.py").toString(), day.toString())
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        System.out.print(new String(peer.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+        if (peer.waitFor() == NOT_INSTALLED) {
+            System.err.println("bench: without hftbacktest; " + python + " -m pip install -r "
+                    + home.resolve("requirements.txt") + " brings it");
+            return 0;
+        }
+        return peer.exitValue() == 0 ? 0 : 1;
+    }
+}
