@@ -31,7 +31,10 @@ public enum ProtocolVersion {
     SPREADS_AND_PROTECTIONS,
 
     /** Clearing members stand for accounts; options are exercised, positions closed out, GPU-hours delivered. */
-    MEMBERS_AND_DELIVERY;
+    MEMBERS_AND_DELIVERY,
+
+    /** Orders, busts, liquidation and expiry follow one set of rules on every path. */
+    OPEN_VENUE;
 
     private static final ProtocolVersion[] VALUES = values();
 
