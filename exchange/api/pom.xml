@@ -11,6 +11,7 @@
     <dependency><groupId>org.calx</groupId><artifactId>model</artifactId></dependency>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
     <dependency><groupId>io.aeron</groupId><artifactId>aeron-client</artifactId></dependency>
+    <dependency><groupId>io.aeron</groupId><artifactId>aeron-driver</artifactId></dependency>
     <dependency><groupId>io.aeron</groupId><artifactId>aeron-archive</artifactId></dependency>
     <dependency><groupId>io.aeron</groupId><artifactId>aeron-cluster</artifactId></dependency>
   </dependencies>

@@ -10,5 +10,6 @@
     <dependency><groupId>org.calx</groupId><artifactId>model</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>api</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>view</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>service</artifactId></dependency>
   </dependencies>
 </project>

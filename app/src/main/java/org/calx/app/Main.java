@@ -135,8 +135,8 @@ public final class Main implements Runnable {
         }
         Exception told =
                 switch (problem) {
-                    case LabException tried -> UserError.of(tried);
-                    case OperatorError ordered -> UserError.of(ordered);
+                    case LabException tried -> userError(tried);
+                    case OperatorError ordered -> userError(ordered);
                     default -> problem;
                 };
         if (told instanceof UserError error) {
@@ -145,6 +145,29 @@ public final class Main implements Runnable {
         }
         System.err.println("calx: failed: " + oneLine(problem.toString()) + (debug ? "" : "; --debug tells more"));
         return ExitCode.FAILED;
+    }
+
+    /** What became of something that was tried out, with the exit code that goes with it. */
+    private static UserError userError(LabException problem) {
+        int code =
+                switch (problem.kind()) {
+                    case FAILED -> ExitCode.FAILED;
+                    case NOT_FOUND -> ExitCode.NOT_FOUND;
+                    case CONFLICT -> ExitCode.CONFLICT;
+                    case WRONG_FILE -> ExitCode.USAGE;
+                };
+        return new UserError(code, problem.getMessage(), problem);
+    }
+
+    /** Why an operator's order was not carried out, with the exit code that goes with it. */
+    private static UserError userError(OperatorError problem) {
+        int code =
+                switch (problem.kind()) {
+                    case FAILED -> ExitCode.FAILED;
+                    case UNKNOWN -> ExitCode.NOT_FOUND;
+                    case INCOMPLETE -> ExitCode.USAGE;
+                };
+        return new UserError(code, problem.getMessage(), problem);
     }
 
     private static String oneLine(String text) {

@@ -127,7 +127,7 @@ public final class ClusterNode implements AutoCloseable {
         return new AeronEndpoint(
                 directory,
                 "aeron:udp",
-                Members.ingressEndpoints(config.members()),
+                ClientDriver.ingressEndpoints(config.members()),
                 "aeron:udp?endpoint=" + host + ":0",
                 List.of());
     }

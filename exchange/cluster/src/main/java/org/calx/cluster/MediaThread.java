@@ -18,8 +18,7 @@ import org.calx.api.client.SteadyClock;
 
 /** Media driver and archive, both on one thread: started, run and closed on it. */
 final class MediaThread implements AutoCloseable {
-    /** A process that stood still for less than this (a paused machine, a closed lid) goes on as if nothing had been. */
-    static final Duration PAUSE = Duration.ofMinutes(2);
+    static final Duration PAUSE = ClientDriver.PAUSE;
 
     private static final int IPC_TERM_LENGTH = 4 * 1024 * 1024;
     private static final long TIMER_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);

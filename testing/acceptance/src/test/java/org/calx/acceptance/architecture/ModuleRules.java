@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Which module may use which.
@@ -26,12 +28,15 @@ final class ModuleRules {
             entry("api", List.of("model")),
             entry("cluster", List.of("model", "margin", "core", "api")),
             entry("view", List.of("model", "margin", "api")),
-            entry("gateway", List.of("model", "margin", "api", "view")),
-            entry("index", List.of("model", "table", "api", "view")),
+            entry("service", List.of("model", "api", "view")),
+            entry("gateway", List.of("model", "margin", "api", "view", "service")),
+            entry("index", List.of("model", "table", "api", "view", "service")),
             entry("pricing", List.of("model")),
-            entry("risk", List.of("model", "margin", "pricing", "api", "view")),
-            entry("maker", List.of("model", "pricing", "api", "view")),
-            entry("operations", List.of("model", "api", "view"))));
+            entry("risk", List.of("model", "margin", "pricing", "api", "view", "service")),
+            entry("maker", List.of("model", "pricing", "api", "view", "service")),
+            entry("operations", List.of("model", "api", "view", "service"))));
+
+    private static final Pattern BUILT_IN = Pattern.compile("/(\\w+)/target/classes/|/(\\w+)-\\d[^/]*\\.jar!");
 
     private final String root;
 
@@ -66,17 +71,24 @@ final class ModuleRules {
     }
 
     private Rule onlyUses(String module, List<String> uses) {
-        List<String> allowed =
-                new ArrayList<>(uses.stream().map(name -> root + "." + name).toList());
-        allowed.add(root + "." + module);
         return of(classes()
-                .that()
-                .resideInAPackage(root + "." + module + "..")
+                .that(describe("live in " + module, found -> moduleOf(found).equals(module)))
                 .should()
                 .onlyDependOnClassesThat(describe(
                         "are permitted",
-                        used -> !within(used, root) || allowed.stream().anyMatch(a -> within(used, a))))
+                        used -> !within(used, root) || moduleOf(used).equals(module) || uses.contains(moduleOf(used))))
                 .as(module + " uses " + (uses.isEmpty() ? "no other module" : uses + " alone")));
+    }
+
+    /** A released class keeps its package when it moves, so its build output names its module; a fixture's package does. */
+    private String moduleOf(JavaClass found) {
+        JavaClass type = found.getBaseComponentType();
+        Matcher built = BUILT_IN.matcher(
+                type.getSource().map(source -> source.getUri().toString()).orElse(""));
+        if (built.find()) {
+            return built.group(1) != null ? built.group(1) : built.group(2);
+        }
+        return type.getName().replaceFirst(Pattern.quote(root + ".") + "(\\w+).*", "$1");
     }
 
     private Rule libraries(String module, String... packages) {

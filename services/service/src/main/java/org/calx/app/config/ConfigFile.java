@@ -27,7 +27,7 @@ import org.calx.cluster.MemberAddress;
  * A process's configuration file. Relative paths in it are relative to its folder. It is read whole and checked before
  * anything starts; each mistake is a {@link UserError} that says file, line, key and what is allowed.
  */
-final class ConfigFile {
+public final class ConfigFile {
     private static final int MAX_PORT = 65_535;
 
     private final Path file;
@@ -43,14 +43,14 @@ final class ConfigFile {
      *
      * @param keys all keys that it may have
      */
-    static ConfigFile read(Path file, Set<String> keys) {
+    public static ConfigFile read(Path file, Set<String> keys) {
         ConfigFile read = readWithAnyKeys(file);
         read.refuseUnknown(read.config.root().keySet(), "", keys);
         return read;
     }
 
     /** Reads a file whose keys are names that its writer gives. */
-    static ConfigFile readWithAnyKeys(Path file) {
+    public static ConfigFile readWithAnyKeys(Path file) {
         if (!Files.isRegularFile(file)) {
             throw new UserError(ExitCode.NOT_FOUND, "--config: there is no file " + file);
         }
@@ -66,7 +66,7 @@ final class ConfigFile {
     }
 
     /** Refuses keys of the object at this place but those given. */
-    void refuseUnknown(String place, Set<String> keys) {
+    public void refuseUnknown(String place, Set<String> keys) {
         refuseUnknown(names(place), place + ".", keys);
     }
 
@@ -81,7 +81,7 @@ final class ConfigFile {
     }
 
     /** The keys of the object at this place, of the whole file for an empty one. */
-    Set<String> names(String place) {
+    public Set<String> names(String place) {
         return place.isEmpty()
                 ? config.root().keySet()
                 : required(place, "keys with values in braces", () -> config.getObject(place)
@@ -89,12 +89,12 @@ final class ConfigFile {
     }
 
     /** Whether there is a list. */
-    boolean isList(String key) {
+    public boolean isList(String key) {
         return config.getValue(key).valueType() == ConfigValueType.LIST;
     }
 
     /** A failure that names the key. */
-    UserError wrong(String key, String what) {
+    public UserError wrong(String key, String what) {
         String place = file.toString();
         if (config.hasPath(key)) {
             ConfigOrigin origin = config.getValue(key).origin();
@@ -104,37 +104,43 @@ final class ConfigFile {
         return new UserError(ExitCode.USAGE, place + ": " + key.replace("\"", "") + " " + what);
     }
 
-    boolean has(String key) {
+    /** Whether the key is set. */
+    public boolean has(String key) {
         return config.hasPath(key);
     }
 
-    String text(String key) {
+    /** A required text. */
+    public String text(String key) {
         return required(key, "a text", () -> config.getString(key));
     }
 
-    String text(String key, String otherwise) {
+    /** A text, or the default if the key is not set. */
+    public String text(String key, String otherwise) {
         return has(key) ? text(key) : otherwise;
     }
 
-    List<String> texts(String key) {
+    /** A list of texts; empty if the key is not set. */
+    public List<String> texts(String key) {
         return has(key) ? required(key, "a list of texts", () -> config.getStringList(key)) : List.of();
     }
 
-    Path path(String key) {
+    /** A required path, relative to this file. */
+    public Path path(String key) {
         return beside(text(key));
     }
 
     /** A path as this file would have it. */
-    Path beside(String path) {
+    public Path beside(String path) {
         return file.toAbsolutePath().getParent().resolve(path).normalize();
     }
 
-    Optional<Path> optionalPath(String key) {
+    /** A path relative to this file, if the key is set. */
+    public Optional<Path> optionalPath(String key) {
         return has(key) ? Optional.of(path(key)) : Optional.empty();
     }
 
     /** A whole number. */
-    int whole(String key, int least, int most) {
+    public int whole(String key, int least, int most) {
         String allowed = "a whole number from " + least + " to " + most;
         int value = required(key, allowed, () -> Math.toIntExact(config.getLong(key)));
         if (value < least || value > most) {
@@ -143,12 +149,13 @@ final class ConfigFile {
         return value;
     }
 
-    int whole(String key, int least, int most, int otherwise) {
+    /** A whole number, or the default if the key is not set. */
+    public int whole(String key, int least, int most, int otherwise) {
         return has(key) ? whole(key, least, most) : otherwise;
     }
 
     /** A number, which may have decimals. */
-    double number(String key, double least, double most, double otherwise) {
+    public double number(String key, double least, double most, double otherwise) {
         if (!has(key)) {
             return otherwise;
         }
@@ -160,17 +167,17 @@ final class ConfigFile {
     }
 
     /** Yes or no. */
-    boolean yes(String key, boolean otherwise) {
+    public boolean yes(String key, boolean otherwise) {
         return has(key) ? required(key, "true or false", () -> config.getBoolean(key)) : otherwise;
     }
 
     /** A size in bytes, such as {@code 8m}. */
-    long bytes(String key, long otherwise) {
+    public long bytes(String key, long otherwise) {
         return has(key) ? required(key, "a size such as 8m", () -> config.getBytes(key)) : otherwise;
     }
 
     /** A duration, such as {@code 1s}. */
-    Duration duration(String key, Duration least, Duration most, Duration otherwise) {
+    public Duration duration(String key, Duration least, Duration most, Duration otherwise) {
         if (!has(key)) {
             return otherwise;
         }
@@ -183,7 +190,7 @@ final class ConfigFile {
     }
 
     /** One of an enum's values, in small letters. */
-    <E extends Enum<E>> E oneOf(String key, Class<E> type, E otherwise) {
+    public <E extends Enum<E>> E oneOf(String key, Class<E> type, E otherwise) {
         if (!has(key)) {
             return otherwise;
         }
@@ -200,7 +207,7 @@ final class ConfigFile {
     }
 
     /** Rows of numbers by name; none if the key is not there. */
-    Map<String, List<List<Double>>> tables(String key) {
+    public Map<String, List<List<Double>>> tables(String key) {
         if (!has(key)) {
             return Map.of();
         }
@@ -232,17 +239,17 @@ final class ConfigFile {
     }
 
     /** A {@code host:port}. */
-    HostPort address(String key) {
+    public HostPort address(String key) {
         return address(key, text(key), 0);
     }
 
     /** A list of {@code host:port}; empty if the key is not there. */
-    List<HostPort> addresses(String key) {
+    public List<HostPort> addresses(String key) {
         return texts(key).stream().map(text -> address(key, text, 1)).toList();
     }
 
     /** A list of origins, each as a browser writes it, since it is compared letter by letter; empty if the key is not there. */
-    List<String> origins(String key) {
+    public List<String> origins(String key) {
         List<String> origins = texts(key);
         for (String origin : origins) {
             if (!origin.matches("https?://[a-z0-9.-]+(:[1-9]\\d{0,4})?") || origin.matches("http:.*:80|https:.*:443")) {
@@ -256,7 +263,7 @@ final class ConfigFile {
     }
 
     /** The cluster's members in their order, each {@code host:port}, the first of its five ports. */
-    List<MemberAddress> members() {
+    public List<MemberAddress> members() {
         List<String> texts = texts("members");
         if (texts.size() != 1 && texts.size() != 3 && texts.size() != 5) {
             throw wrong("members", "must be a list of 1, 3 or 5 members, each host:port");

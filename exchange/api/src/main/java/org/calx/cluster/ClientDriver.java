@@ -15,6 +15,9 @@ import org.calx.api.client.SteadyClock;
 
 /** The media driver of a program that talks to the cluster and is not a member of it, such as a gateway. */
 public final class ClientDriver implements AutoCloseable {
+    /** A process that stood still for less than this (a paused machine, a closed lid) goes on as if nothing had been. */
+    static final Duration PAUSE = Duration.ofMinutes(2);
+
     private static final String PREFIX = "calx-client-";
     private static final int TERM_LENGTH = 1024 * 1024;
     private static final Duration SILENCE = Duration.ofSeconds(2);
@@ -37,8 +40,8 @@ public final class ClientDriver implements AutoCloseable {
                 .ipcTermBufferLength(TERM_LENGTH)
                 .publicationTermBufferLength(TERM_LENGTH)
                 .imageLivenessTimeoutNs(SILENCE.toNanos())
-                .clientLivenessTimeoutNs(MediaThread.PAUSE.toNanos())
-                .publicationUnblockTimeoutNs(MediaThread.PAUSE.plusSeconds(1).toNanos())
+                .clientLivenessTimeoutNs(PAUSE.toNanos())
+                .publicationUnblockTimeoutNs(PAUSE.plusSeconds(1).toNanos())
                 .errorHandler(error -> System.getLogger("org.calx.cluster")
                         .log(System.Logger.Level.DEBUG, "media driver of a client", error))));
     }
@@ -53,7 +56,7 @@ public final class ClientDriver implements AutoCloseable {
         return new AeronEndpoint(
                 driver.aeronDirectoryName(),
                 "aeron:udp",
-                Members.ingressEndpoints(members),
+                ingressEndpoints(members),
                 "aeron:udp?endpoint=" + host + ":0",
                 members.stream().map(MemberAddress::archive).toList());
     }
@@ -61,6 +64,18 @@ public final class ClientDriver implements AutoCloseable {
     @Override
     public void close() {
         driver.close();
+    }
+
+    /** The members' ingress in the words of Aeron Cluster. */
+    static String ingressEndpoints(List<MemberAddress> members) {
+        StringBuilder text = new StringBuilder();
+        for (int id = 0; id < members.size(); id++) {
+            text.append(id == 0 ? "" : ",")
+                    .append(id)
+                    .append('=')
+                    .append(members.get(id).ingress());
+        }
+        return text.toString();
     }
 
     private static Path directory() {
