@@ -900,7 +900,7 @@
     <sbe:message name="ActivateParameters" id="53" sinceVersion="4" description="Activates the staged set of a version and digest from its date on; takes two operators." calx:operator="true">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="version" id="2" type="int64"/>
-        <field name="digest" id="3" type="Digest" description="Of the whole set, see docs/spec/margin.md."/>
+        <field name="digest" id="3" type="Digest" description="Of the whole set, see docs/rulebook/margin.md."/>
     </sbe:message>
     <sbe:message name="CancelParameters" id="54" sinceVersion="4" description="Withdraws a set that is staged or waits for its date." calx:operator="true">
         <field name="envelope" id="1" type="commandEnvelope"/>

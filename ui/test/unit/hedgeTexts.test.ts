@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { hedge as en } from '../../src/i18n/hedge/en';
 import { hedge as zh } from '../../src/i18n/hedge/zh';
 
-/** What traders say, and GLOSSARY.md has to explain. */
+/** What traders say, and docs/concepts/glossary.md has to explain. */
 const JARGON =
   /\b(lot|margin|mark|tick|fixing|index|basis|settle\w*|expir\w*|equity|variation|instrument|contract month|position|premium|spread|long|short|future|swap|collateral|liquidat\w*)s?\b/gi;
 const CHINESE_JARGON =

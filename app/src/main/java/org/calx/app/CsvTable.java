@@ -17,7 +17,7 @@ import org.calx.table.TableFault;
 import org.calx.table.TableRows;
 
 /**
- * A text table in memory, read as {@link TableRows} says ({@code docs/spec/files.md}). What breaks it is a {@link UserError} with file
+ * A text table in memory, read as {@link TableRows} says ({@code docs/reference/input-files.md}). What breaks it is a {@link UserError} with file
  * and line; what is left out is told on standard error.
  */
 public final class CsvTable {

@@ -25,7 +25,7 @@ import org.calx.table.TextFile;
 import org.calx.table.TimeForm;
 
 /**
- * Reads price files ({@code docs/spec/prices.md}): a header line, then one offer or one power hour per line. The first line
+ * Reads price files ({@code docs/quant/price-files.md}): a header line, then one offer or one power hour per line. The first line
  * that breaks the format refuses the whole file with {@link PriceFileException}.
  */
 public final class PriceTableReader {

@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * The rows of a text table, read forwards once, in memory that does not grow with the file. The separator, the decimal sign and the
- * header are found in its first lines ({@code docs/spec/files.md}).
+ * header are found in its first lines ({@code docs/reference/input-files.md}).
  */
 public final class TableRows implements AutoCloseable {
     private static final int FIRST_CHARACTERS = 1 << 16;

@@ -1,5 +1,5 @@
 /**
- * Reads the text files of users as people and spreadsheets save them ({@code docs/spec/files.md}).
+ * Reads the text files of users as people and spreadsheets save them ({@code docs/reference/input-files.md}).
  *
  * <p>{@link org.calx.table.TextFile} turns bytes into text, {@link org.calx.table.TableRows} text into rows,
  * {@link org.calx.table.Row} cells into text, numbers, truth and times. Invariants: nothing is guessed among several readings,

@@ -33,7 +33,7 @@ import org.calx.operations.calendar.TradingHours;
 import org.calx.operations.calendar.VenueCalendar;
 import org.calx.table.TimeForm;
 
-/** The calendar that an operator writes, a market a key; {@code docs/spec/operations.md} describes it. */
+/** The calendar that an operator writes, a market a key; {@code docs/operating/daily-run.md} describes it. */
 public final class CalendarFile {
     private static final Set<String> MARKET_KEYS = Set.of(
             "time-zone",

@@ -12,7 +12,7 @@ import org.calx.app.UserError;
 import org.calx.app.risk.FundSizing;
 
 /**
- * What an operator writes of a day's end; {@code docs/spec/day-end.md} describes it.
+ * What an operator writes of a day's end; {@code docs/operating/end-of-day.md} describes it.
  *
  * @param market the code of the market whose settlement it follows
  * @param collateral the table of prices

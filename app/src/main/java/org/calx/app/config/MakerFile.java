@@ -19,7 +19,7 @@ import org.calx.maker.port.PortDoor;
 import org.calx.model.QuoteGroupLimits;
 
 /**
- * What a market maker is started with; {@code docs/spec/maker.md} describes the file.
+ * What a market maker is started with; {@code docs/trading/maker.md} describes the file.
  *
  * @param members the cluster's members
  * @param host this machine's name or address, as the members reach it

@@ -1,2 +1,2 @@
-/** What people who run the venue do, straight to the log as signed senders of their own: {@code docs/spec/operations.md}. */
+/** What people who run the venue do, straight to the log as signed senders of their own: {@code docs/operating/daily-run.md}. */
 package org.calx.app.operate;

@@ -13,7 +13,7 @@ final class RecoveryCheck {
     private static final System.Logger LOGGER = System.getLogger("org.calx.cluster");
     private static final String REMEDY =
             "; if there are other members, move this folder away and start with an empty one or"
-                    + " a copy of another member's, else restore a copy (docs/guide/operate.md, Damaged files)";
+                    + " a copy of another member's, else restore a copy (docs/operating/runbook.md, Damaged files)";
 
     private final AeronArchive archive;
     private final File clusterFolder;

@@ -15,7 +15,7 @@ class QuoteCapTest {
 
     private final Random random = new Random(Long.getLong("calx.seed", 20));
 
-    /** The example of {@code docs/spec/margin.md}, in whole units: 200 series with 5 lots on each side, a limit of 50 lots. */
+    /** The example of {@code docs/rulebook/margin.md}, in whole units: 200 series with 5 lots on each side, a limit of 50 lots. */
     @Test
     void twoHundredSeriesNeedMarginForTheLimit() {
         long[] losses = ScenarioArray.ofFuture(219);

@@ -3,7 +3,7 @@ package org.calx.model;
 /**
  * The one price at which the orders of a call trade: the limit with the most volume, then with the least surplus; of several the highest if buyers
  * are left at all of them, the lowest if sellers are, else the one next to the reference price, the higher of two as near ({@code
- * docs/spec/auctions.md}).
+ * docs/rulebook/auctions.md}).
  *
  * @param priceTicks the price; means nothing without volume
  * @param volumeLots what trades there

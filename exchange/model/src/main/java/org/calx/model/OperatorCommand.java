@@ -2,7 +2,7 @@ package org.calx.model;
 
 /**
  * What an operator can order, as values: the exchange carries one out, or holds it until a second person has ordered the
- * same. {@code docs/spec/operators.md} says who may order what.
+ * same. {@code docs/operating/privileges.md} says who may order what.
  */
 public sealed interface OperatorCommand {
 

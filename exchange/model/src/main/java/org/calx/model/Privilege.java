@@ -3,7 +3,7 @@ package org.calx.model;
 import java.util.List;
 
 /**
- * What only some senders may do, who they are, and how many people it takes. {@code docs/spec/operators.md} is this table
+ * What only some senders may do, who they are, and how many people it takes. {@code docs/operating/privileges.md} is this table
  * in words, and a test holds the two together.
  */
 public enum Privilege {

@@ -2,7 +2,7 @@ package org.calx.model;
 
 import java.util.List;
 
-/** Which refusal is given to a command that fails several checks: the one that stands first here, and in {@code docs/spec/rejects.md}. */
+/** Which refusal is given to a command that fails several checks: the one that stands first here, and in {@code docs/reference/rejects.md}. */
 public final class RejectPrecedence {
     private static final List<RejectReason> ORDER = List.of(
             RejectReason.VENUE_NOT_OPEN,

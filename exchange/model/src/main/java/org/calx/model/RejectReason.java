@@ -3,7 +3,7 @@ package org.calx.model;
 /**
  * Why a command was refused: one constant per cause, never collapsed.
  *
- * <p>A command that fails several checks gets the first in the order of {@code docs/spec/rejects.md}; a test holds the two
+ * <p>A command that fails several checks gets the first in the order of {@code docs/reference/rejects.md}; a test holds the two
  * together. Constants are declared in the order of their codes on the wire: new ones are appended.
  */
 public enum RejectReason {

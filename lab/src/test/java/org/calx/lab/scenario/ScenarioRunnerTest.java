@@ -141,7 +141,7 @@ class ScenarioRunnerTest {
     /** The blocks of the manual's page, one after the other. */
     private static String examples() throws IOException {
         return Pattern.compile("(?s)```\n(.*?)```")
-                .matcher(Files.readString(Path.of("../docs/spec/scenario.md")))
+                .matcher(Files.readString(Path.of("../docs/internals/scenarios.md")))
                 .results()
                 .map(block -> block.group(1))
                 .collect(Collectors.joining());

@@ -4,7 +4,7 @@ import java.util.function.IntToDoubleFunction;
 import org.calx.model.QuoteGroupLimits;
 
 /**
- * The venue's protection of quotes, counted at home fill by fill and by the rules of a quote group (docs/spec/quotes.md): a window begins with a
+ * The venue's protection of quotes, counted at home fill by fill and by the rules of a quote group (docs/rulebook/quotes.md): a window begins with a
  * fill, and the fill that reaches a limit freezes the quotes. Where the venue protects them too its word counts as well; where it does not, this is
  * all that does. A port tells it the time and the fills. One thread at a time.
  */

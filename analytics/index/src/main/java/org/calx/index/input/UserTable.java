@@ -10,7 +10,7 @@ import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** The rows of a user's file, text in any form that {@code docs/spec/files.md} names or Parquet, read forwards once. */
+/** The rows of a user's file, text in any form that {@code docs/reference/input-files.md} names or Parquet, read forwards once. */
 public final class UserTable {
     private static final Set<String> ABSENT = Set.of("", "-", "n/e", "n/a", "na", "nan", "null");
     private static final int LONGEST_ABSENT = 4;

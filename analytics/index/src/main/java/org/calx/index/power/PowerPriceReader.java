@@ -22,7 +22,7 @@ import org.calx.table.TimeForm;
 
 /**
  * Reads files of electricity prices as SMARD, ENTSO-E, Nord Pool and Energy-Charts write them, and tables with a column of times and one of
- * prices ({@code docs/spec/cli.md}, index power). Rows may stand in any order.
+ * prices ({@code docs/reference/cli.md}, index power). Rows may stand in any order.
  *
  * <p>A zone that a file holds for several countries, or from several auctions, is read for the first.
  */

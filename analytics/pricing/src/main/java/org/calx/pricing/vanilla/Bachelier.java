@@ -16,7 +16,7 @@ public final class Bachelier {
      * @param expiryYears time to expiry, not negative
      * @param volatility in units of the price per square root of a year, not negative
      * @param rate continuous
-     * @throws IllegalArgumentException when the inputs are outside the domain ({@code docs/spec/pricing.md})
+     * @throws IllegalArgumentException when the inputs are outside the domain ({@code docs/quant/pricing.md})
      */
     public static double price(
             OptionType type, double forward, double strike, double expiryYears, double volatility, double rate) {

@@ -6,7 +6,7 @@ import org.calx.risk.tail.ShiftKind;
 
 /**
  * The scenarios that ship with Calx, by the beginnings of factors' names. Sizes are assumptions, each with its reason in
- * {@code docs/spec/risk.md}; a venue replaces them by a file of its own.
+ * {@code docs/quant/risk.md}; a venue replaces them by a file of its own.
  */
 public final class HypotheticalScenarios {
     private HypotheticalScenarios() {}

@@ -10,7 +10,7 @@ import org.calx.pricing.OptionType;
 import org.calx.pricing.vanilla.VanillaModel;
 import org.junit.jupiter.api.Test;
 
-/** A contract of 1,000 GPU-hours at 2.50, scanned by 0.30 and 0.10 of volatility: {@code docs/spec/risk.md}. */
+/** A contract of 1,000 GPU-hours at 2.50, scanned by 0.30 and 0.10 of volatility: {@code docs/quant/risk.md}. */
 class WorkedArraysTest {
     private static final ScanRange RANGE = ScanRange.usual(0.30, 0.10, 3, 1 / 3.0, 1 / 365.0);
     private static final double CENTS = 1_000 * 100;

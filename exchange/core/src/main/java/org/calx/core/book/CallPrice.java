@@ -3,7 +3,7 @@ package org.calx.core.book;
 import org.calx.model.AuctionLots;
 import org.calx.model.AuctionPrice;
 
-/** The price at which the orders that a call has collected trade ({@code docs/spec/auctions.md}). */
+/** The price at which the orders that a call has collected trade ({@code docs/rulebook/auctions.md}). */
 public final class CallPrice {
 
     /** Knows the lots of a book, those too that it does not show. */

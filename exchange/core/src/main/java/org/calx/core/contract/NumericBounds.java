@@ -6,7 +6,7 @@ import org.calx.model.ProductParameters;
 
 /**
  * The largest numbers that the exchange takes in. They keep every product and sum on the order path inside a
- * {@code long}; {@code docs/spec/ledger.md} has the arithmetic. What is beyond is refused at the edge.
+ * {@code long}; {@code docs/rulebook/ledger.md} has the arithmetic. What is beyond is refused at the edge.
  */
 public final class NumericBounds {
     /** Largest order and position limit, lots. */

@@ -11,7 +11,7 @@ public final class HouseAccount {
     /** Fees earned. */
     public static final int FEES = -3;
 
-    /** Residues of rounding. No rule in force leaves one: {@code docs/spec/settlement.md} says why. */
+    /** Residues of rounding. No rule in force leaves one: {@code docs/rulebook/settlement.md} says why. */
     public static final int ROUNDING = -4;
 
     /** The house's own money against defaults. */

@@ -30,7 +30,7 @@ class WaterfallTest {
         assertThat(largest.tearUp()).isEqualTo(5);
     }
 
-    /** Nasdaq Clearing, September 2018, in thousands of euros beyond the defaulter's own: docs/spec/close-outs.md has the sources. */
+    /** Nasdaq Clearing, September 2018, in thousands of euros beyond the defaulter's own: docs/rulebook/close-outs.md has the sources. */
     @Test
     void aLossOf114Takes107OfAFundOf166AndLeastFromThoseWhoBid() {
         long[] halves = {83_000, 83_000};

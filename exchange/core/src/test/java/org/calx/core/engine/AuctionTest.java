@@ -17,7 +17,7 @@ import org.calx.model.TimeInForce;
 import org.calx.model.VenueLimits;
 import org.junit.jupiter.api.Test;
 
-/** Calls: what they collect, and how it trades when they end. The example is that of {@code docs/spec/auctions.md}, in ticks. */
+/** Calls: what they collect, and how it trades when they end. The example is that of {@code docs/rulebook/auctions.md}, in ticks. */
 class AuctionTest {
     private final TestVenue venue = new TestVenue();
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** The page of those who run the venue gives every privilege the people and the roles that the code gives it. */
 class OperatorsPageTest {
-    private static final Path PAGE = Path.of("..", "..", "docs", "spec", "operators.md");
+    private static final Path PAGE = Path.of("..", "..", "docs", "operating", "privileges.md");
 
     @Test
     void thePageIsTheTableOfPrivileges() throws IOException {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** The page of refusals and the code say the same. */
 class RejectsPageTest {
-    private static final Path PAGE = Path.of("..", "..", "docs", "spec", "rejects.md");
+    private static final Path PAGE = Path.of("..", "..", "docs", "reference", "rejects.md");
 
     @Test
     void thePageListsEveryReasonInTheOrderOfPrecedence() throws IOException {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** The page that describes the API says what the code does. */
 class ApiPageTest {
-    private static final Path PAGE = Path.of("..", "..", "docs", "spec", "api.md");
+    private static final Path PAGE = Path.of("..", "..", "docs", "reference", "api.md");
 
     private static List<String> rows(String first) throws IOException {
         return Files.readAllLines(PAGE).stream()

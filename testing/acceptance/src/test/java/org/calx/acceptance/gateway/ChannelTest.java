@@ -180,7 +180,7 @@ class ChannelTest {
     @Test
     void everyChannelOfThePageCanBeSubscribed() throws IOException {
         Pattern row = Pattern.compile("\\| `[a-z.A-Z]+` \\| `([^`]+)` \\|.*");
-        List<String> examples = Files.readAllLines(Path.of("..", "..", "docs", "spec", "api.md")).stream()
+        List<String> examples = Files.readAllLines(Path.of("..", "..", "docs", "reference", "api.md")).stream()
                 .map(row::matcher)
                 .filter(Matcher::matches)
                 .map(matcher -> matcher.group(1))

@@ -22,7 +22,7 @@ class OwnOrdersTest {
     private final GatewayVenue venue = new GatewayVenue();
     private final TestClient client = new TestClient(venue);
 
-    /** The table of {@code docs/spec/orders.md}: the states of both orders, and the lots of the resting one that still work. */
+    /** The table of {@code docs/rulebook/orders.md}: the states of both orders, and the lots of the resting one that still work. */
     private enum Choice {
         TRADE("filled", "open", 2),
         CANCEL_RESTING("open", "cancelled", 0),

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * What every {@link Venue} of the market maker must do; docs/guide/venues.md tells how to add one. The venue behind it lists a month with a book of
+ * What every {@link Venue} of the market maker must do; docs/internals/add-a-maker-venue.md tells how to add one. The venue behind it lists a month with a book of
  * 249 to 251 ticks, ten lots each, and a call and a put at 2.50, marked at 0.20, in which nobody quotes.
  */
 abstract class VenueConformance {

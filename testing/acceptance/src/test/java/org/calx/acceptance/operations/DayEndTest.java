@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The example of {@code docs/spec/day-end.md}: Alice has bought 10 lots from Bob at 2.50 on 23 December, and the index stays there. */
+/** The example of {@code docs/operating/end-of-day.md}: Alice has bought 10 lots from Bob at 2.50 on 23 December, and the index stays there. */
 class DayEndTest {
     private static final long USD = Currency.MICROS;
     private static final int ALICE = 1;

@@ -56,7 +56,7 @@ class CommandListTest {
 
     @Test
     void manualHasARowForEach() throws IOException {
-        String manual = Files.readString(Launcher.root().resolve("docs/spec/cli.md"));
+        String manual = Files.readString(Launcher.root().resolve("docs/reference/cli.md"));
         List<String> described = ROW.matcher(manual)
                 .results()
                 .map(MatchResult::group)

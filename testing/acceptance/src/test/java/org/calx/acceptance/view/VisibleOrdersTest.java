@@ -112,7 +112,7 @@ class VisibleOrdersTest {
         return looks;
     }
 
-    /** Each book's digest by the rule in {@code docs/spec/api.md}, from the rows of a state image. */
+    /** Each book's digest by the rule in {@code docs/reference/api.md}, from the rows of a state image. */
     private static TreeMap<Integer, Long> digests(List<ExchangeEvent> rows) {
         List<ExchangeEvent.ImageOrder> orders = new ArrayList<>();
         TreeMap<Long, Long> portions = new TreeMap<>();

@@ -7,7 +7,7 @@ import org.calx.model.MarketPhase;
 import org.calx.model.OrderType;
 import org.calx.model.Side;
 
-/** How calls end, as {@code docs/spec/auctions.md} has it. */
+/** How calls end, as {@code docs/rulebook/auctions.md} has it. */
 final class ModelAuctions {
     /** So many trades are made in one command or step of the timer. */
     private static final int MOST_AT_ONCE = 64;

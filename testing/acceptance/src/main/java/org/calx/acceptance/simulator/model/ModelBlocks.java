@@ -17,7 +17,7 @@ import org.calx.model.RejectReason;
 import org.calx.model.Side;
 import org.calx.model.TimeInForce;
 
-/** Trades agreed outside the book, as {@code docs/spec/blocks.md} has them. */
+/** Trades agreed outside the book, as {@code docs/rulebook/block-trades.md} has them. */
 final class ModelBlocks {
     private static final int MOST_OF_ACCOUNT = 16;
 

@@ -10,7 +10,7 @@ import org.calx.model.OrderType;
 import org.calx.model.Pricing;
 import org.calx.model.TimeInForce;
 
-/** Entries that bring their exits, as {@code docs/spec/orders.md} has them. */
+/** Entries that bring their exits, as {@code docs/rulebook/orders.md} has them. */
 final class ModelBrackets {
     private static final long NONE = OrderRequest.NO_TRIGGER;
 

@@ -16,7 +16,7 @@ import org.calx.model.Pricing;
 import org.calx.model.Side;
 import org.calx.model.TimeInForce;
 
-/** Orders that trade in one auction alone, as {@code docs/spec/auctions.md} has them. */
+/** Orders that trade in one auction alone, as {@code docs/rulebook/auctions.md} has them. */
 final class ModelCallOrders {
     private final ModelState state;
 

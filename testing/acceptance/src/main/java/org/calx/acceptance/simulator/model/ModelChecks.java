@@ -13,7 +13,7 @@ import org.calx.model.RejectReason;
 import org.calx.model.Side;
 import org.calx.model.TimeInForce;
 
-/** Why an order or an amendment is refused, check by check in the order of {@code docs/spec/rejects.md}. */
+/** Why an order or an amendment is refused, check by check in the order of {@code docs/reference/rejects.md}. */
 final class ModelChecks {
     private static final int MOST_REDUCING = 64;
 

@@ -22,7 +22,7 @@ import org.calx.model.MoveReason;
 import org.calx.model.RejectReason;
 import org.calx.model.Side;
 
-/** Backstops, tear-up and forced reduction, as {@code docs/spec/close-outs.md} has them. */
+/** Backstops, tear-up and forced reduction, as {@code docs/rulebook/close-outs.md} has them. */
 final class ModelCloseOuts {
     private static final int WHOLE_BPS = 10_000;
     private static final int LARGE_GAIN_BPS = 600;

@@ -10,7 +10,7 @@ import org.calx.model.FundPart;
 import org.calx.model.JournalKind;
 import org.calx.model.RejectReason;
 
-/** Who bears what an account owes, as {@code docs/spec/clearing.md} says it: layer after layer. */
+/** Who bears what an account owes, as {@code docs/rulebook/clearing.md} says it: layer after layer. */
 final class ModelDefaults {
     private static final int CAPITAL = -5;
     private static final int PERCENT = 100;

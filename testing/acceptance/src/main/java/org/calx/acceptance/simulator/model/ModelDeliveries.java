@@ -20,7 +20,7 @@ import org.calx.model.DeliveryStatus;
 import org.calx.model.InstrumentSpec;
 import org.calx.model.RejectReason;
 
-/** Forwards, certified GPUs, and which buyer gets which seller, as {@code docs/spec/delivery.md} has it. */
+/** Forwards, certified GPUs, and which buyer gets which seller, as {@code docs/rulebook/delivery.md} has it. */
 final class ModelDeliveries {
     private final ModelState state;
     private final ModelOperator operator;

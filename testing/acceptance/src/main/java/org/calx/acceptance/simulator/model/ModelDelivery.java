@@ -11,7 +11,7 @@ import org.calx.model.Fixing;
 import org.calx.model.JournalKind;
 import org.calx.model.RejectReason;
 
-/** What one seller owes one buyer on a forward's single day, as {@code docs/spec/delivery.md} has it: a shortfall is kept GPU-hour by GPU-hour. */
+/** What one seller owes one buyer on a forward's single day, as {@code docs/rulebook/delivery.md} has it: a shortfall is kept GPU-hour by GPU-hour. */
 final class ModelDelivery {
     private static final int HOURS = 24;
     private static final int ESCROW = -10;

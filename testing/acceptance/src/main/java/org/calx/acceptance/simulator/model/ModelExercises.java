@@ -20,7 +20,7 @@ import org.calx.model.OptionTerms;
 import org.calx.model.OptionType;
 import org.calx.model.RejectReason;
 
-/** Options that turn into their future, as {@code docs/spec/exercise.md} has it: the wheel is laid out lot by lot. */
+/** Options that turn into their future, as {@code docs/rulebook/exercise.md} has it: the wheel is laid out lot by lot. */
 final class ModelExercises {
     private static final long SPLIT_MIX_STEP = 0x9E3779B97F4A7C15L;
 

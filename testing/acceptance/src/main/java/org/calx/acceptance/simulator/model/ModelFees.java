@@ -7,7 +7,7 @@ import org.calx.model.MakerDuty;
 import org.calx.model.ProductParameters;
 import org.calx.model.RejectReason;
 
-/** What fills cost by tier, and what makers owe, as {@code docs/spec/fees.md} has it. */
+/** What fills cost by tier, and what makers owe, as {@code docs/rulebook/fees.md} has it. */
 final class ModelFees {
     private final ModelState state;
 

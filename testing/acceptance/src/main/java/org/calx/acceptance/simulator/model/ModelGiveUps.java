@@ -11,7 +11,7 @@ import org.calx.api.event.ExchangeEvent.GiveUpChanged;
 import org.calx.model.MoveReason;
 import org.calx.model.RejectReason;
 
-/** Lots that are offered to another account at their average entry price, as {@code docs/spec/members.md} has it. */
+/** Lots that are offered to another account at their average entry price, as {@code docs/rulebook/clearing-members.md} has it. */
 final class ModelGiveUps {
     private final ModelState state;
     private final ModelMembers members;

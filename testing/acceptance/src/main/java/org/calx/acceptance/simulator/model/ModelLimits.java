@@ -9,7 +9,7 @@ import org.calx.model.MarketGuards;
 import org.calx.model.MarketPhase;
 import org.calx.model.Side;
 
-/** How far prices may go in a day, and what is halted there, as {@code docs/spec/guards.md} has it. */
+/** How far prices may go in a day, and what is halted there, as {@code docs/rulebook/price-controls.md} has it. */
 final class ModelLimits {
     private final ModelState state;
     private int lockedDays;

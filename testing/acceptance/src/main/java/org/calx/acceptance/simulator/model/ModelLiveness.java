@@ -13,7 +13,7 @@ import org.calx.model.SessionEnd;
 import org.calx.model.SessionState;
 
 /**
- * Sessions and countdowns as {@code docs/spec/liveness.md} has them: everything is looked through each time. The venue is so
+ * Sessions and countdowns as {@code docs/rulebook/cancel-on-disconnect.md} has them: everything is looked through each time. The venue is so
  * small that all that is due fits into one step of the timer.
  */
 final class ModelLiveness {

@@ -12,7 +12,7 @@ import org.calx.model.RejectReason;
 import org.calx.model.Segregation;
 import org.calx.model.TransferPurpose;
 
-/** Who stands for whom and what may be paid between them, as {@code docs/spec/members.md} has it. A world is over within one day of its clock. */
+/** Who stands for whom and what may be paid between them, as {@code docs/rulebook/clearing-members.md} has it. A world is over within one day of its clock. */
 final class ModelMembers {
     private final ModelState state;
     private final ModelMargin margin;

@@ -5,7 +5,7 @@ import org.calx.model.MarketPhase;
 import org.calx.model.Side;
 
 /**
- * What two resting orders offer together in a third book, as {@code docs/spec/spreads.md} has it: a spread, its first and its second leg
+ * What two resting orders offer together in a third book, as {@code docs/rulebook/spreads.md} has it: a spread, its first and its second leg
  * trade together so that "first less second is the spread".
  *
  * @param ticks the price that they leave for the third

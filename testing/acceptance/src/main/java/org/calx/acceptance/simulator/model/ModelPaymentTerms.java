@@ -11,7 +11,7 @@ import org.calx.model.ClearingOrder.SetPaymentTerm;
 import org.calx.model.Currency;
 import org.calx.model.RejectReason;
 
-/** What settlements have brought for a later day of payment, as {@code docs/spec/settlement.md} has it. All is settled in dollars. */
+/** What settlements have brought for a later day of payment, as {@code docs/rulebook/settlement.md} has it. All is settled in dollars. */
 final class ModelPaymentTerms {
     private static final int MOST_DAYS = 30;
 

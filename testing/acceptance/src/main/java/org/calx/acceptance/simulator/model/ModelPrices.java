@@ -7,7 +7,7 @@ import org.calx.model.Pricing;
 import org.calx.model.Side;
 import org.calx.model.TimeInForce;
 
-/** Limits that orders take from the book when they come in, as {@code docs/spec/orders.md} has them. */
+/** Limits that orders take from the book when they come in, as {@code docs/rulebook/orders.md} has them. */
 final class ModelPrices {
     private ModelPrices() {}
 

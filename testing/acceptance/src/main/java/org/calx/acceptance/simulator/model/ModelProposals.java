@@ -10,7 +10,7 @@ import org.calx.model.ProposalStatus;
 import org.calx.model.RejectReason;
 import org.calx.model.SenderRole;
 
-/** What needs two operators, as {@code docs/spec/operators.md} has it. */
+/** What needs two operators, as {@code docs/operating/privileges.md} has it. */
 final class ModelProposals {
     private static final int MOST_WAITING = 64;
     private static final long LIFETIME_NS = 3_600_000_000_000L;

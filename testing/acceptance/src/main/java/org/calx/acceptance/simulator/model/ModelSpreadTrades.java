@@ -8,7 +8,7 @@ import org.calx.model.MarketPhase;
 import org.calx.model.SelfMatch;
 import org.calx.model.Side;
 
-/** What trades of spreads do in their legs, where alone anybody holds something, as {@code docs/spec/spreads.md} has it. */
+/** What trades of spreads do in their legs, where alone anybody holds something, as {@code docs/rulebook/spreads.md} has it. */
 final class ModelSpreadTrades {
     private final ModelState state;
     private final ModelStops stops;

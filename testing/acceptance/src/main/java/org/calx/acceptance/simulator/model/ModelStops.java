@@ -15,7 +15,7 @@ import org.calx.model.ShortText;
 import org.calx.model.Side;
 import org.calx.model.TriggerPrice;
 
-/** Orders that wait for a price, as {@code docs/spec/orders.md} has them. */
+/** Orders that wait for a price, as {@code docs/rulebook/orders.md} has them. */
 final class ModelStops {
     private static final int MOST_TRIGGERED_AT_ONCE = 16;
     private static final int MOST_MOVED_AT_ONCE = 64;

@@ -7,7 +7,7 @@ import org.calx.api.event.ExchangeEvent;
 import org.calx.model.InstrumentSpec;
 import org.calx.model.RejectReason;
 
-/** Quarters and years, which turn into their parts as {@code docs/spec/settlement.md} has it. */
+/** Quarters and years, which turn into their parts as {@code docs/rulebook/settlement.md} has it. */
 final class ModelStrips {
     private ModelStrips() {}
 

@@ -6,7 +6,7 @@ import org.calx.api.event.ExchangeEvent;
 import org.calx.model.MarketGuards;
 import org.calx.model.MarketPhase;
 
-/** Auctions that single instruments hold where trades would be too far from the last ones, as {@code docs/spec/guards.md} has them. */
+/** Auctions that single instruments hold where trades would be too far from the last ones, as {@code docs/rulebook/price-controls.md} has them. */
 final class ModelVolatility {
     /** The prices of an instrument that ranges are around, null before the first trade of a date, and its call. */
     static final class Call {
