@@ -94,7 +94,17 @@ final class Venue {
         PreTradeRisk risk = new PreTradeRisk(markets, products, instruments, accounts, clearing);
         trading = new Trading(
                 new TradingTables(
-                        limits, markets, products, instruments, accounts, fixings, orders, clearing, risk, events),
+                        limits,
+                        markets,
+                        products,
+                        instruments,
+                        accounts,
+                        fixings,
+                        orders,
+                        clearing,
+                        risk,
+                        events,
+                        protocol::version),
                 liveness,
                 clock::venueTimeNs,
                 logNowNs);

@@ -29,6 +29,9 @@ final class ModelState {
     /** Whether orders in quote groups count for no more than the group may trade. */
     boolean capsQuotes;
 
+    /** Whether the rules of protocol version 11 apply. */
+    boolean isOpenVenue;
+
     /** The ids that the exchange gave to the orders that the command at hand has made. */
     Deque<Long> newOrderIds = new ArrayDeque<>();
 
