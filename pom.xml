@@ -22,6 +22,7 @@
     <module>exchange/core</module>
     <module>exchange/api</module>
     <module>exchange/cluster</module>
+    <module>testing/testkit</module>
     <module>exchange/view</module>
     <module>services/service</module>
     <module>analytics/index</module>
@@ -30,6 +31,7 @@
     <module>trading/maker</module>
     <module>exchange/gateway</module>
     <module>services/operations</module>
+    <module>testing/testkit-gateway</module>
     <module>lab</module>
     <module>app</module>
     <module>testing/acceptance</module>
@@ -94,6 +96,8 @@
       <dependency><groupId>org.calx</groupId><artifactId>operations</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>lab</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>app</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.calx</groupId><artifactId>testkit</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.calx</groupId><artifactId>testkit-gateway</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId><version>${agrona.version}</version></dependency>
       <dependency><groupId>io.aeron</groupId><artifactId>aeron-client</artifactId><version>${aeron.version}</version></dependency>

@@ -13,5 +13,6 @@
   <dependencies>
     <dependency><groupId>org.calx</groupId><artifactId>app</artifactId></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>testkit-gateway</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

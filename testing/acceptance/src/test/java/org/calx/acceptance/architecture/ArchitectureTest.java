@@ -16,6 +16,7 @@ class ArchitectureTest {
     private static final String FIXTURES = "org.calx.acceptance.architecture.fixture";
     private static final JavaClasses PRODUCT = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
+            .withImportOption(location -> !location.contains("/org/calx/testkit/"))
             .importPackages("org.calx");
     private static final JavaClasses BROKEN = new ClassFileImporter().importPackages(FIXTURES);
 

@@ -16,6 +16,8 @@ import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.calx.app.Main;
+import org.calx.testkit.process.Launcher;
+import org.calx.testkit.process.Running;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Command;
 

@@ -60,8 +60,9 @@ class TidyTest {
 
     @Test
     void noTestSleeps() {
-        List<Path> tests = tree.files(
-                name -> name.contains("src/test/java/") || name.matches("ui/(test|e2e)/.*|ui/.*\\.(test|spec)\\.tsx?"));
+        List<Path> tests = tree.files(name -> name.contains("src/test/java/")
+                || name.startsWith("testing/testkit")
+                || name.matches("ui/(test|e2e)/.*|ui/.*\\.(test|spec)\\.tsx?"));
         assertThat(matches(tests, SLEEPING)).isEmpty();
     }
 
@@ -69,7 +70,8 @@ class TidyTest {
     void everyPackageSaysWhatItIs() {
         List<String> silent = tree.endingWith(".java").stream()
                 .map(Path::getParent)
-                .filter(folder -> tree.name(folder).matches("([a-z]+/)?[a-z]+/src/main/java/.*|testing/acceptance/src/test/java/.*"))
+                .filter(folder -> tree.name(folder)
+                        .matches("([a-z]+/)?[a-z-]+/src/main/java/.*|testing/acceptance/src/test/java/.*"))
                 .filter(folder -> !tree.name(folder).contains("/architecture/fixture/"))
                 .filter(folder -> !Files.exists(folder.resolve("package-info.java")))
                 .map(tree::name)

@@ -1,10 +1,10 @@
 package org.calx.acceptance.trading;
 
-import org.calx.acceptance.dsl.MarketData;
-import org.calx.acceptance.dsl.Operator;
-import org.calx.acceptance.dsl.Route;
-import org.calx.acceptance.dsl.Trader;
-import org.calx.acceptance.dsl.Venue;
+import org.calx.testkit.dsl.MarketData;
+import org.calx.testkit.dsl.Operator;
+import org.calx.testkit.dsl.Route;
+import org.calx.testkit.dsl.Trader;
+import org.calx.testkit.dsl.Venue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.Parameter;

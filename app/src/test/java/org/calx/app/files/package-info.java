@@ -1,0 +1,2 @@
+/** Files as people save them, given to the commands that read them. */
+package org.calx.app.files;

@@ -1,0 +1,103 @@
+package org.calx.gateway.client;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.calx.api.client.ExchangeClient;
+import org.calx.api.client.SequencedClient;
+import org.calx.gateway.GatewayConfig;
+import org.calx.gateway.GatewayServer;
+import org.calx.gateway.auth.MemoryKeyStore;
+import org.calx.gateway.guard.SessionCounts;
+import org.calx.gateway.shape.VenueNotes;
+import org.calx.model.ProtocolVersion;
+import org.calx.testkit.client.Endpoint;
+import org.calx.testkit.venue.SmallVenue;
+
+/** A small venue with a gateway in front, whose event stream can be broken and which can be joined by late gateways. */
+final class GatewayVenue extends SmallVenue implements Endpoint {
+    final GatewayServer gateway;
+    final MemoryKeyStore keys = new MemoryKeyStore().put(KEY, SECRET).put(READER_KEY, READER_SECRET);
+    private final ExchangeClient gatewayClient;
+    private volatile boolean isStreamBroken;
+
+    GatewayVenue() {
+        this(config -> config);
+    }
+
+    /** A venue whose gateway is set up differently. */
+    GatewayVenue(UnaryOperator<GatewayConfig> change) {
+        this(ProtocolVersion.newest(), change);
+    }
+
+    /** One that has not gone further than to this protocol version. */
+    GatewayVenue(ProtocolVersion version, UnaryOperator<GatewayConfig> change) {
+        super(version);
+        gatewayClient = exchange.client(GATEWAY, 1);
+        gatewayClient.addReader((sequence, timestampNs, lastOfCommand, event) -> {
+            if (isStreamBroken) {
+                throw new IllegalStateException("the stream is broken, as the test wants it");
+            }
+        });
+        GatewayConfig config = GatewayConfig.local(0, keys)
+                .withNotes(() -> new VenueNotes("A test venue.", Map.of("zh", "测试市场。"), List.of("Prices of nobody.")));
+        gateway = GatewayServer.start(change.apply(config), gatewayClient);
+        awaitGateway();
+    }
+
+    /** What the gateway counts of its sessions. */
+    SessionCounts sessions() {
+        return gateway.sessions();
+    }
+
+    /** One more gateway, which reads from here on, when it knows everything. */
+    LateGateway lateGateway() {
+        ExchangeClient client =
+                new SequencedClient(LATE_GATEWAY, 1, exchange, exchange.feed(exchange.lastEventSequence()));
+        GatewayServer late = GatewayServer.start(GatewayConfig.local(0, keys), client);
+        mark(INSTRUMENT, 2_500_000);
+        LateGateway opened = new LateGateway(late, client);
+        opened.awaitReady();
+        return opened;
+    }
+
+    /** Another gateway that reads from the beginning, and for which what is recorded ends with the next command. */
+    LateGateway gatewayBeforeTheEndOfHistory() {
+        ExchangeClient client = new SequencedClient(LATE_GATEWAY, 1, exchange, exchange.feed(0));
+        long told = exchange.lastEventSequence();
+        GatewayServer late = GatewayServer.start(GatewayConfig.local(0, keys), client, told + 1);
+        while (client.lastEventSequence() < told) {
+            Thread.onSpinWait();
+        }
+        return new LateGateway(late, client);
+    }
+
+    /** Breaks the gateway's event stream, and returns when it has noticed. */
+    void loseExchange() {
+        isStreamBroken = true;
+        mark(INSTRUMENT, 2_500_000);
+        while (gateway.isRunning()) {
+            Thread.onSpinWait();
+        }
+    }
+
+    @Override
+    public void awaitGateway() {
+        long last = exchange.lastEventSequence();
+        while (gatewayClient.lastEventSequence() < last) {
+            Thread.onSpinWait();
+        }
+    }
+
+    @Override
+    public String url() {
+        return "http://127.0.0.1:" + gateway.port();
+    }
+
+    @Override
+    public void close() {
+        gateway.close();
+        gatewayClient.close();
+        super.close();
+    }
+}

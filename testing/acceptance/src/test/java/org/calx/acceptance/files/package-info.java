@@ -1,2 +1,0 @@
-/** Files as people save them, given to the commands that read them. */
-package org.calx.acceptance.files;

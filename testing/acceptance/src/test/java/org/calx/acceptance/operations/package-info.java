@@ -1,2 +1,0 @@
-/** A venue's days by a calendar and by hand, on an exchange in this process whose clock the tests move. */
-package org.calx.acceptance.operations;

@@ -1,2 +1,0 @@
-/** Publishers of marks and risk arrays, on an exchange in this process. */
-package org.calx.acceptance.publish;

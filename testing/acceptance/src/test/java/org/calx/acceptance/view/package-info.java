@@ -1,2 +1,0 @@
-/** The mirror of the venue against the exchange, over logs made up by chance. */
-package org.calx.acceptance.view;

@@ -1,0 +1,46 @@
+package org.calx.testkit.gateway;
+
+import java.util.function.UnaryOperator;
+import org.calx.api.client.ExchangeClient;
+import org.calx.gateway.GatewayConfig;
+import org.calx.gateway.GatewayServer;
+import org.calx.gateway.auth.MemoryKeyStore;
+import org.calx.testkit.client.Endpoint;
+import org.calx.testkit.venue.SmallVenue;
+
+/** A small venue with a gateway in front, on a free port, for tests of programs that use the public API. */
+public final class GatewayVenue extends SmallVenue implements Endpoint {
+    public final GatewayServer gateway;
+    public final MemoryKeyStore keys = new MemoryKeyStore().put(KEY, SECRET).put(READER_KEY, READER_SECRET);
+    private final ExchangeClient gatewayClient = exchange.client(GATEWAY, 1);
+
+    public GatewayVenue() {
+        this(config -> config);
+    }
+
+    /** A venue whose gateway is set up differently. */
+    public GatewayVenue(UnaryOperator<GatewayConfig> change) {
+        gateway = GatewayServer.start(change.apply(GatewayConfig.local(0, keys)), gatewayClient);
+        awaitGateway();
+    }
+
+    @Override
+    public void awaitGateway() {
+        long last = exchange.lastEventSequence();
+        while (gatewayClient.lastEventSequence() < last) {
+            Thread.onSpinWait();
+        }
+    }
+
+    @Override
+    public String url() {
+        return "http://127.0.0.1:" + gateway.port();
+    }
+
+    @Override
+    public void close() {
+        gateway.close();
+        gatewayClient.close();
+        super.close();
+    }
+}

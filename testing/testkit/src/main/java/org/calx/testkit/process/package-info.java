@@ -1,0 +1,2 @@
+/** Runs {@code ./calx} and third-party programs as child processes of a test. */
+package org.calx.testkit.process;
