@@ -28,6 +28,7 @@
     <module>analytics/index</module>
     <module>analytics/pricing</module>
     <module>analytics/risk</module>
+    <module>analytics/files</module>
     <module>trading/maker</module>
     <module>exchange/gateway</module>
     <module>services/operations</module>
@@ -91,6 +92,7 @@
       <dependency><groupId>org.calx</groupId><artifactId>index</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>pricing</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>risk</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.calx</groupId><artifactId>files</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>maker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>operations</artifactId><version>${project.version}</version></dependency>

@@ -23,6 +23,7 @@
     <dependency><groupId>org.calx</groupId><artifactId>maker</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>pricing</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>table</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>files</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>

@@ -8,6 +8,7 @@
   <description>The runtime of every long-running process beside the exchange.</description>
   <dependencies>
     <dependency><groupId>org.calx</groupId><artifactId>model</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>table</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>api</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>view</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

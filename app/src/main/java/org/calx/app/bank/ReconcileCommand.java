@@ -1,9 +1,6 @@
 package org.calx.app.bank;
 
-import java.io.IOException;
-import java.io.Reader;
 import java.math.BigDecimal;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -11,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.calx.app.ExitCode;
-import org.calx.app.UserError;
 import org.calx.app.bank.Reconciliation.Kind;
 import org.calx.app.bank.Reconciliation.Match;
 import org.calx.app.operate.VenueConnection;
@@ -28,7 +24,6 @@ import tools.jackson.databind.json.JsonMapper;
 @Command(name = "reconcile", description = "Match a bank statement with accounts and withdrawals, and book it.")
 public final class ReconcileCommand implements Callable<Integer> {
     private static final JsonMapper JSON = JsonMapper.builder().build();
-    private static final int MOST_BLANKS = 256;
 
     @ArgGroup(exclusive = true)
     private VenueOptions given;
@@ -66,7 +61,7 @@ public final class ReconcileCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        List<BankStatement> statements = isXml(file)
+        List<BankStatement> statements = CamtReader.isXml(file)
                 ? CamtReader.read(file)
                 : List.of(StatementTable.read(file, bankAccount, currency, opening, closing));
         try (VenueConnection connection =
@@ -90,22 +85,6 @@ public final class ReconcileCommand implements Callable<Integer> {
             }
         }
         return ExitCode.OK;
-    }
-
-    /** Whether the file's first character that shows is that of a tag. */
-    static boolean isXml(Path file) {
-        if (!Files.isRegularFile(file)) {
-            throw new UserError(ExitCode.NOT_FOUND, "there is no file " + file);
-        }
-        try (Reader text = CamtReader.firstBytes(file)) {
-            int first = text.read();
-            for (int i = 0; i < MOST_BLANKS && first >= 0 && (first <= ' ' || first > '~'); i++) {
-                first = text.read();
-            }
-            return first == '<';
-        } catch (IOException e) {
-            throw new UserError(ExitCode.USAGE, file + " cannot be read: " + e.getMessage(), e);
-        }
     }
 
     private static int book(BankStatement statement, List<Match> matches, OperatorClient operator) {

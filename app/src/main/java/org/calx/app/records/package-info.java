@@ -1,2 +1,2 @@
-/** Statements of accounts as text, CSV and JSON; what they say is made in {@code org.calx.view.records}. */
+/** The commands that print account statements and run recovery drills. */
 package org.calx.app.records;

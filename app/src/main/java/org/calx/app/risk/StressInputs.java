@@ -111,7 +111,9 @@ final class StressInputs {
     }
 
     private CloseOutCharge charge(List<Exposure> exposures, DepthFile depths, double[] levels) {
-        return depths == null ? CloseOutCharge.NONE : depths.charge(exposures, levels, closeOut);
+        return depths == null
+                ? CloseOutCharge.NONE
+                : depths.charge(exposures, levels, closeOut.impact(), closeOut.participation(), closeOut.coveredDays());
     }
 
     /** In which an exchange's accounts are looked at. */

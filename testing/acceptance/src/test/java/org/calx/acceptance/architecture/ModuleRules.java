@@ -28,13 +28,14 @@ final class ModuleRules {
             entry("api", List.of("model")),
             entry("cluster", List.of("model", "margin", "core", "api")),
             entry("view", List.of("model", "margin", "api")),
-            entry("service", List.of("model", "api", "view")),
+            entry("service", List.of("model", "table", "api", "view")),
             entry("gateway", List.of("model", "margin", "api", "view", "service")),
             entry("index", List.of("model", "table", "api", "view", "service")),
             entry("pricing", List.of("model")),
             entry("risk", List.of("model", "margin", "pricing", "api", "view", "service")),
+            entry("files", List.of("model", "table", "margin", "api", "view", "service", "pricing", "risk", "index")),
             entry("maker", List.of("model", "pricing", "api", "view", "service")),
-            entry("operations", List.of("model", "api", "view", "service"))));
+            entry("operations", List.of("model", "table", "api", "view", "service"))));
 
     private static final Pattern BUILT_IN = Pattern.compile("/(\\w+)/target/classes/|/(\\w+)-\\d[^/]*\\.jar!");
 

@@ -76,7 +76,7 @@ class InstalledTest {
     /** JSON is written by a library that looks for parts of Java by name. */
     @Test
     void printsWhatAPortfolioRequires() {
-        Path example = Launcher.root().resolve("app/src/test/resources/margin");
+        Path example = Launcher.root().resolve("analytics/files/src/test/resources/margin");
         try (Running margin = calx(
                 "margin",
                 "--parameters",

@@ -1,0 +1,60 @@
+package org.calx.app.bank;
+
+import java.math.BigDecimal;
+import java.util.List;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.model.Currency;
+
+/**
+ * What a bank says of one account and a time: opening balance and entries add up to the closing balance.
+ *
+ * @param name for messages, such as the file and the statement's number
+ * @param account the bank's name of the account, empty if the file does not tell it
+ */
+public record BankStatement(
+        String name,
+        String account,
+        Currency currency,
+        long openingMicros,
+        long closingMicros,
+        List<BankEntry> entries) {
+    private static final int MICRO_DIGITS = 6;
+
+    public BankStatement {
+        long sum = 0;
+        for (BankEntry entry : entries) {
+            sum = Math.addExact(sum, entry.amountMicros());
+        }
+        long comesTo = Math.addExact(openingMicros, sum);
+        if (comesTo != closingMicros) {
+            throw new UserError(
+                    ExitCode.USAGE,
+                    name + " does not add up: opening balance " + amount(openingMicros) + " and entries of "
+                            + amount(sum) + " come to " + amount(comesTo) + ", but its closing balance is "
+                            + amount(closingMicros));
+        }
+    }
+
+    /** The currency of this code. @throws IllegalArgumentException if nothing is settled in it */
+    public static Currency currency(String code) {
+        for (Currency currency : Currency.values()) {
+            if (currency.name().equalsIgnoreCase(code.strip())) {
+                return currency;
+            }
+        }
+        throw new IllegalArgumentException(
+                "'" + code + "' is no currency of the exchange's: " + List.of(Currency.values()));
+    }
+
+    /** Micros of a decimal amount. @throws ArithmeticException if it has more digits */
+    public static long micros(BigDecimal amount) {
+        return amount.movePointRight(MICRO_DIGITS).longValueExact();
+    }
+
+    /** An amount as people write it, with two decimals or as many as it has. */
+    public static String amount(long micros) {
+        BigDecimal amount = BigDecimal.valueOf(micros, MICRO_DIGITS).stripTrailingZeros();
+        return amount.setScale(Math.max(2, amount.scale())).toPlainString();
+    }
+}

@@ -1,0 +1,145 @@
+package org.calx.app.bank;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.GZIPInputStream;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamConstants;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+
+/**
+ * Reads bank statements by ISO 20022, camt.053 of any version. Nothing outside the file is read for it: document types and entities are
+ * refused.
+ */
+public final class CamtReader {
+    private static final int GZIP = 0x1f8b;
+    private static final int MOST_BLANKS = 256;
+    private static final int MOST_DEPTH = 64;
+    private static final int MOST_ELEMENTS = 20_000_000;
+
+    private final Path file;
+    private int elements;
+
+    private CamtReader(Path file) {
+        this.file = file;
+    }
+
+    /** All statements of the file. @throws UserError with file, place and reason */
+    public static List<BankStatement> read(Path file) {
+        CamtReader reader = new CamtReader(file);
+        XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
+        factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+        factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
+        factory.setProperty(XMLInputFactory.IS_COALESCING, true);
+        try (InputStream bytes = open(file)) {
+            return reader.statements(factory.createXMLStreamReader(bytes));
+        } catch (XMLStreamException e) {
+            int line = e.getLocation() == null ? 0 : e.getLocation().getLineNumber();
+            throw reader.refuse(line, "is no whole XML: " + firstLine(e));
+        } catch (IOException e) {
+            throw new UserError(ExitCode.USAGE, file + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    /** Whether the file's first character that shows is that of a tag. */
+    public static boolean isXml(Path file) {
+        if (!Files.isRegularFile(file)) {
+            throw new UserError(ExitCode.NOT_FOUND, "there is no file " + file);
+        }
+        try (Reader text = firstBytes(file)) {
+            int first = text.read();
+            for (int i = 0; i < MOST_BLANKS && first >= 0 && (first <= ' ' || first > '~'); i++) {
+                first = text.read();
+            }
+            return first == '<';
+        } catch (IOException e) {
+            throw new UserError(ExitCode.USAGE, file + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    /** The file's bytes as characters, to see what it is: those of a tag are alike in all encodings, but for zeros between them. */
+    private static Reader firstBytes(Path file) throws IOException {
+        return new InputStreamReader(open(file), StandardCharsets.ISO_8859_1);
+    }
+
+    private static InputStream open(Path file) throws IOException {
+        InputStream bytes = new BufferedInputStream(Files.newInputStream(file));
+        bytes.mark(2);
+        int magic = bytes.read() << 8 | bytes.read();
+        bytes.reset();
+        return magic == GZIP ? new GZIPInputStream(bytes) : bytes;
+    }
+
+    /** The parser's own message stands after its place. */
+    private static String firstLine(XMLStreamException e) {
+        String[] lines = String.valueOf(e.getMessage()).split("\\R");
+        return lines[lines.length - 1].replaceFirst("^Message: ", "").strip();
+    }
+
+    private UserError refuse(int line, String reason) {
+        return new UserError(ExitCode.USAGE, file + (line > 0 ? ", line " + line : "") + ": " + reason);
+    }
+
+    private List<BankStatement> statements(XMLStreamReader xml) throws XMLStreamException {
+        List<BankStatement> statements = new ArrayList<>();
+        boolean isStatement = false;
+        while (xml.hasNext()) {
+            int event = xml.next();
+            if (event == XMLStreamConstants.DTD) {
+                throw refuse(xml.getLocation().getLineNumber(), "has a document type, which no bank statement has");
+            }
+            if (event != XMLStreamConstants.START_ELEMENT) {
+                continue;
+            }
+            switch (xml.getLocalName()) {
+                case "Document", "BizMsgEnvlp" -> {}
+                case "BkToCstmrStmt" -> isStatement = true;
+                case "Stmt" -> statements.add(new CamtStatement(file, element(xml, 1)).read());
+                case "AppHdr", "GrpHdr", "SplmtryData" -> element(xml, 1);
+                default -> {
+                    if (!isStatement) {
+                        throw refuse(
+                                xml.getLocation().getLineNumber(),
+                                "begins with " + xml.getLocalName() + "; a bank statement is camt.053 (BkToCstmrStmt)");
+                    }
+                    element(xml, 1);
+                }
+            }
+        }
+        if (statements.isEmpty()) {
+            throw refuse(0, "has no statement");
+        }
+        return statements;
+    }
+
+    /** The element that has just begun, with all that is in it. */
+    private XmlNode element(XMLStreamReader xml, int depth) throws XMLStreamException {
+        if (depth > MOST_DEPTH || ++elements > MOST_ELEMENTS) {
+            throw refuse(xml.getLocation().getLineNumber(), "has more elements, or deeper ones, than a bank statement");
+        }
+        String currency = xml.getAttributeValue(null, "Ccy");
+        XmlNode node =
+                new XmlNode(xml.getLocalName(), xml.getLocation().getLineNumber(), currency == null ? "" : currency);
+        while (xml.next() != XMLStreamConstants.END_ELEMENT) {
+            if (xml.isStartElement()) {
+                node.add(element(xml, depth + 1));
+            } else if (xml.isCharacters()) {
+                node.add(xml.getText());
+            } else if (xml.getEventType() == XMLStreamConstants.ENTITY_REFERENCE) {
+                throw refuse(xml.getLocation().getLineNumber(), "has an entity, which no bank statement has");
+            }
+        }
+        return node;
+    }
+}

@@ -1,0 +1,111 @@
+package org.calx.app.records;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.calx.app.CsvText;
+import org.calx.model.Currency;
+import org.calx.view.Transaction;
+import org.calx.view.records.CashStatement;
+import org.calx.view.records.HeldPosition;
+import org.calx.view.records.Statement;
+import org.calx.view.records.StatementLine;
+
+/** A statement as one table: of each currency the opening balance, the lines and the closing balance, then the positions. */
+public final class StatementCsv {
+    private static final List<String> HEADER = List.of(
+            "date",
+            "account_id",
+            "account",
+            "currency",
+            "kind",
+            "time",
+            "journal_id",
+            "instrument",
+            "lots",
+            "price",
+            "amount",
+            "balance",
+            "amount_micros",
+            "balance_micros",
+            "trade_id",
+            "order_id");
+
+    private final Statement statement;
+    private final Consumer<String> out;
+
+    private StatementCsv(Statement statement, Consumer<String> out) {
+        this.statement = statement;
+        this.out = out;
+    }
+
+    public static void lines(Statement statement, Consumer<String> out) {
+        out.accept(CsvText.line(HEADER));
+        new StatementCsv(statement, out).write();
+    }
+
+    private void write() {
+        for (CashStatement cash : statement.cash()) {
+            balance(cash.currency(), "opening_balance", cash.openingMicros());
+            cash.lines().forEach(line -> line(cash.currency(), Words.kind(line), line));
+            balance(cash.currency(), "closing_balance", cash.closingMicros());
+        }
+        for (CashStatement part : statement.defaultFund()) {
+            balance(part.currency(), "opening_default_fund", part.openingMicros());
+            part.lines().forEach(line -> line(part.currency(), "default_fund_" + Words.kind(line), line));
+            balance(part.currency(), "closing_default_fund", part.closingMicros());
+        }
+        for (HeldPosition held : statement.positions()) {
+            row(
+                    held.instrument().product.spec.currency(),
+                    "position",
+                    "",
+                    "",
+                    held.instrument().spec.symbol(),
+                    held.lots(),
+                    Words.price(held.entryPriceMicros()),
+                    "",
+                    "",
+                    "",
+                    "",
+                    "",
+                    "");
+        }
+    }
+
+    private void balance(Currency currency, String kind, long micros) {
+        String cents = Words.cents(StatementLine.cents(micros));
+        row(currency, kind, "", "", "", "", "", "", cents, "", micros, "", "");
+    }
+
+    private void line(Currency currency, String kind, StatementLine line) {
+        Transaction cause = line.cause();
+        boolean isPriced = cause.instrument != null;
+        row(
+                currency,
+                kind,
+                Words.time(cause),
+                line.journalId() == 0 ? "" : line.journalId(),
+                Words.symbol(cause),
+                isPriced ? cause.lots() : "",
+                isPriced ? Words.price(cause.priceMicros()) : "",
+                Words.cents(line.amountCents()),
+                Words.cents(line.balanceCents()),
+                line.amountMicros(),
+                line.balanceMicros(),
+                cause.tradeId() == 0 ? "" : cause.tradeId(),
+                cause.trade() == null ? "" : cause.orderId());
+    }
+
+    private void row(Currency currency, Object... cells) {
+        List<String> row = new ArrayList<>(HEADER.size());
+        row.add(Words.date(statement.day()));
+        row.add(Integer.toString(statement.account().accountId));
+        row.add(statement.account().name);
+        row.add(currency.name());
+        for (Object cell : cells) {
+            row.add(cell.toString());
+        }
+        out.accept(CsvText.line(row));
+    }
+}

@@ -1,0 +1,145 @@
+package org.calx.app.records;
+
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.calx.view.Transaction;
+import org.calx.view.records.CashStatement;
+import org.calx.view.records.HeldPosition;
+import org.calx.view.records.ProductResult;
+import org.calx.view.records.Result;
+import org.calx.view.records.Statement;
+import org.calx.view.records.StatementLine;
+
+/** A statement for people: money to the cent, in columns. */
+public final class StatementText {
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneOffset.UTC);
+
+    private StatementText() {}
+
+    public static void lines(Statement statement, Consumer<String> out) {
+        out.accept("Account %d %s, business date %s%s"
+                .formatted(
+                        statement.account().accountId,
+                        statement.account().name,
+                        Words.date(statement.day()),
+                        statement.hasEnded() ? "" : ", which has not ended"));
+        for (CashStatement cash : statement.cash()) {
+            table(cash(cash, cash.currency().name()), 3, out);
+        }
+        if (statement.cash().isEmpty()) {
+            out.accept("");
+            out.accept("No cash, and none moved.");
+        }
+        for (CashStatement part : statement.defaultFund()) {
+            table(cash(part, part.currency() + " in the default fund"), 3, out);
+        }
+        if (!statement.positions().isEmpty()) {
+            table(positions(statement.positions()), 1, out);
+        }
+        if (!statement.results().isEmpty()) {
+            table(results(statement), 2, out);
+        }
+    }
+
+    private static List<List<String>> cash(CashStatement cash, String title) {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of(title, "", "", "amount", "balance"));
+        rows.add(List.of("", "opening balance", "", "", balance(cash.openingMicros())));
+        for (StatementLine line : cash.lines()) {
+            rows.add(List.of(
+                    TIME.format(Words.time(line.cause())),
+                    Words.kind(line).replace('_', ' '),
+                    cause(line.cause()),
+                    Words.cents(line.amountCents()),
+                    Words.cents(line.balanceCents())));
+        }
+        rows.add(List.of("", "closing balance", "", "", balance(cash.closingMicros())));
+        return rows;
+    }
+
+    private static String balance(long micros) {
+        return Words.cents(StatementLine.cents(micros));
+    }
+
+    private static String cause(Transaction cause) {
+        if (cause.instrument == null) {
+            return "";
+        }
+        String what = Words.symbol(cause) + " at " + Words.price(cause.priceMicros());
+        return switch (cause.kind) {
+            case TRADE, MOVE -> (cause.lots() > 0 ? "bought " : "sold ") + Math.abs(cause.lots()) + " " + what;
+            case CORRECTION ->
+                cause.lots() == 0 ? "a trade of " + what : "taken back " + Math.abs(cause.lots()) + " " + what;
+            case TAKEOVER -> (cause.lots() > 0 ? "took over " : "gave up ") + Math.abs(cause.lots()) + " " + what;
+            case CASCADE ->
+                cause.lots() + " " + what + " for "
+                        + cause.settlement().instrument().spec.symbol();
+            default -> cause.lots() + " " + what;
+        };
+    }
+
+    private static List<List<String>> positions(List<HeldPosition> positions) {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("positions", "lots", "units", "entry price", "price", "gained since entry", ""));
+        for (HeldPosition held : positions) {
+            rows.add(List.of(
+                    held.instrument().spec.symbol(),
+                    Long.toString(held.lots()),
+                    Long.toString(held.units()),
+                    Words.price(held.entryPriceMicros()),
+                    Words.price(held.priceMicros()),
+                    balance(held.sinceEntryMicros()),
+                    held.instrument().product.spec.currency().name()));
+        }
+        return rows;
+    }
+
+    private static List<List<String>> results(Statement statement) {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of(
+                "results", "", "held", "bought", "at", "sold", "at", "cash result", "", "as units at the index"));
+        for (ProductResult result : statement.results()) {
+            rows.add(result(result, result.day(), "day"));
+            rows.add(result(result, result.month(), "from " + Words.date(statement.monthFromDay())));
+        }
+        return rows;
+    }
+
+    private static List<String> result(ProductResult product, Result result, String span) {
+        return List.of(
+                product.product().spec.code() + ", " + product.product().spec.unitName(),
+                span,
+                Long.toString(product.heldUnits()),
+                Long.toString(result.boughtUnits()),
+                result.boughtUnits() == 0 ? "" : Words.price(result.boughtPriceMicros()),
+                Long.toString(result.soldUnits()),
+                result.soldUnits() == 0 ? "" : Words.price(result.soldPriceMicros()),
+                balance(result.totalMicros()),
+                product.product().spec.currency().name(),
+                product.indexMicros() == 0 ? "" : Long.toString(result.totalUnits(product.indexMicros())));
+    }
+
+    /** Prints rows under an empty line; the first columns are texts, the others end at the right. */
+    private static void table(List<List<String>> rows, int texts, Consumer<String> out) {
+        int[] widths = new int[rows.getFirst().size()];
+        for (List<String> row : rows) {
+            for (int i = 0; i < widths.length; i++) {
+                widths[i] = Math.max(widths[i], row.get(i).length());
+            }
+        }
+        out.accept("");
+        for (List<String> row : rows) {
+            StringBuilder line = new StringBuilder();
+            for (int i = 0; i < widths.length; i++) {
+                String blanks = " ".repeat(widths[i] - row.get(i).length());
+                line.append(i < texts ? row.get(i) + blanks : blanks + row.get(i))
+                        .append("  ");
+            }
+            out.accept(line.toString().stripTrailing());
+        }
+    }
+}

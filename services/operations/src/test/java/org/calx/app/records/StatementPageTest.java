@@ -1,0 +1,195 @@
+package org.calx.app.records;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.calx.api.client.CommandOutcome;
+import org.calx.api.client.EventFeed;
+import org.calx.api.client.ExchangeClient;
+import org.calx.api.client.OrderRequest;
+import org.calx.cluster.InProcessExchange;
+import org.calx.margin.ScenarioArray;
+import org.calx.model.Currency;
+import org.calx.model.Fixing;
+import org.calx.model.FixingStatus;
+import org.calx.model.InstrumentSpec;
+import org.calx.model.MarketPhase;
+import org.calx.model.MarketSpec;
+import org.calx.model.OptionTerms;
+import org.calx.model.OptionType;
+import org.calx.model.ProductClass;
+import org.calx.model.ProductParameters;
+import org.calx.model.ProductSpec;
+import org.calx.model.ProtocolVersion;
+import org.calx.model.Side;
+import org.calx.model.VenueLimits;
+import org.calx.view.records.Statement;
+import org.calx.view.records.StatementReader;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The worked example of the page on statements, carried out by the exchange. */
+class StatementPageTest {
+    private static final Path PAGE = Path.of("..", "..", "docs", "operating", "statements.md");
+    private static final int FIRST_DAY = day("2026-12-30");
+    private static final int LAST_DAY = day("2026-12-31");
+    private static final int FUTURE = 1;
+    private static final int CALL = 2;
+    private static final int LAB = 1;
+    private static final int CLOUD = 2;
+    private static final int UNITS = 730;
+
+    private long nowNs;
+    private final InProcessExchange exchange = new InProcessExchange(() -> nowNs);
+    private final ExchangeClient client = exchange.client(1, 1);
+
+    @BeforeEach
+    void trade() {
+        at("2026-12-30T08:00:00Z");
+        list();
+        at("2026-12-30T09:00:00Z");
+        done(client.deposit(LAB, Currency.USD, 10_000_000_000L));
+        at("2026-12-30T10:00:00Z");
+        trade(FUTURE, Side.BUY, 260, 2);
+        at("2026-12-30T11:00:00Z");
+        trade(CALL, Side.BUY, 20, 1);
+        at("2026-12-30T17:00:00Z");
+        done(client.setMark(FUTURE, 2_650_000));
+        close(FIRST_DAY, 2_640_000);
+        done(client.settleInstrument(FUTURE, FIRST_DAY));
+        done(client.settleInstrument(CALL, FIRST_DAY));
+        at("2026-12-31T08:00:00Z");
+        done(client.setMarketPhase(1, LAST_DAY, MarketPhase.OPEN));
+        at("2026-12-31T10:00:00Z");
+        trade(FUTURE, Side.SELL, 270, 1);
+        at("2026-12-31T17:00:00Z");
+        close(LAST_DAY, 2_680_000);
+        done(client.expireInstrument(FUTURE, LAST_DAY));
+        done(client.expireInstrument(CALL, LAST_DAY));
+        done(client.setMarketPhase(1, day("2027-01-04"), MarketPhase.OPEN));
+    }
+
+    @Test
+    void thePageShowsWhatIsPrinted() throws IOException {
+        String page = Files.readString(PAGE);
+        for (int day : new int[] {FIRST_DAY, LAST_DAY}) {
+            List<String> lines = new ArrayList<>();
+            StatementText.lines(statement("ai-lab", day), lines::add);
+            assertThat(page).contains(String.join("\n", lines));
+        }
+    }
+
+    /**
+     * Cash on the 30th: 10,000 − 2 × 1.255 − 0.20 × 730 − 1.255 + 2 × 0.05 × 730. On the 31st one lot goes at 2.70; the other one expires at
+     * (2.64 + 2.68) / 2 = 2.66 and the call at 0.16: 0.05 × 730 + 0.01 × 730 + 0.16 × 730, less 1.255 and 2 × 0.40.
+     */
+    @Test
+    void linesSumFromOpeningToClosingBalanceToTheMicro() {
+        Statement first = statement("1", FIRST_DAY);
+        assertThat(first.cash()).hasSize(1);
+        assertThat(first.cash().getFirst().openingMicros()).isZero();
+        assertThat(first.cash().getFirst().closingMicros()).isEqualTo(9_923_235_000L);
+        assertThat(first.positions()).extracting(held -> held.lots()).containsExactly(2L, 1L);
+        Statement last = statement("1", LAST_DAY);
+        assertThat(last.cash().getFirst().openingMicros()).isEqualTo(9_923_235_000L);
+        assertThat(last.cash().getFirst().closingMicros())
+                .isEqualTo(9_923_235_000L + 36_500_000 + 7_300_000 + 116_800_000 - 1_255_000 - 800_000);
+        assertThat(last.positions()).isEmpty();
+        for (Statement statement : List.of(first, last)) {
+            var cash = statement.cash().getFirst();
+            assertThat(cash.openingMicros()
+                            + cash.lines().stream()
+                                    .mapToLong(line -> line.amountMicros())
+                                    .sum())
+                    .isEqualTo(cash.closingMicros());
+            assertThat(cash.lines())
+                    .allSatisfy(line -> assertThat(line.journalId()).isPositive());
+        }
+    }
+
+    @Test
+    void spreadsheetsShowTextsAsText() {
+        List<String> lines = new ArrayList<>();
+        StatementCsv.lines(statement("2", FIRST_DAY), lines::add);
+        assertThat(lines.getFirst()).startsWith("date,account_id,account,currency,kind,");
+        assertThat(lines.get(1)).isEqualTo("2026-12-30,2,'=cloud(1),USD,opening_balance,,,,,,,0.00,,0,,");
+        assertThat(lines.getLast())
+                .isEqualTo("2026-12-30,2,'=cloud(1),USD,position,,,H100-31DEC26-2d50-C,-1,0.20,,,,,,");
+    }
+
+    private Statement statement(String account, int day) {
+        StatementReader reader = new StatementReader(account, day);
+        try (EventFeed feed = exchange.feed(0)) {
+            while (feed.poll(reader, 100) > 0) {
+                // Until nothing is left.
+            }
+        }
+        return reader.finish();
+    }
+
+    private void list() {
+        done(client.openVenue(new VenueLimits(16, 16, 1_024, 100, 100, 64, 16)));
+        for (int version = 2; version <= ProtocolVersion.newest().number(); version++) {
+            done(client.setProtocolVersion(version));
+        }
+        done(client.defineMarket(new MarketSpec(1, "COMPUTE", FIRST_DAY)));
+        done(client.defineProduct(
+                new ProductSpec(1, "H100", ProductClass.COMPUTE, 1, Currency.USD, 10_000, "GPU-hour")));
+        done(client.setProductParameters(new ProductParameters(
+                1, 755_000, 1_255_000, 400_000, 50, 20, 500, 1_000, 0, 10, 10, 86_400_000_000_000L)));
+        done(client.listInstrument(
+                new InstrumentSpec(FUTURE, "H100-31DEC26", 1, FIRST_DAY, LAST_DAY, LAST_DAY, UNITS, 2_600_000)));
+        done(client.listInstrument(new InstrumentSpec(
+                CALL,
+                "H100-31DEC26-2d50-C",
+                1,
+                FIRST_DAY,
+                LAST_DAY,
+                LAST_DAY,
+                UNITS,
+                200_000,
+                new OptionTerms(FUTURE, OptionType.CALL, 2_500_000))));
+        done(client.setRiskArray(FUTURE, 1, ScenarioArray.ofFuture(300_000L * UNITS)));
+        done(client.setRiskArray(CALL, 1, ScenarioArray.ofFuture(100_000L * UNITS)));
+        done(client.setMark(FUTURE, 2_600_000));
+        done(client.setMark(CALL, 200_000));
+        done(client.openAccount(LAB, "ai-lab"));
+        done(client.openAccount(CLOUD, "=cloud(1)"));
+        done(client.deposit(CLOUD, Currency.USD, 1_000_000_000_000L));
+        done(client.setMarketPhase(1, FIRST_DAY, MarketPhase.OPEN));
+    }
+
+    /** The lab trades with what the cloud has in the book. */
+    private void trade(int instrument, Side side, long ticks, long lots) {
+        done(client.submitOrder(OrderRequest.limit(CLOUD, instrument, side.opposite(), ticks, lots)));
+        done(client.submitOrder(OrderRequest.limit(LAB, instrument, side, ticks, lots)));
+    }
+
+    private void close(int day, long fixingMicros) {
+        done(client.setMarketPhase(1, day, MarketPhase.CLOSING));
+        done(client.setMarketPhase(1, day, MarketPhase.CLOSED));
+        done(client.publishFixing(new Fixing(1, day, fixingMicros, 5, FixingStatus.FINAL)));
+    }
+
+    private void done(CompletableFuture<CommandOutcome> command) {
+        while (!command.isDone()) {
+            client.poll();
+        }
+        assertThat(command.join().accepted()).as("%s", command.join()).isTrue();
+    }
+
+    private void at(String time) {
+        nowNs = Instant.parse(time).getEpochSecond() * 1_000_000_000L;
+    }
+
+    private static int day(String date) {
+        return (int) LocalDate.parse(date).toEpochDay();
+    }
+}

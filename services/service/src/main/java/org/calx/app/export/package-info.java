@@ -1,0 +1,2 @@
+/** CSV output that is safe to open in a spreadsheet. */
+package org.calx.app.export;
