@@ -145,6 +145,11 @@ public record MakerFile(
         Optional<PortDoor> elsewhere = elsewhere(config, place);
         List<Rule> rules = config.optionalPath("rules").map(RulesFile::read).orElse(List.of());
         MakerSettings settings = MakerParameters.read(config, elsewhere.map(door -> door), rules);
+        for (String key : List.of("record-flow", place + ".duties")) {
+            if (settings.tactics().futures().isOn() && config.has(key)) {
+                throw config.wrong(key, "applies to options only; remove it, or futures.on");
+            }
+        }
         boolean isHere = elsewhere.isEmpty();
         return new MakerFile(
                 isHere ? config.members() : List.of(),

@@ -18,7 +18,7 @@ import org.calx.maker.WrongParameter;
 final class MakerParameters {
     private static final Set<String> NAMED = Set.of("limits", "shifts", "events");
     private static final Set<String> SECTIONS =
-            Set.of("inventory", "adverse", "ladder", "buckets", "grid", "proposals", "greeks");
+            Set.of("inventory", "adverse", "ladder", "buckets", "grid", "proposals", "greeks", "futures");
 
     /** Those at the top of the file. */
     static final Set<String> KEYS = Stream.of(

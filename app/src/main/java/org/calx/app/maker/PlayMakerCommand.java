@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.config.MakerFile;
+import org.calx.maker.MakerSettings;
 import org.calx.maker.Picture;
 import org.calx.maker.Picture.Month;
 import org.calx.maker.VenueRefusal;
@@ -52,7 +53,7 @@ public final class PlayMakerCommand implements Callable<Integer> {
             }
         }
         try {
-            return play(door, config.settings().products());
+            return play(door, config.settings());
         } catch (UncheckedIOException e) {
             throw new UserError(ExitCode.FAILED, "the session cannot be read as text: " + e.getMessage(), e);
         } catch (VenueRefusal e) {
@@ -60,17 +61,17 @@ public final class PlayMakerCommand implements Callable<Integer> {
         }
     }
 
-    private int play(PortDoor door, List<String> products) {
+    private int play(PortDoor door, MakerSettings settings) {
         List<String> known = new ArrayList<>();
         Playback.Result result;
         try (Stream<String> lines = files.stream()
                 .map(PlayMakerCommand::lines)
                 .reduce(Stream::concat)
                 .orElseThrow()) {
-            result = Playback.play(door, products, lines.iterator(), new Playback.Viewer() {
+            result = Playback.play(door, settings.products(), lines.iterator(), new Playback.Viewer() {
                 @Override
                 public void onEnd(Port port) {
-                    known.addAll(known(port));
+                    known.addAll(known(port, settings.tactics().futures().isOn()));
                 }
             });
         }
@@ -91,9 +92,9 @@ public final class PlayMakerCommand implements Callable<Integer> {
     }
 
     /** A line for each instrument in which something is held or rests; prices in ticks. */
-    private static List<String> known(Port port) {
+    private static List<String> known(Port port, boolean quotesFutures) {
         List<String> lines = new ArrayList<>();
-        for (Month month : port.take(0).months()) {
+        for (Month month : (quotesFutures ? port.takeFutures(0) : port.take(0)).months()) {
             List<Integer> ids = new ArrayList<>(List.of(month.instrumentId()));
             month.options().forEach(option -> ids.add(option.instrumentId()));
             for (int id : ids) {

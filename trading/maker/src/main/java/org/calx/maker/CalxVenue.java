@@ -1,6 +1,7 @@
 package org.calx.maker;
 
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
@@ -157,9 +158,19 @@ public final class CalxVenue implements Venue {
 
     @Override
     public Picture take(long ageNs) {
-        Picture picture = pictures.take(ageNs, orders, orders.replies(), owed.take());
+        Picture picture = pictures.take(ageNs, orders, orders.replies(), owed.take(), false);
         tape.watch(picture);
         return picture;
+    }
+
+    @Override
+    public Picture takeFutures(long ageNs) {
+        return pictures.take(ageNs, orders, orders.replies(), Map.of(), true);
+    }
+
+    @Override
+    public List<String> notices() {
+        return orders.notices.drain();
     }
 
     @Override

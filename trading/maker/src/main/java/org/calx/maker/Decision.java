@@ -87,6 +87,9 @@ public sealed interface Decision {
         }
     }
 
+    /** A log line of the venue connector, such as a rejection. It is printed and not recorded, because no strategy decided it. */
+    record Notice(String text) implements Decision {}
+
     /** A business date is over. */
     record DayEnded(DayProfit profit) implements Decision {
         @Override

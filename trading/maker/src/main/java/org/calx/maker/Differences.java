@@ -100,6 +100,9 @@ public final class Differences {
         SortedMap<String, String> state = new TreeMap<>();
         for (Month month : picture == null ? List.<Month>of() : picture.months()) {
             put(state, position(symbol(mirror, month.instrumentId())), month.holding());
+            for (Side side : Side.values()) {
+                put(state, quote(symbol(mirror, month.instrumentId()), side), month.quote(side));
+            }
             for (Option option : month.options()) {
                 String symbol = symbol(mirror, option.instrumentId());
                 put(state, position(symbol), option.holding());

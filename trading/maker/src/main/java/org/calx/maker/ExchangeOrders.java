@@ -33,6 +33,8 @@ final class ExchangeOrders implements OrderPort, EventReader {
     /** One side of an instrument. */
     private record Place(int instrumentId, Side side) {}
 
+    final Notices notices = new Notices();
+
     private final ExchangeClient client;
     private final VenueMirror mirror;
     private final int accountId;
@@ -92,6 +94,7 @@ final class ExchangeOrders implements OrderPort, EventReader {
     void setTime(long newNowNs) {
         nowNs = newNowNs;
         replies.setTime(nowNs);
+        notices.setTime(nowNs);
         refusedNs.values().removeIf(refused -> nowNs - refused >= PAUSE_NS);
     }
 
@@ -114,6 +117,9 @@ final class ExchangeOrders implements OrderPort, EventReader {
     private void pause(int instrumentId, Side side, RejectReason reason) {
         // When a freeze ends is known, and may be sooner.
         if (reason != RejectReason.NONE && reason != RejectReason.QUOTE_GROUP_FROZEN) {
+            notices.add(
+                    reason.name(),
+                    Differences.quote(Differences.symbol(mirror, instrumentId), side) + " rejected: " + reason);
             tape.refused(instrumentId, side);
             refusedNs.put(new Place(instrumentId, side), nowNs);
         }

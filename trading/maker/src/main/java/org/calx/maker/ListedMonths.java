@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.calx.maker.Picture.Month;
 import org.calx.maker.Picture.Option;
 import org.calx.maker.Picture.Quote;
@@ -24,12 +25,25 @@ public final class ListedMonths {
 
     /** The months that have a mark and options, the nearest first. @param nowMs the venue's time */
     public List<Month> at(long nowMs, Collection<? extends ListedInstrument> listed) {
-        return listed.stream()
-                .filter(each -> !each.isOption() && each.expiryMs() > nowMs && each.markMicros() > 0)
-                .sorted(Comparator.comparingLong(ListedInstrument::expiryMs).thenComparing(ListedInstrument::id))
+        return futures(nowMs, listed)
                 .map(future -> month(nowMs, future, listed))
                 .filter(month -> !month.options().isEmpty())
                 .toList();
+    }
+
+    /** Returns the futures that have a mark, the nearest first, with own quotes and without options. */
+    public List<Month> futuresAt(long nowMs, Collection<? extends ListedInstrument> listed) {
+        return futures(nowMs, listed)
+                .map(future -> month(nowMs, future, List.of())
+                        .withQuotes(orders.quoted(future.id(), Side.BUY), orders.quoted(future.id(), Side.SELL)))
+                .toList();
+    }
+
+    private static Stream<? extends ListedInstrument> futures(
+            long nowMs, Collection<? extends ListedInstrument> listed) {
+        return listed.stream()
+                .filter(each -> !each.isOption() && each.expiryMs() > nowMs && each.markMicros() > 0)
+                .sorted(Comparator.comparingLong(ListedInstrument::expiryMs).thenComparing(ListedInstrument::id));
     }
 
     private Month month(long nowMs, ListedInstrument future, Collection<? extends ListedInstrument> listed) {

@@ -73,6 +73,10 @@ public final class Maker {
 
     /** Decides if it is time. @param nowNs a clock that never goes back; @return work done */
     public int doWork(long nowNs) {
+        List<String> notices = venue.notices();
+        if (!notices.isEmpty()) {
+            notices.forEach(line -> told.accept(new Decision.Notice(line)));
+        }
         if (!hasBegun) {
             hasBegun = venue.begin(nowNs);
             nextNs = nowNs;
@@ -100,8 +104,9 @@ public final class Maker {
     }
 
     private int look(long nowNs) {
-        Picture picture =
-                venue.take(nowNs - venue.heardNs()).with(venue.protection().state());
+        long ageNs = nowNs - venue.heardNs();
+        Picture picture = (settings.tactics().futures().isOn() ? venue.takeFutures(ageNs) : venue.take(ageNs))
+                .with(venue.protection().state());
         isFrozen = picture.protection().isFrozen();
         months = picture.months();
         seenTicks = new long[2 * months.size()];

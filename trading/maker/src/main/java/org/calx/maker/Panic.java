@@ -95,17 +95,21 @@ public final class Panic {
     private List<Order> recordedOrders() {
         List<Order> orders = new ArrayList<>();
         for (Month month : months()) {
-            for (Option option : month.options()) {
-                for (Side side : Side.values()) {
-                    Quote quote = side == Side.BUY ? option.bid() : option.ask();
-                    if (quote.isWorking()) {
-                        BigDecimal price = BigDecimal.valueOf(quote.priceTicks() * month.tickMicros(), MICRO_DIGITS);
-                        orders.add(new Order(symbol(month, option), side, BigDecimal.valueOf(quote.lots()), price));
-                    }
+            for (Side side : Side.values()) {
+                add(orders, month, symbol(month.expiry().name()), side, month.quote(side));
+                for (Option option : month.options()) {
+                    add(orders, month, symbol(month, option), side, side == Side.BUY ? option.bid() : option.ask());
                 }
             }
         }
         return orders;
+    }
+
+    private static void add(List<Order> orders, Month month, String symbol, Side side, Quote quote) {
+        if (quote.isWorking()) {
+            BigDecimal price = BigDecimal.valueOf(quote.priceTicks() * month.tickMicros(), MICRO_DIGITS);
+            orders.add(new Order(symbol, side, BigDecimal.valueOf(quote.lots()), price));
+        }
     }
 
     private Map<String, BigDecimal> recordedPositions() {

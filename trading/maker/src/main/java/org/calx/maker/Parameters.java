@@ -89,6 +89,9 @@ public final class Parameters {
         if (!changed.products().equals(settings.products())) {
             throw new WrongParameter("products", "change with a new start alone");
         }
+        if (changed.tactics().futures().isOn() != settings.tactics().futures().isOn()) {
+            throw new WrongParameter("futures.on", "cannot change while the maker runs; restart it");
+        }
         return changed;
     }
 

@@ -2,6 +2,7 @@ package org.calx.maker;
 
 import java.time.LocalDate;
 import java.util.List;
+import org.calx.model.Side;
 
 /**
  * All that a decision is made of, besides the settings and the pictures before.
@@ -77,6 +78,8 @@ public record Picture(
      * @param holding what is held of it
      * @param isBusy whether an order in it waits for its answer
      * @param options on it, in the order of their ids
+     * @param bid the maker's own, if it quotes futures; else {@link Quote#NONE}
+     * @param ask likewise
      */
     public record Month(
             int instrumentId,
@@ -91,12 +94,72 @@ public record Picture(
             Holding holding,
             boolean isBusy,
             Expiry expiry,
-            List<Option> options) {
+            List<Option> options,
+            Quote bid,
+            Quote ask) {
         /** No order on that side. */
         public static final long NO_PRICE = Long.MIN_VALUE;
 
         public Month {
             options = List.copyOf(options);
+        }
+
+        /** A month whose future is not quoted. */
+        public Month(
+                int instrumentId,
+                int productId,
+                double years,
+                boolean isOpen,
+                long tickMicros,
+                int unitsPerLot,
+                long markMicros,
+                long bidTicks,
+                long askTicks,
+                Holding holding,
+                boolean isBusy,
+                Expiry expiry,
+                List<Option> options) {
+            this(
+                    instrumentId,
+                    productId,
+                    years,
+                    isOpen,
+                    tickMicros,
+                    unitsPerLot,
+                    markMicros,
+                    bidTicks,
+                    askTicks,
+                    holding,
+                    isBusy,
+                    expiry,
+                    options,
+                    Quote.NONE,
+                    Quote.NONE);
+        }
+
+        /** Returns the maker's own quote in the future. */
+        public Quote quote(Side side) {
+            return side == Side.BUY ? bid : ask;
+        }
+
+        /** Returns a copy with the maker's own quotes in the future. */
+        Month withQuotes(Quote newBid, Quote newAsk) {
+            return new Month(
+                    instrumentId,
+                    productId,
+                    years,
+                    isOpen,
+                    tickMicros,
+                    unitsPerLot,
+                    markMicros,
+                    bidTicks,
+                    askTicks,
+                    holding,
+                    isBusy,
+                    expiry,
+                    options,
+                    newBid,
+                    newAsk);
         }
 
         /** The same with other options. */
@@ -139,7 +202,9 @@ public record Picture(
                     newHolding,
                     isBusyNow,
                     expiry,
-                    newOptions);
+                    newOptions,
+                    bid,
+                    ask);
         }
     }
 
@@ -242,6 +307,9 @@ public record Picture(
      * @param isBusy whether a command about this side waits for its answer, or was refused a moment ago
      */
     public record Quote(long orderId, long priceTicks, long lots, boolean isBusy) {
+        /** No order, and none on its way. */
+        public static final Quote NONE = new Quote(0, 0, 0, false);
+
         boolean isWorking() {
             return orderId != 0;
         }

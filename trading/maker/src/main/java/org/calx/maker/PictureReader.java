@@ -77,7 +77,13 @@ final class PictureReader {
                 new Holding(line.whole(), line.whole()),
                 line.flag(),
                 line.hasMore() ? new Expiry(line.word(), line.id()) : Expiry.UNKNOWN,
-                List.of());
+                List.of(),
+                line.hasMore() ? quote(line) : Quote.NONE,
+                line.hasMore() ? quote(line) : Quote.NONE);
+    }
+
+    private static Quote quote(RecordingLine line) {
+        return new Quote(line.whole(), line.whole(), line.whole(), line.flag());
     }
 
     private static Option option(RecordingLine line) {
@@ -89,8 +95,8 @@ final class PictureReader {
                 line.whole(),
                 line.whole(),
                 new Holding(line.whole(), line.whole()),
-                new Quote(line.whole(), line.whole(), line.whole(), line.flag()),
-                new Quote(line.whole(), line.whole(), line.whole(), line.flag()),
+                quote(line),
+                quote(line),
                 line.hasMore() ? new Owed(line.whole(), line.whole(), line.whole()) : Owed.NOTHING,
                 line.hasMore() ? new Exercise(line.id(), Double.parseDouble(line.word())) : Exercise.NONE);
     }

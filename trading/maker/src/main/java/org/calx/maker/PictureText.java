@@ -9,6 +9,7 @@ import java.util.Set;
 import org.calx.maker.Picture.Month;
 import org.calx.maker.Picture.Option;
 import org.calx.maker.Picture.Owed;
+import org.calx.maker.Picture.Quote;
 
 /**
  * Pictures as lines of text, exact to the last bit, which a {@link PictureReader} reads. A picture has the lines of what is another than in the picture before:
@@ -77,7 +78,7 @@ final class PictureText {
     }
 
     private static String line(Month month) {
-        return join(
+        String line = join(
                 'm',
                 month.instrumentId(),
                 month.productId(),
@@ -93,6 +94,12 @@ final class PictureText {
                 month.isBusy(),
                 month.expiry().product(),
                 month.expiry().lastDay());
+        boolean isQuoted = !month.bid().equals(Quote.NONE) || !month.ask().equals(Quote.NONE);
+        return isQuoted ? join(line, text(month.bid()), text(month.ask())) : line;
+    }
+
+    private static String text(Quote quote) {
+        return join(quote.orderId(), quote.priceTicks(), quote.lots(), quote.isBusy());
     }
 
     private static String line(Month month, Option option) {
@@ -108,14 +115,8 @@ final class PictureText {
                 option.askTicks(),
                 option.holding().lots(),
                 option.holding().paidTicks(),
-                option.bid().orderId(),
-                option.bid().priceTicks(),
-                option.bid().lots(),
-                option.bid().isBusy(),
-                option.ask().orderId(),
-                option.ask().priceTicks(),
-                option.ask().lots(),
-                option.ask().isBusy());
+                text(option.bid()),
+                text(option.ask()));
         if (!option.exercise().isNone()) {
             return join(
                     line,

@@ -29,15 +29,28 @@ public final class QuoteChanges {
     /** The quotes of one option, for who tries a venue out; lots as {@link Quote} has them. */
     public static QuoteChanges of(int instrumentId, long bidTicks, long bidLots, long askTicks, long askLots) {
         QuoteChanges changes = new QuoteChanges();
-        changes.reserve(1);
-        QuoteColumns sent = changes.rows.sent;
-        sent.set(0, QuoteColumns.INSTRUMENT_ID, instrumentId);
-        sent.set(0, QuoteColumns.BID_TICKS, Math.toIntExact(bidTicks));
-        sent.set(0, QuoteColumns.BID_LOTS, Math.toIntExact(Math.max(UNCHANGED, bidLots)));
-        sent.set(0, QuoteColumns.ASK_TICKS, Math.toIntExact(askTicks));
-        sent.set(0, QuoteColumns.ASK_LOTS, Math.toIntExact(Math.max(UNCHANGED, askLots)));
-        changes.tally.add(sent, 0);
+        changes.begin(1);
+        changes.add(instrumentId, bidTicks, bidLots, askTicks, askLots);
         return changes;
+    }
+
+    /** Begins a list of changes that are {@link #add added} one by one. */
+    void begin(int maxInstruments) {
+        reserve(maxInstruments);
+        clear();
+    }
+
+    /** Adds the quotes of one instrument; lots as {@link Quote} has them. */
+    void add(int instrumentId, long bidTicks, long bidLots, long askTicks, long askLots) {
+        int row = tally.rows;
+        QuoteColumns sent = rows.sent;
+        sent.set(row, QuoteColumns.INSTRUMENT_ID, instrumentId);
+        sent.set(row, QuoteColumns.BID_TICKS, Math.toIntExact(bidTicks));
+        sent.set(row, QuoteColumns.BID_LOTS, Math.toIntExact(Math.max(UNCHANGED, bidLots)));
+        sent.set(row, QuoteColumns.ASK_TICKS, Math.toIntExact(askTicks));
+        sent.set(row, QuoteColumns.ASK_LOTS, Math.toIntExact(Math.max(UNCHANGED, askLots)));
+        order[row] = row;
+        tally.add(sent, row);
     }
 
     private void reserve(int most) {

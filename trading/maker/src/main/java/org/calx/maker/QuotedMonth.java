@@ -1,8 +1,6 @@
 package org.calx.maker;
 
 import java.util.Arrays;
-import java.util.List;
-import org.calx.maker.Picture.Option;
 import org.calx.model.Side;
 
 /** A month whose options are quoted: what they are worth, and what a picture makes of their quotes. */
@@ -10,6 +8,9 @@ final class QuotedMonth {
     final MonthValues values;
     final QuotedSide bids;
     final QuotedSide asks;
+
+    /** Used only by a maker that quotes futures. */
+    final QuotedFuture future;
 
     final double highestStrikeTicks;
 
@@ -35,10 +36,13 @@ final class QuotedMonth {
         long quoteLots = settings.lots();
         double weight = settings.tactics().adverse().weight();
         int id = values.month().instrumentId();
-        List<Option> options = values.month().options();
+        long[] held = values.month().options().stream()
+                .mapToLong(option -> option.holding().lots())
+                .toArray();
         long mostHeldLots = settings.mostHeldLots();
-        bids = new QuotedSide(Side.BUY, options, mostHeldLots, weight * markouts.lossTicks(id, Side.BUY, quoteLots));
-        asks = new QuotedSide(Side.SELL, options, mostHeldLots, weight * markouts.lossTicks(id, Side.SELL, quoteLots));
+        bids = new QuotedSide(Side.BUY, held, mostHeldLots, weight * markouts.lossTicks(id, Side.BUY, quoteLots));
+        asks = new QuotedSide(Side.SELL, held, mostHeldLots, weight * markouts.lossTicks(id, Side.SELL, quoteLots));
+        future = new QuotedFuture(values, settings);
         lots = new long[values.size()];
         ownWidening = new double[lots.length];
         Arrays.fill(ownWidening, 1);
@@ -76,6 +80,7 @@ final class QuotedMonth {
     /** Makes quotes wider and smaller by factors, as far as duties allow. */
     void scale(double widen, double size) {
         widening *= widen;
+        future.scale(size);
         for (int i = 0; i < lots.length; i++) {
             lots[i] = Math.max(owedLots(i), Math.round(lots[i] * size));
         }
@@ -85,6 +90,7 @@ final class QuotedMonth {
     void restrain(Limit.Action action) {
         bids.restrain(action);
         asks.restrain(action);
+        future.restrain(action);
         isFlattening |= action == Limit.Action.FLATTEN;
     }
 
@@ -98,6 +104,7 @@ final class QuotedMonth {
 
     /** Stops the side of each option that would take a Greek further from 0; both where that cannot be computed. */
     void stopAdding(Sensitivity greek, double held) {
+        future.stopAdding(greek, held);
         for (int i = 0; i < lots.length; i++) {
             double added = Math.signum(held) * greek.ofOption(values, i);
             if (!(added <= 0)) {

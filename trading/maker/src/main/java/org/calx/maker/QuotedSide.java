@@ -1,7 +1,5 @@
 package org.calx.maker;
 
-import java.util.List;
-import org.calx.maker.Picture.Option;
 import org.calx.model.Side;
 
 /** What a picture leaves of a month's quotes on one side, and how far from their values they are to be; by the number of their option. */
@@ -14,14 +12,15 @@ final class QuotedSide {
     private final long[] allowedLots;
     private final double[] volatilityDistances;
 
-    QuotedSide(Side side, List<Option> options, long mostHeldLots, double adverseTicks) {
+    /** @param positionLots signed, by instrument */
+    QuotedSide(Side side, long[] positionLots, long mostHeldLots, double adverseTicks) {
         this.side = side;
         this.adverseTicks = adverseTicks;
-        heldLots = new long[options.size()];
+        heldLots = new long[positionLots.length];
         allowedLots = new long[heldLots.length];
         volatilityDistances = new double[heldLots.length];
         for (int i = 0; i < heldLots.length; i++) {
-            heldLots[i] = options.get(i).holding().lots() * side.sign();
+            heldLots[i] = positionLots[i] * side.sign();
             allowedLots[i] = Math.max(0, mostHeldLots - heldLots[i]);
         }
     }

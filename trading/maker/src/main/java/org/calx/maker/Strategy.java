@@ -70,6 +70,30 @@ public final class Strategy {
         events.apply(settings.tactics().events(), picture, quoted, decisions);
         protect(picture.protection(), quoted, decisions);
         months = quoted.toArray(QuotedMonth[]::new);
+        if (quotesFutures()) {
+            quoteFutures(decisions);
+        } else {
+            quoteOptions(quoted, decisions);
+        }
+        List<MonthValues> flattened = quoted.stream()
+                .filter(QuotedMonth::isFlattening)
+                .map(month -> month.values)
+                .toList();
+        // A futures maker carries its position: hedging it in the same book would pay back the spread that it has
+        // earned.
+        ChainValues hedged = quotesFutures() ? new ChainValues(flattened) : chain;
+        List<Decision> hedges = hedger.hedge(hedged, picture.businessDay(), events.closing(), flattened);
+        decisions.addAll(hedges);
+        conduct.count(quotes.orders() + hedges.size(), quotes.cancels());
+        proposals.add(picture.timeNs(), chain, settings.tactics(), decisions);
+        return decisions;
+    }
+
+    private boolean quotesFutures() {
+        return settings.tactics().futures().isOn();
+    }
+
+    private void quoteOptions(List<QuotedMonth> quoted, List<Decision> decisions) {
         lean(quoted);
         quotes.layOut(months);
         for (QuotedMonth month : months) {
@@ -78,18 +102,15 @@ public final class Strategy {
         }
         quotes.choose(months, settings.mostCommands());
         decisions.addAll(quotes.decisions());
-        List<Decision> hedges = hedger.hedge(
-                chain,
-                picture.businessDay(),
-                events.closing(),
-                quoted.stream()
-                        .filter(QuotedMonth::isFlattening)
-                        .map(month -> month.values)
-                        .toList());
-        decisions.addAll(hedges);
-        conduct.count(quotes.orders() + hedges.size(), quotes.cancels());
-        proposals.add(picture.timeNs(), chain, settings.tactics(), decisions);
-        return decisions;
+    }
+
+    private void quoteFutures(List<Decision> decisions) {
+        quotes.begin(months.length);
+        for (QuotedMonth month : months) {
+            if (quotes.orders() + quotes.cancels() + 2 <= settings.mostCommands()) {
+                month.future.quote(month.widening(), quotes, decisions);
+            }
+        }
     }
 
     private void lean(List<QuotedMonth> quoted) {
@@ -119,6 +140,9 @@ public final class Strategy {
     double delta(int instrumentId) {
         QuoteRows rows = quotes.rows();
         for (QuotedMonth month : months) {
+            if (quotesFutures() && month.values.month().instrumentId() == instrumentId) {
+                return 1;
+            }
             for (int row = month.firstRow; row < month.endRow(); row++) {
                 if (rows.options[row].instrumentId() == instrumentId) {
                     return rows.values.get(row, TickColumns.DELTA);
@@ -153,7 +177,7 @@ public final class Strategy {
     public void tick(int futureId, long bidTicks, long askTicks) {
         quotes.clear();
         for (QuotedMonth month : months) {
-            if (month.values.month().instrumentId() == futureId) {
+            if (month.values.month().instrumentId() == futureId && !quotesFutures()) {
                 quoter.quote(month, bidTicks, askTicks, quotes.rows(), settings);
                 quotes.chooseMoved(month, settings.mostCommands());
             }

@@ -15,6 +15,7 @@ import java.util.TreeMap;
  * @param gammaBand of a product, beyond which a trade is proposed; 0 for never
  * @param vegaBand likewise
  * @param greeks the user's formulas by name, compiled by who reads them and not by the thread that quotes
+ * @param futures whether and how futures are quoted instead of options
  */
 public record Tactics(
         List<StrikeShift> shifts,
@@ -26,7 +27,8 @@ public record Tactics(
         double gammaBand,
         double vegaBand,
         RiskGrid grid,
-        Map<String, OwnGreek> greeks) {
+        Map<String, OwnGreek> greeks,
+        FutureQuotes futures) {
     /** Nothing is set. */
     public static final Tactics NONE = new Tactics(
             List.of(),
@@ -44,6 +46,32 @@ public record Tactics(
         shifts = List.copyOf(shifts);
         events = List.copyOf(events);
         greeks = Collections.unmodifiableMap(new TreeMap<>(greeks));
+    }
+
+    /** Tactics of a maker that quotes options. */
+    public Tactics(
+            List<StrikeShift> shifts,
+            Adverse adverse,
+            Ladder ladder,
+            VegaBuckets buckets,
+            List<PlannedEvent> events,
+            double monthBandLots,
+            double gammaBand,
+            double vegaBand,
+            RiskGrid grid,
+            Map<String, OwnGreek> greeks) {
+        this(
+                shifts,
+                adverse,
+                ladder,
+                buckets,
+                events,
+                monthBandLots,
+                gammaBand,
+                vegaBand,
+                grid,
+                greeks,
+                FutureQuotes.OFF);
     }
 
     /**

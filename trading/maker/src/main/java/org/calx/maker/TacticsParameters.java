@@ -36,6 +36,9 @@ final class TacticsParameters {
         put.accept("grid.prices", tactics.grid().prices());
         put.accept("grid.volatilities", tactics.grid().volatilities());
         put.accept("grid.days", tactics.grid().days());
+        put.accept("futures.on", tactics.futures().isOn());
+        put.accept("futures.half-spread-ticks", tactics.futures().halfSpreadTicks());
+        put.accept("futures.max-position-lots", tactics.futures().maxPositionLots());
         for (Tactics.StrikeShift shift : tactics.shifts()) {
             String key = "shifts." + shift.name();
             put.accept(key + ".months", shift.months());
@@ -87,7 +90,11 @@ final class TacticsParameters {
                         axis(values, "grid.prices", -0.99, 10),
                         axis(values, "grid.volatilities", -Parameters.MOST_SHIFT, Parameters.MOST_SHIFT),
                         axis(values, "grid.days", 0, 366)),
-                greeks);
+                greeks,
+                new FutureQuotes(
+                        values.flag("futures.on"),
+                        values.whole("futures.half-spread-ticks", 1),
+                        values.whole("futures.max-position-lots", 1)));
     }
 
     private static List<Double> axis(ParameterValues values, String key, double least, double most) {

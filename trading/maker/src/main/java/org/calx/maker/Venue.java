@@ -46,6 +46,20 @@ public interface Venue extends OrderPort, AutoCloseable {
     /** The months that have options, as the venue is now. @param ageNs how long ago it was last heard */
     Picture take(long ageNs);
 
+    /**
+     * Like {@link #take}, for a maker that quotes futures: every future with its own quotes, and no options.
+     *
+     * @throws VenueRefusal if this kind of venue cannot quote futures
+     */
+    default Picture takeFutures(long ageNs) {
+        throw new VenueRefusal("futures.on is not supported at this kind of venue", null);
+    }
+
+    /** Returns the log lines for the operator since the last call; see {@link Notices}. */
+    default List<String> notices() {
+        return List.of();
+    }
+
     /** What has happened in the books since the last call, order by order; nothing if the venue does not tell. */
     default List<Flow> flow() {
         return List.of();

@@ -90,8 +90,13 @@ final class VenuePictures implements EventReader {
         }
     }
 
-    /** The months that have options, as the venue is now. @param ageNs how long ago it was last heard */
-    Picture take(long ageNs, OrderPort orders, ReplyTimes replies, Map<Integer, Owed> owed) {
+    /**
+     * The venue as it is now.
+     *
+     * @param ageNs how long ago it was last heard
+     * @param quotesFutures whether it has all months with their own quotes and no options, else the months that have options
+     */
+    Picture take(long ageNs, OrderPort orders, ReplyTimes replies, Map<Integer, Owed> owed, boolean quotesFutures) {
         AccountView account = mirror.accounts().get(accountId);
         Map<Integer, OrderView[]> working = new HashMap<>();
         for (OrderView order : account.openOrders()) {
@@ -104,13 +109,14 @@ final class VenuePictures implements EventReader {
         for (InstrumentView future : futures()) {
             List<Option> options = new ArrayList<>();
             for (InstrumentView option : mirror.listings().optionsOn(future.spec.instrumentId())) {
-                if (!option.isExpired()) {
+                if (!quotesFutures && !option.isExpired()) {
                     OrderView[] own = working.getOrDefault(option.spec.instrumentId(), new OrderView[2]);
                     options.add(option(option, account, own, orders, owed));
                 }
             }
-            if (!options.isEmpty()) {
-                months.add(month(future, account, options, orders));
+            if (quotesFutures || !options.isEmpty()) {
+                Month month = month(future, account, options, orders);
+                months.add(quotesFutures ? withQuotes(month, working, orders) : month);
                 businessDay = future.product.market.businessDay();
                 currency = future.product.spec.currency();
             }
@@ -156,6 +162,14 @@ final class VenuePictures implements EventReader {
                 orders.isBusy(id, Side.BUY) || orders.isBusy(id, Side.SELL),
                 new Expiry(future.product.spec.code(), future.spec.lastTradingDay()),
                 options);
+    }
+
+    private static Month withQuotes(Month month, Map<Integer, OrderView[]> working, OrderPort orders) {
+        int id = month.instrumentId();
+        OrderView[] own = working.getOrDefault(id, new OrderView[2]);
+        return month.withQuotes(
+                quote(own[Side.BUY.ordinal()], orders.isBusy(id, Side.BUY)),
+                quote(own[Side.SELL.ordinal()], orders.isBusy(id, Side.SELL)));
     }
 
     private Option option(

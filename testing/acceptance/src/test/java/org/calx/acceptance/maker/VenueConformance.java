@@ -4,8 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.calx.maker.Decision;
+import org.calx.maker.DecisionLog;
+import org.calx.maker.Maker;
+import org.calx.maker.MakerSettings;
+import org.calx.maker.Pace;
+import org.calx.maker.Parameters;
 import org.calx.maker.Picture;
 import org.calx.maker.Picture.Month;
 import org.calx.maker.Picture.Option;
@@ -134,6 +140,24 @@ abstract class VenueConformance {
         await(() -> look() && call.bid().lots() == 4 && call.holding().equals(new Picture.Holding(3, 48)));
         bid(16, 0);
         assertThat(counter.taken()).isLessThanOrEqualTo(2);
+    }
+
+    /** The book is 249 to 251 around a mark of 250; a buyer then lifts all up to the maker's offer. */
+    @Test
+    void futuresAreQuotedAndRefilled() {
+        MakerSettings settings = Parameters.read(
+                Map.of("products", "H100", "futures.on", "true", "futures.half-spread-ticks", "1", "lots", "3"));
+        Maker maker = new Maker(settings, List.of(), venue, new Pace(1_000_000, 0), DecisionLog.NONE, _ -> {});
+        BooleanSupplier isQuoted = () -> {
+            maker.doWork(System.nanoTime());
+            month = venue.takeFutures(0).months().getFirst();
+            return month.bid().lots() == 3 && month.ask().lots() == 3 && !month.isBusy();
+        };
+        await(isQuoted);
+        assertThat(counter.resting()).containsOnly("BUY 3 at 249", "SELL 3 at 251");
+
+        counter.trade(month.instrumentId(), Side.BUY, 251, 12);
+        await(() -> isQuoted.getAsBoolean() && month.holding().lots() == -2);
     }
 
     /** Five lots may trade in an hour: three are 60 %, and two more are all. */

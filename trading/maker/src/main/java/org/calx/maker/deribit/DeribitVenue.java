@@ -206,7 +206,12 @@ public final class DeribitVenue implements Port {
 
     @Override
     public Picture take(long ageNs) {
-        return market.picture(ageNs).with(market.vitals(orders.replies()));
+        return market.picture(ageNs, false).with(market.vitals(orders.replies()));
+    }
+
+    @Override
+    public Picture takeFutures(long ageNs) {
+        return market.picture(ageNs, true).with(market.vitals(orders.replies()));
     }
 
     @Override

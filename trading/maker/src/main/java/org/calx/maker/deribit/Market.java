@@ -180,7 +180,7 @@ final class Market {
         return venueMs == 0 ? timeMs : venueMs;
     }
 
-    Picture picture(long ageNs) {
+    Picture picture(long ageNs, boolean quotesFutures) {
         return new Picture(
                 TimeUnit.MILLISECONDS.toNanos(timeMs),
                 ageNs,
@@ -188,7 +188,7 @@ final class Market {
                 equityMicros,
                 feesMicros,
                 0,
-                months.at(nowMs(), listings.all()));
+                quotesFutures ? months.futuresAt(nowMs(), listings.all()) : months.at(nowMs(), listings.all()));
     }
 
     Vitals vitals(ReplyTimes replies) {

@@ -120,7 +120,12 @@ public final class FixVenue implements Port {
 
     @Override
     public Picture take(long ageNs) {
-        return market.picture(ageNs, months).with(orders.replies().vitals(0, 0, 0));
+        return market.picture(ageNs, months, false).with(orders.replies().vitals(0, 0, 0));
+    }
+
+    @Override
+    public Picture takeFutures(long ageNs) {
+        return market.picture(ageNs, months, true).with(orders.replies().vitals(0, 0, 0));
     }
 
     @Override

@@ -202,7 +202,7 @@ final class Market {
         }
     }
 
-    Picture picture(long ageNs, ListedMonths months) {
+    Picture picture(long ageNs, ListedMonths months, boolean quotesFutures) {
         long nowMs = nowMs();
         long valueMicros = listed.stream().mapToLong(Listed::valueMicros).sum();
         return new Picture(
@@ -212,6 +212,6 @@ final class Market {
                 valueMicros - feesMicros,
                 feesMicros,
                 0,
-                months.at(nowMs, listed));
+                quotesFutures ? months.futuresAt(nowMs, listed) : months.at(nowMs, listed));
     }
 }

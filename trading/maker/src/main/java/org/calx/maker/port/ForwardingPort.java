@@ -47,6 +47,16 @@ abstract class ForwardingPort implements Port {
     }
 
     @Override
+    public Picture takeFutures(long ageNs) {
+        return port.takeFutures(ageNs);
+    }
+
+    @Override
+    public List<String> notices() {
+        return port.notices();
+    }
+
+    @Override
     public ProtectionMirror protection() {
         return port.protection();
     }

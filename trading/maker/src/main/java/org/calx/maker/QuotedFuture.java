@@ -1,0 +1,94 @@
+package org.calx.maker;
+
+import java.util.List;
+import org.calx.maker.Picture.Month;
+import org.calx.maker.Picture.Quote;
+import org.calx.model.Side;
+
+/** The bid and offer in one future for one quoting cycle: around its mark, sized by what limits, rules and events allow. */
+final class QuotedFuture {
+    private static final long UNCHANGED = org.calx.model.Quote.UNCHANGED;
+
+    private final MonthValues values;
+    private final Month month;
+    private final MakerSettings settings;
+    private final QuotedSide bids;
+    private final QuotedSide asks;
+    private long lots;
+
+    QuotedFuture(MonthValues values, MakerSettings settings) {
+        this.values = values;
+        this.settings = settings;
+        month = values.month();
+        long maxLots =
+                Math.min(settings.mostHeldLots(), settings.tactics().futures().maxPositionLots());
+        bids = new QuotedSide(Side.BUY, new long[] {month.holding().lots()}, maxLots, 0);
+        asks = new QuotedSide(Side.SELL, new long[] {month.holding().lots()}, maxLots, 0);
+        lots = month.isOpen() && month.markMicros() > 0 ? settings.lots() : 0;
+    }
+
+    void scale(double size) {
+        lots = Math.round(lots * size);
+    }
+
+    void restrain(Limit.Action action) {
+        bids.restrain(action);
+        asks.restrain(action);
+    }
+
+    /** Stops the side that would take a Greek further from 0; both if that cannot be computed. */
+    void stopAdding(Sensitivity greek, double held) {
+        double added = Math.signum(held) * greek.ofFuture(values);
+        if (!(added <= 0)) {
+            bids.stop(0);
+        }
+        if (!(added >= 0)) {
+            asks.stop(0);
+        }
+    }
+
+    /**
+     * Adds what has to change. Prices stay behind the opposite best price, own orders included, so they never take and never meet each other.
+     *
+     * @param widening factor of the distance from the mark
+     */
+    void quote(double widening, QuoteChanges changes, List<Decision> decisions) {
+        long halfTicks =
+                (long) Math.ceil(widening * settings.tactics().futures().halfSpreadTicks());
+        long bidTicks = Math.floorDiv(month.markMicros(), month.tickMicros()) - halfTicks;
+        long askTicks = Math.ceilDiv(month.markMicros(), month.tickMicros()) + halfTicks;
+        if (month.askTicks() != Month.NO_PRICE) {
+            bidTicks = Math.min(bidTicks, month.askTicks() - 1);
+        }
+        if (month.bidTicks() != Month.NO_PRICE) {
+            askTicks = Math.max(askTicks, month.bidTicks() + 1);
+        }
+        long bidLots = change(Side.BUY, bidTicks, bids.allowedLots(0), decisions);
+        long askLots = change(Side.SELL, askTicks, asks.allowedLots(0), decisions);
+        if (bidLots != UNCHANGED || askLots != UNCHANGED) {
+            changes.add(month.instrumentId(), bidLots > 0 ? bidTicks : 0, bidLots, askLots > 0 ? askTicks : 0, askLots);
+        }
+    }
+
+    /** Returns the lots to send for one side: 0 to cancel, or {@link #UNCHANGED}. */
+    private long change(Side side, long priceTicks, long allowedLots, List<Decision> decisions) {
+        Quote own = month.quote(side);
+        long wantedLots = priceTicks < 1 || priceTicks > Integer.MAX_VALUE ? 0 : Math.min(lots, allowedLots);
+        long furtherTicks = side.sign() * (priceTicks - own.priceTicks());
+        boolean isRight = wantedLots == 0
+                ? !own.isWorking()
+                : own.lots() == wantedLots && furtherTicks >= 0 && furtherTicks <= settings.slackTicks();
+        if (isRight || own.isBusy()) {
+            return UNCHANGED;
+        }
+        int id = month.instrumentId();
+        if (wantedLots == 0) {
+            decisions.add(new Decision.Cancel(id, side, own.orderId()));
+        } else if (own.isWorking()) {
+            decisions.add(new Decision.Amend(id, side, own.orderId(), priceTicks, wantedLots));
+        } else {
+            decisions.add(new Decision.Place(id, side, priceTicks, wantedLots));
+        }
+        return wantedLots;
+    }
+}
