@@ -1,0 +1,161 @@
+package org.calx.service.method;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import tools.jackson.core.JacksonException;
+
+/**
+ * Serves a {@link ServiceApi} to the gateways over the {@link Wire} protocol. Whoever holds the token can call as any account, so
+ * listen on a private network only.
+ */
+public final class ApiServer implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(ApiServer.class.getName());
+    private static final int MAX_CALL_BYTES = 1 << 20;
+    private static final int ACCEPT_BACKLOG = 1_024;
+
+    /** Messages that may wait for one gateway. Beyond that its stream is cut, which its subscribers are told. */
+    private static final int MAX_QUEUED_MESSAGES = 65_536;
+
+    private final ServiceApi api;
+    private final byte[] declaration;
+    private final byte[] authorization;
+    private final BooleanSupplier active;
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final HttpServer server;
+
+    private ApiServer(ServiceApi api, InetSocketAddress address, String token, BooleanSupplier active)
+            throws IOException {
+        Wire.checkToken(token);
+        this.api = api;
+        this.active = active;
+        declaration = ApiJson.MAPPER.writeValueAsBytes(api.declaration());
+        authorization = ("Bearer " + token).getBytes(StandardCharsets.UTF_8);
+        // Without this, Nagle's algorithm holds each reply's body back for 40 ms. It is read when the first server
+        // starts.
+        System.getProperties().putIfAbsent("sun.net.httpserver.nodelay", "true");
+        server = HttpServer.create(address, ACCEPT_BACKLOG);
+        server.setExecutor(threads);
+        server.createContext(Wire.CALL_PATH, guarded("POST", this::call));
+        server.createContext(Wire.STREAM_PATH, guarded("GET", this::stream));
+    }
+
+    /**
+     * Starts to listen.
+     *
+     * @param address port 0 takes any free port
+     * @param token the secret shared with the gateways
+     * @param active false while this process is starting or a standby; the gateways then try the service's next URL
+     * @throws IOException if the address cannot be bound
+     * @throws IllegalArgumentException if the token is too short or the API is declared wrongly
+     */
+    public static ApiServer start(ServiceApi api, InetSocketAddress address, String token, BooleanSupplier active)
+            throws IOException {
+        ApiServer started = new ApiServer(api, address, token, active);
+        started.server.start();
+        return started;
+    }
+
+    public int port() {
+        return server.getAddress().getPort();
+    }
+
+    private HttpHandler guarded(String verb, HttpHandler handler) {
+        return exchange -> {
+            try (exchange) {
+                String given = exchange.getRequestHeaders().getFirst("Authorization");
+                if (given == null || !MessageDigest.isEqual(given.getBytes(StandardCharsets.UTF_8), authorization)) {
+                    exchange.sendResponseHeaders(HttpURLConnection.HTTP_UNAUTHORIZED, -1);
+                } else if (!verb.equals(exchange.getRequestMethod())) {
+                    exchange.sendResponseHeaders(HttpURLConnection.HTTP_BAD_METHOD, -1);
+                } else if (!active.getAsBoolean()) {
+                    exchange.sendResponseHeaders(HttpURLConnection.HTTP_UNAVAILABLE, -1);
+                } else {
+                    handler.handle(exchange);
+                }
+            }
+        };
+    }
+
+    private void call(HttpExchange exchange) throws IOException {
+        Wire.Call call;
+        try {
+            call = ApiJson.MAPPER.readValue(exchange.getRequestBody().readNBytes(MAX_CALL_BYTES), Wire.Call.class);
+        } catch (JacksonException e) {
+            exchange.sendResponseHeaders(HttpURLConnection.HTTP_BAD_REQUEST, -1);
+            return;
+        }
+        byte[] reply = ApiJson.MAPPER.writeValueAsBytes(reply(call));
+        exchange.getResponseHeaders().set("Content-Type", "application/json");
+        exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, reply.length);
+        exchange.getResponseBody().write(reply);
+    }
+
+    private Wire.Reply reply(Wire.Call call) {
+        try {
+            return new Wire.Reply(api.call(call.method(), call.caller(), call.params()), Optional.empty());
+        } catch (ApiException e) {
+            return failure(e);
+        } catch (RuntimeException e) {
+            LOG.log(System.Logger.Level.ERROR, call.method() + " failed", e);
+            return failure(ApiError.INTERNAL.because("the service failed; its log says why"));
+        }
+    }
+
+    private static Wire.Reply failure(ApiException e) {
+        ApiError error = e.error();
+        return new Wire.Reply(
+                null, Optional.of(new Wire.Failure(error.code(), error.message(), e.param(), e.reason())));
+    }
+
+    private void stream(HttpExchange exchange) throws IOException {
+        BlockingQueue<Wire.Message> queue = new LinkedBlockingQueue<>(MAX_QUEUED_MESSAGES);
+        AtomicBoolean overflowed = new AtomicBoolean();
+        Runnable stopListening = api.listen(message -> {
+            if (!overflowed.get() && !queue.offer(message)) {
+                overflowed.set(true);
+            }
+        });
+        try {
+            exchange.getResponseHeaders().set("Content-Type", "application/x-ndjson");
+            exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, 0);
+            OutputStream out = exchange.getResponseBody();
+            out.write(declaration);
+            while (!overflowed.get() && active.getAsBoolean()) {
+                out.write('\n');
+                if (queue.isEmpty()) {
+                    out.flush();
+                }
+                Wire.Message message = queue.poll(Wire.HEARTBEAT.toMillis(), TimeUnit.MILLISECONDS);
+                if (message != null) {
+                    out.write(ApiJson.MAPPER.writeValueAsBytes(message));
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            stopListening.run();
+        }
+    }
+
+    /** Stops listening and interrupts the calls in progress. */
+    @Override
+    public void close() {
+        server.stop(0);
+        threads.shutdownNow();
+    }
+}

@@ -1,0 +1,107 @@
+package org.calx.service.method;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A service's methods with their handlers, and its channels. Fill it on one thread, then hand it to an {@link ApiServer}; tests can
+ * {@link #call} and {@link #listen} without a network.
+ */
+public final class ServiceApi {
+    private final String name;
+    private final Executor handlerThread;
+    private final Map<String, Bound<?, ?>> methods = new LinkedHashMap<>();
+    private final List<ChannelDeclaration> channels = new ArrayList<>();
+    private final List<Consumer<Wire.Message>> listeners = new CopyOnWriteArrayList<>();
+
+    /** Answers calls of one method. */
+    @FunctionalInterface
+    public interface Handler<P, R> {
+
+        /** @throws ApiException to answer with an error; any other exception is logged and answered as an internal error */
+        R handle(Caller caller, P params);
+    }
+
+    private record Bound<P extends Record, R>(MethodDeclaration declaration, Class<P> type, Handler<P, R> handler) {
+        JsonNode call(Caller caller, JsonNode params, Executor executor) {
+            P typed = ApiJson.MAPPER.treeToValue(Validator.read(declaration.params(), params), type);
+            Supplier<JsonNode> task = () -> ApiJson.MAPPER.valueToTree(handler.handle(caller, typed));
+            try {
+                return CompletableFuture.supplyAsync(task, executor).get();
+            } catch (RejectedExecutionException e) {
+                throw ApiError.SERVICE_UNAVAILABLE.because("the service is busy or stopping; try again");
+            } catch (ExecutionException e) {
+                throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new IllegalStateException("interrupted while " + declaration.name() + " was running", e);
+            }
+        }
+    }
+
+    /**
+     * An API whose handlers run concurrently, each on its caller's thread, and may block.
+     *
+     * @param name the namespace of its methods and channels, such as {@code grid}
+     */
+    public ServiceApi(String name) {
+        this(name, Runnable::run);
+    }
+
+    /** An API whose handlers run on an executor, such as the service's single loop thread. Validation stays on the caller's thread. */
+    public ServiceApi(String name, Executor handlerThread) {
+        ServiceDeclaration.checkName(name);
+        this.name = name;
+        this.handlerThread = handlerThread;
+    }
+
+    /** Adds a method. @throws IllegalArgumentException if its declaration is incomplete or its name is taken */
+    public <P extends Record, R> ServiceApi method(MethodSpec<P, R> spec, Handler<P, R> handler) {
+        if (methods.putIfAbsent(spec.name(), new Bound<>(spec.declaration(), spec.paramsType(), handler)) != null) {
+            throw new IllegalArgumentException("method " + spec.name() + " is declared twice");
+        }
+        return this;
+    }
+
+    /** Adds a channel and returns what publishes on it. */
+    public <T> Channel<T> channel(ChannelSpec<T> spec) {
+        ChannelDeclaration declaration = spec.declaration();
+        channels.add(declaration);
+        return new Channel<>(declaration, message -> listeners.forEach(listener -> listener.accept(message)));
+    }
+
+    /** @throws IllegalArgumentException if a method or channel is outside the service's namespace */
+    public ServiceDeclaration declaration() {
+        return new ServiceDeclaration(
+                name, methods.values().stream().map(Bound::declaration).toList(), channels);
+    }
+
+    /**
+     * Validates the parameters and waits for the handler. Access is not checked here: the gateway has done that.
+     *
+     * @throws ApiException if the method is unknown, the parameters are invalid or the handler rejects the call
+     */
+    public JsonNode call(String method, Caller caller, JsonNode params) {
+        Bound<?, ?> bound = methods.get(method);
+        if (bound == null) {
+            throw ApiError.SERVICE_UNAVAILABLE.because("this version of " + name + " has no method " + method);
+        }
+        return bound.call(caller, params, handlerThread);
+    }
+
+    /** Passes every message to a listener, on the publisher's thread. @return what removes the listener */
+    public Runnable listen(Consumer<Wire.Message> listener) {
+        listeners.add(listener);
+        return () -> listeners.remove(listener);
+    }
+}

@@ -1,0 +1,47 @@
+package org.calx.service.method;
+
+import java.time.Duration;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The HTTP protocol between a gateway and a service. Every request carries the shared token as {@code Authorization: Bearer}.
+ *
+ * <ul>
+ *   <li>{@code POST /v1/call} takes a {@link Call} and answers with a {@link Reply}.
+ *   <li>{@code GET /v1/stream} answers with lines of JSON: the {@link ServiceDeclaration}, then each {@link Message} as it is published.
+ *       An empty line is a heartbeat.
+ * </ul>
+ */
+public final class Wire {
+    public static final String CALL_PATH = "/v1/call";
+    public static final String STREAM_PATH = "/v1/stream";
+
+    /** The longest that a stream stays silent. */
+    public static final Duration HEARTBEAT = Duration.ofSeconds(1);
+
+    /** The shortest shared token, in characters. */
+    public static final int MIN_TOKEN_LENGTH = 16;
+
+    private Wire() {}
+
+    /** A call that the gateway has authenticated, authorised, rate-limited and validated. */
+    public record Call(String method, Caller caller, JsonNode params) {}
+
+    /** The result of a call, or its error. */
+    public record Reply(JsonNode result, Optional<Failure> error) {}
+
+    /** An error, with the parameter at fault if there is one. */
+    public record Failure(int code, String message, Optional<String> param, String reason) {}
+
+    /** A message on a channel. @param accountId the only account that may receive it; 0 on a public channel */
+    public record Message(String channel, int accountId, JsonNode data) {}
+
+    /** @throws IllegalArgumentException if the token is too short, or cannot go into an HTTP header */
+    public static void checkToken(String token) {
+        if (token.length() < MIN_TOKEN_LENGTH || !token.matches("\\p{Graph}+")) {
+            throw new IllegalArgumentException("a service's token must be at least " + MIN_TOKEN_LENGTH
+                    + " ASCII characters without spaces; create one with `openssl rand -hex 32`");
+        }
+    }
+}
