@@ -63,6 +63,8 @@
     <zstd.version>1.5.7-9</zstd.version>
     <hipparchus.version>4.0.3</hipparchus.version>
     <micrometer.version>1.17.2</micrometer.version>
+    <sqlite.version>3.50.3.0</sqlite.version>
+    <postgresql.version>42.7.8</postgresql.version>
     <slf4j.version>2.0.17</slf4j.version>
     <exchange-core.version>0.5.3</exchange-core.version>
     <strata.version>2.12.48</strata.version>
@@ -131,6 +133,8 @@
       <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${zstd.version}</version></dependency>
       <dependency><groupId>org.hipparchus</groupId><artifactId>hipparchus-optim</artifactId><version>${hipparchus.version}</version></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><version>${micrometer.version}</version></dependency>
+      <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId><version>${sqlite.version}</version></dependency>
+      <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${postgresql.version}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><version>${slf4j.version}</version></dependency>
 

@@ -3,7 +3,7 @@
 
 # What jdeps finds that Calx and its libraries use, and what is loaded by name: curves for signatures, zip files, vectors.
 # Libraries mention java.compiler, java.desktop and java.sql for what Calx does not do with them.
-runtime_modules=java.base,java.logging,java.management,java.naming,java.net.http,java.xml,jdk.httpserver
+runtime_modules=java.base,java.logging,java.management,java.naming,java.net.http,java.sql,java.xml,jdk.httpserver
 runtime_modules=$runtime_modules,jdk.jfr,jdk.management,jdk.unsupported,jdk.crypto.ec,jdk.incubator.vector,jdk.zipfs
 
 build_runtime() {

@@ -14,8 +14,15 @@ import tools.jackson.databind.json.JsonMapper;
  * What the parts and their libraries log: warnings and errors alone, each in one line, with the cause's own words. The
  * environment variable {@code CALX_LOG=json} makes each line a JSON object for machines.
  */
-final class Logging {
+public final class Logging {
+    private static volatile String service;
+
     private Logging() {}
+
+    /** Adds the field {@code service} with this value to all JSON lines from now on. */
+    public static void nameService(String name) {
+        service = name;
+    }
 
     static void quiet() {
         Logger root = Logger.getLogger("");
@@ -48,6 +55,9 @@ final class Logging {
             Map<String, String> fields = new LinkedHashMap<>();
             fields.put("time", entry.getInstant().toString());
             fields.put("level", entry.getLevel().getName().toLowerCase(Locale.ROOT));
+            if (service != null) {
+                fields.put("service", service);
+            }
             fields.put("logger", entry.getLoggerName());
             fields.put("message", formatMessage(entry));
             if (entry.getThrown() != null) {

@@ -1,5 +1,7 @@
 package org.calx.api.client;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.agrona.DirectBuffer;
@@ -95,6 +97,18 @@ final class CommandWindow {
         }
         nextToSend = Math.max(nextToSend, oldest);
         return future;
+    }
+
+    /** Drops all commands and numbers the next one as given. @return the futures of those that were waiting */
+    List<CompletableFuture<CommandOutcome>> restartAt(long sequence) {
+        List<CompletableFuture<CommandOutcome>> dropped = new ArrayList<>();
+        while (!isEmpty()) {
+            dropped.add(remove(oldest));
+        }
+        oldest = sequence;
+        next = sequence;
+        nextToSend = sequence;
+        return dropped;
     }
 
     /** Whether nothing waits. */

@@ -42,6 +42,39 @@ public interface ExchangeClient extends ExchangeCommands, AutoCloseable {
         throw new UnsupportedOperationException("this client sends no command as a value");
     }
 
+    /**
+     * Whether another client has taken over this sender: the exchange has rejected a command of this one for that reason, and
+     * will reject every further one. A long-running process must then exit or {@link #beginEpoch}. Any thread may ask.
+     */
+    default boolean isReplaced() {
+        return false;
+    }
+
+    /**
+     * Sends from now on under another epoch. Call it on the polling thread, before the first command or once
+     * {@link #isReplaced}: commands without an answer can then no longer be executed, and complete with {@code STALE_EPOCH}.
+     *
+     * @param firstSequence number of the next command, at least 1
+     */
+    default void beginEpoch(int epoch, long firstSequence) {
+        throw new UnsupportedOperationException("this client has one epoch");
+    }
+
+    /** The number that the next command will get. */
+    default long nextSequence() {
+        throw new UnsupportedOperationException("this client does not number commands");
+    }
+
+    /**
+     * Sends a command that was encoded earlier.
+     *
+     * @param sequence the number that the caller has recorded for it
+     * @throws IllegalStateException if that is not {@link #nextSequence()}; nothing is sent then
+     */
+    default CompletableFuture<CommandOutcome> send(EncodedCommand command, long sequence) {
+        throw new UnsupportedOperationException("this client sends no encoded commands");
+    }
+
     /** The last event's number that has been read, 0 before the first. */
     long lastEventSequence();
 

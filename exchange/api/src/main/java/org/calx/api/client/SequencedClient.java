@@ -15,6 +15,7 @@ import org.calx.api.event.EventReader;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.api.wire.OperatorMessages;
 import org.calx.model.OperatorCommand;
+import org.calx.model.RejectReason;
 
 /**
  * An {@link ExchangeClient} over any log and any event feed. It survives lost and repeated sends because the exchange
@@ -37,6 +38,7 @@ public final class SequencedClient extends CommandSender {
     private final EventReader reader = this::onEvent;
 
     private volatile long lastEventSequence;
+    private volatile boolean replaced;
     private int epoch;
     private EpochSearch search;
     private long term;
@@ -133,6 +135,45 @@ public final class SequencedClient extends CommandSender {
     }
 
     @Override
+    public boolean isReplaced() {
+        return replaced;
+    }
+
+    @Override
+    public void beginEpoch(int newEpoch, long firstSequence) {
+        long oldest;
+        List<CompletableFuture<CommandOutcome>> dropped;
+        synchronized (window) {
+            search = null;
+            epoch = newEpoch;
+            encoder.inEpoch(newEpoch);
+            replaced = false;
+            oldest = window.oldest();
+            dropped = window.restartAt(firstSequence);
+        }
+        CommandOutcome stale =
+                new CommandOutcome(oldest, RejectReason.STALE_EPOCH, 0, lastEventSequence, 0, Optional.empty());
+        dropped.forEach(future -> future.complete(stale));
+    }
+
+    @Override
+    public long nextSequence() {
+        synchronized (window) {
+            return window.next();
+        }
+    }
+
+    @Override
+    public CompletableFuture<CommandOutcome> send(EncodedCommand command, long sequence) {
+        return send(number -> {
+            if (number != sequence) {
+                throw new IllegalStateException("the next command is number " + number + ", not " + sequence);
+            }
+            return command.writeTo(encoder.buffer(), senderId, epoch, number);
+        });
+    }
+
+    @Override
     public CompletableFuture<CommandOutcome> forward(SignedCommand command) {
         synchronized (window) {
             if (closed) {
@@ -220,9 +261,17 @@ public final class SequencedClient extends CommandSender {
         boolean isOwn = result.senderId() == senderId && result.epoch() == epoch;
         CompletableFuture<CommandOutcome> future = isOwn ? removed(result.sequence()) : removedForwarded(result);
         if (future != null) {
+            if (isOwn && isFenced(result.reason())) {
+                replaced = true;
+            }
             future.complete(new CommandOutcome(
                     result.sequence(), result.reason(), result.reference(), eventSequence, timestampNs, refusal));
         }
+    }
+
+    /** A later epoch, or far higher numbers in the same one, belong to another client. */
+    private static boolean isFenced(RejectReason reason) {
+        return reason == RejectReason.STALE_EPOCH || reason == RejectReason.COMMAND_TOO_OLD;
     }
 
     /** Begins the epoch that was found; the commands that have waited for it are still unsigned and of none. */

@@ -1,0 +1,21 @@
+package org.calx.service;
+
+import org.calx.api.client.EventFeed;
+import org.calx.api.client.ExchangeClient;
+import org.calx.api.client.SigningKey;
+
+/** A service's access to the exchange. Its clients and feeds reconnect by themselves when a node or the leader is lost. */
+public interface Connection {
+
+    /** A client that reads the events after this number. @param key signs its commands; null for a sender that does not sign */
+    ExchangeClient client(int senderId, SigningKey key, long afterSequence);
+
+    /** A feed of the recorded events after this number. */
+    EventFeed feed(long afterSequence);
+
+    /** Number of the oldest event that is still recorded; above 1 once the recording has been pruned. */
+    long firstEvent();
+
+    /** Number of a recent event, from which on a reader sees the present; 0 to read all. */
+    long recentEvent();
+}

@@ -1,0 +1,98 @@
+package org.calx.service;
+
+import java.util.List;
+import java.util.Optional;
+import org.calx.api.client.EncodedCommand;
+import org.calx.api.client.ExchangeClient;
+import org.calx.api.event.ExchangeEvent.CommandResult;
+import org.calx.model.RejectReason;
+import org.calx.service.store.Transaction;
+
+/**
+ * Commands that a service has committed to, until their results are stored.
+ *
+ * <p>A row gets its epoch and number, durably, before it is sent, and is deleted in the transaction that stores its result. A
+ * row of an earlier process that is still there once the stream has been stored up to the takeover was never executed, and the
+ * exchange would now reject it. So it is numbered again and sent, and no command is lost or repeated.
+ */
+final class Outbox {
+    static final String TABLE = """
+        CREATE TABLE calx_outbox (
+            id BIGINT PRIMARY KEY, tag TEXT NOT NULL, command BYTEA NOT NULL, epoch INTEGER, sequence BIGINT);
+        CREATE INDEX calx_outbox_sent ON calx_outbox (sequence);
+        """;
+
+    /** Leaves most of the client's window to heartbeats and the service's direct commands. */
+    private static final int MAX_IN_FLIGHT = 256;
+
+    /** A command whose number is recorded. */
+    record Numbered(long id, EncodedCommand command, long sequence) {}
+
+    private final ExchangeClient client;
+    private int epoch;
+    private boolean renumbers;
+    private boolean mayHaveUnsent;
+    private int inFlight;
+
+    Outbox(ExchangeClient client) {
+        this.client = client;
+    }
+
+    /** The process has taken over under this epoch. */
+    void begin(int newEpoch) {
+        epoch = newEpoch;
+        renumbers = true;
+        mayHaveUnsent = true;
+    }
+
+    void add(Transaction transaction, String tag, EncodedCommand command) {
+        transaction.update(
+                "INSERT INTO calx_outbox (id, tag, command) SELECT COALESCE(MAX(id), 0) + 1, ?, ? FROM calx_outbox",
+                tag,
+                command.bytes());
+        mayHaveUnsent = true;
+    }
+
+    /** Deletes the row that this result answers. @return its tag; empty if it answers none */
+    Optional<String> remove(Transaction transaction, CommandResult result) {
+        boolean fenced = result.reason() == RejectReason.STALE_EPOCH || result.reason() == RejectReason.COMMAND_TOO_OLD;
+        if (result.senderId() != client.senderId() || fenced) {
+            return Optional.empty();
+        }
+        return transaction.first(
+                "DELETE FROM calx_outbox WHERE sequence = ? AND epoch = ? RETURNING tag",
+                row -> row.getString(1),
+                result.sequence(),
+                result.epoch());
+    }
+
+    /** One batch is in flight at a time. */
+    boolean mayHaveDue() {
+        return mayHaveUnsent && inFlight == 0;
+    }
+
+    /** Records the numbers of the next batch. Call only when the stream is stored up to the takeover. */
+    List<Numbered> numberDue(Transaction transaction) {
+        if (renumbers) {
+            transaction.update("UPDATE calx_outbox SET epoch = NULL, sequence = NULL");
+        }
+        long[] next = {client.nextSequence()};
+        List<Numbered> due = transaction.query(
+                "SELECT id, command FROM calx_outbox WHERE sequence IS NULL ORDER BY id LIMIT " + MAX_IN_FLIGHT,
+                row -> new Numbered(row.getLong(1), EncodedCommand.fromBytes(row.getBytes(2)), next[0]++));
+        for (Numbered each : due) {
+            transaction.update(
+                    "UPDATE calx_outbox SET epoch = ?, sequence = ? WHERE id = ?", epoch, each.sequence(), each.id());
+        }
+        return due;
+    }
+
+    /** Sends a batch whose numbers are committed. @return how many commands */
+    int send(List<Numbered> due) {
+        renumbers = false;
+        mayHaveUnsent = due.size() == MAX_IN_FLIGHT;
+        inFlight += due.size();
+        due.forEach(each -> client.send(each.command(), each.sequence()).whenComplete((_, _) -> inFlight--));
+        return due.size();
+    }
+}

@@ -1,0 +1,37 @@
+package org.calx.service;
+
+import java.util.Map;
+import org.calx.api.event.ExchangeEvent;
+import org.calx.service.store.Transaction;
+
+/**
+ * A service's own logic. {@link ServiceRuntime} calls it on one thread, and only while this process is the active one.
+ * An exception ends the process; what the current transaction wrote is rolled back.
+ */
+public interface Service {
+
+    /** The process has become active and its view of the venue is complete. Called again after each takeover. */
+    default void onActive() {}
+
+    /** Does what is due, without blocking. @param nowNs a monotonic clock @return work done, 0 if there was none */
+    default int doWork(long nowNs) {
+        return 0;
+    }
+
+    /**
+     * For a service with a store: takes each event of the stream exactly once, in order. State images are events too. The
+     * runtime's view of the venue is at the present, which may be ahead of this event.
+     *
+     * @param transaction also stores the stream cursor; it ends only after the last event of a command
+     * @param timestampNs log time, nanoseconds since 1970-01-01
+     */
+    default void onEvent(Transaction transaction, long sequence, long timestampNs, ExchangeEvent event) {}
+
+    /** For a service with a store: takes the result of a command from the outbox, exactly once. @param tag as it was enqueued */
+    default void onResult(Transaction transaction, String tag, ExchangeEvent.CommandResult result) {}
+
+    /** Fields for {@code /status}, as values that can be written as JSON. */
+    default Map<String, Object> status(long nowNs) {
+        return Map.of();
+    }
+}

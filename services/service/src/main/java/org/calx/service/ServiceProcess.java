@@ -1,0 +1,191 @@
+package org.calx.service;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongToIntFunction;
+import java.util.function.Supplier;
+import org.agrona.CloseHelper;
+import org.calx.app.Ending;
+import org.calx.app.ExitCode;
+import org.calx.app.Logging;
+import org.calx.app.config.HostPort;
+import org.calx.app.ops.Metrics;
+import org.calx.app.ops.OpsServer;
+
+/**
+ * The shell of a long-running process: admin endpoint, metrics, work loop and shutdown.
+ *
+ * <p>{@code /livez} fails when the loop has hung, {@code /readyz} until the process says that it is ready. After a termination
+ * signal the body ends, closes what it opened, and the process exits with 0.
+ */
+public final class ServiceProcess {
+    private static final System.Logger LOG = System.getLogger("org.calx.service");
+    private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long HUNG_NS = TimeUnit.MINUTES.toNanos(1);
+
+    /** What a process does: opens its parts, works until {@link #isStopping}, closes them. */
+    @FunctionalInterface
+    public interface Body<E extends Exception> {
+        /** Returns when the process is to end. */
+        void run(ServiceProcess process) throws E, InterruptedException;
+    }
+
+    private final String kind;
+    private final CountDownLatch stop = new CountDownLatch(1);
+    private final List<BooleanSupplier> conditions = new CopyOnWriteArrayList<>();
+    private final List<Supplier<Map<String, Object>>> statuses = new CopyOnWriteArrayList<>();
+    private final Metrics metrics = new Metrics();
+    private OpsServer ops;
+    private String opsUrl;
+    private volatile boolean looping;
+    private volatile long cycleNs;
+
+    private ServiceProcess(String kind) {
+        this.kind = kind;
+    }
+
+    /**
+     * Runs a process to its end.
+     *
+     * @param kind its name in {@code /status} and in JSON logs
+     * @param address of the admin endpoint; empty for none
+     * @return the exit code
+     */
+    public static <E extends Exception> int run(String kind, Optional<HostPort> address, Body<E> body) throws E {
+        ServiceProcess process = new ServiceProcess(kind);
+        Logging.nameService(kind);
+        Ending ending = Ending.on(process::stop);
+        try {
+            address.ifPresent(process::listen);
+            body.run(process);
+            return ExitCode.OK;
+        } catch (CancellationException e) {
+            if (!process.isStopping()) {
+                throw e;
+            }
+            return ExitCode.OK;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return ExitCode.FAILED;
+        } finally {
+            CloseHelper.quietCloseAll(process.ops, process.metrics);
+            ending.close();
+        }
+    }
+
+    private void listen(HostPort address) {
+        metrics.flag("calx.service.ready", "Whether /readyz succeeds", this::isReady);
+        ops = OpsServer.start(address, this::isLive, this::isReady, this::status);
+        ops.page("/metrics", OpsServer.METRICS, metrics::scrape);
+        opsUrl = "http://" + address.host() + ":" + ops.port();
+    }
+
+    /** Calls the work until the process stops, and idles when it returns 0. @param work takes {@link System#nanoTime} */
+    public void loop(LongToIntFunction work) {
+        cycleNs = System.nanoTime();
+        looping = true;
+        while (!isStopping()) {
+            long nowNs = System.nanoTime();
+            cycleNs = nowNs;
+            if (work.applyAsInt(nowNs) == 0) {
+                LockSupport.parkNanos(IDLE_NS);
+            }
+        }
+    }
+
+    /** {@link #loop} for a process with a standby: its role shows in readiness, status, metrics and the log. */
+    public void loop(Standby standby, LongToIntFunction work) {
+        readyWhen(standby::isHealthy);
+        addStatus(() -> Map.of("role", standby.isActive() ? "active" : "standby"));
+        metrics.flag("calx.service.active", "Whether this process holds its sender", standby::isActive)
+                .counter("calx.service.takeovers", "How often it has become active", standby::takeovers);
+        boolean[] wasActive = {false};
+        loop(nowNs -> {
+            int done = work.applyAsInt(nowNs);
+            if (standby.isActive() != wasActive[0]) {
+                wasActive[0] = standby.isActive();
+                logRole(standby);
+            }
+            return done;
+        });
+    }
+
+    private void logRole(Standby standby) {
+        if (!standby.isActive()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    kind + " has lost its sender to another process, and stands by until that one is silent");
+        } else if (standby.takeovers() > 1) {
+            LOG.log(System.Logger.Level.WARNING, kind + " is active again");
+        }
+    }
+
+    /** Adds a condition of {@code /readyz}, which fails until there is one. Any thread may evaluate it. */
+    public void readyWhen(BooleanSupplier condition) {
+        conditions.add(condition);
+    }
+
+    /** Adds fields to {@code /status}. Any thread may ask for them. */
+    public void addStatus(Supplier<Map<String, Object>> fields) {
+        statuses.add(fields);
+    }
+
+    /** Adds a page of plain text to the admin endpoint, if there is one. */
+    public void addPage(String path, Supplier<String> text) {
+        if (ops != null) {
+            ops.page(path, "text/plain", text);
+        }
+    }
+
+    /** What {@code /metrics} shows. */
+    public Metrics metrics() {
+        return metrics;
+    }
+
+    /** The end of a start-up line: {@code , ops http://HOST:PORT}, or nothing without an admin endpoint. */
+    public String opsSuffix() {
+        return ops == null ? "" : ", ops " + opsUrl;
+    }
+
+    /** Asks the process to end, as a termination signal does. Any thread may call it. */
+    public void stop() {
+        stop.countDown();
+    }
+
+    /** Whether the process has been asked to end. */
+    public boolean isStopping() {
+        return stop.getCount() == 0;
+    }
+
+    /** Reaches zero when the process is asked to end; for threads that wait instead of looping. */
+    public CountDownLatch stopSignal() {
+        return stop;
+    }
+
+    private boolean isLive() {
+        return !looping || System.nanoTime() - cycleNs < HUNG_NS;
+    }
+
+    private boolean isReady() {
+        return !isStopping()
+                && isLive()
+                && !conditions.isEmpty()
+                && conditions.stream().allMatch(BooleanSupplier::getAsBoolean);
+    }
+
+    private Map<String, Object> status() {
+        Map<String, Object> status = new LinkedHashMap<>();
+        status.put("kind", kind);
+        status.put("ready", isReady());
+        statuses.forEach(fields -> status.putAll(fields.get()));
+        return status;
+    }
+}

@@ -1,0 +1,216 @@
+package org.calx.service;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.agrona.CloseHelper;
+import org.calx.api.client.AeronExchangeClient;
+import org.calx.api.client.CommandOutcome;
+import org.calx.api.client.EncodedCommand;
+import org.calx.api.client.ExchangeClient;
+import org.calx.api.client.ExchangeCommands;
+import org.calx.api.client.SigningKey;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.model.RejectReason;
+import org.calx.service.store.Store;
+import org.calx.service.store.Transaction;
+import org.calx.view.Detail;
+import org.calx.view.VenueMirror;
+
+/**
+ * Runs one {@link Service}: a client, a view of the venue, the standby and, if it has one, its store. It has no thread and no
+ * clock of its own, so a test can drive it through {@link #doWork}. Other threads hand it work through {@link #execute}.
+ */
+public final class ServiceRuntime implements Executor, AutoCloseable {
+    private static final int MAX_TASKS = 1_024;
+    private static final long STATUS_TIMEOUT_SECONDS = 2;
+
+    private final Connection connection;
+    private final ExchangeClient client;
+    private final VenueMirror venue;
+    private final Standby standby;
+    private final BlockingQueue<Runnable> tasks = new ArrayBlockingQueue<>(MAX_TASKS);
+
+    private Service service;
+    private StoredStream stream;
+    private CompletableFuture<CommandOutcome> imageRequest;
+    private long activeFence;
+    private long nowNs;
+    private volatile boolean working;
+
+    /**
+     * Connects, and sends nothing yet.
+     *
+     * @param key signs the commands; null for a sender that does not sign
+     * @param detail how much of the venue {@link #venue} keeps
+     */
+    public ServiceRuntime(Connection connection, int senderId, SigningKey key, Standby.Timing timing, Detail detail) {
+        this.connection = connection;
+        client = connection.client(senderId, key, connection.recentEvent());
+        venue = new VenueMirror(detail);
+        client.addReader(venue);
+        standby = new Standby(client, timing, 0, AeronExchangeClient::epochFromClock);
+    }
+
+    /** Sets the service, which has no store. */
+    public void start(Service started) {
+        service = started;
+    }
+
+    /** Sets the service and its store, which the caller closes. Standbys of one service share one store. */
+    public void start(Service started, Store store) {
+        service = started;
+        stream = new StoredStream(store, connection, client, standby, started);
+    }
+
+    /** Works in a process until it stops, with readiness, status and metrics. */
+    public void runIn(ServiceProcess process) {
+        process.readyWhen(() -> working || !standby.isActive());
+        process.addStatus(() -> CompletableFuture.supplyAsync(this::status, this)
+                .orTimeout(STATUS_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .join());
+        process.metrics().counter("calx.service.events", "Number of the last event read", client::lastEventSequence);
+        if (stream != null) {
+            process.metrics().counter("calx.service.cursor", "Number of the last event stored", stream::cursor);
+        }
+        process.loop(standby, this::doWork);
+    }
+
+    /**
+     * Reads events, keeps the standby going and lets the service work.
+     *
+     * @param monotonicNs a monotonic clock
+     * @return work done, 0 if there was none
+     * @throws UserError if the exchange rejects the sender, or the store cannot be used
+     */
+    public int doWork(long monotonicNs) {
+        nowNs = monotonicNs;
+        int work = client.poll() + standby.doWork(nowNs);
+        if (standby.rejection() != RejectReason.NONE && standby.rejection() != RejectReason.VENUE_NOT_OPEN) {
+            throw rejected(standby.rejection());
+        }
+        if (standby.isActive() && !venue.isReady()) {
+            work += requestImage();
+        }
+        boolean mayWork = standby.isActive() && venue.isReady();
+        if (stream != null) {
+            work += stream.doWork(nowNs, mayWork);
+            mayWork &= stream.isCaughtUp();
+        }
+        working = mayWork;
+        if (mayWork && activeFence != standby.fenceSequence()) {
+            activeFence = standby.fenceSequence();
+            service.onActive();
+        }
+        work += mayWork ? serviceWork() : 0;
+        for (int left = tasks.size(); left > 0; left--) {
+            tasks.remove().run();
+            work++;
+        }
+        return work;
+    }
+
+    private int serviceWork() {
+        try {
+            return service.doWork(nowNs);
+        } catch (NotActiveException e) {
+            // The store has a new owner; the next heartbeat confirms the takeover.
+            return 0;
+        }
+    }
+
+    /** An image advances with the commands that follow it, so the request is repeated until the view is complete. */
+    private int requestImage() {
+        if (imageRequest != null && !imageRequest.isDone()) {
+            return 0;
+        }
+        if (imageRequest != null && imageRequest.join().reason() == RejectReason.NOT_AUTHORISED) {
+            throw rejected(RejectReason.NOT_AUTHORISED);
+        }
+        imageRequest = client.requestImage();
+        return 1;
+    }
+
+    private UserError rejected(RejectReason reason) {
+        return new UserError(
+                ExitCode.FAILED,
+                "the exchange rejects sender " + client.senderId() + ": " + reason.text()
+                        + " Check sender and key in the configuration.");
+    }
+
+    /** Whether this process is active and has caught up, so that its service is being called. Any thread may ask. */
+    public boolean isWorking() {
+        return working;
+    }
+
+    /** The venue as of the last event read; complete whenever the service is called. */
+    public VenueMirror venue() {
+        return venue;
+    }
+
+    /** Sends commands at most once, from the service's thread. Commands that must not be lost go through {@link #enqueue}. */
+    public ExchangeClient client() {
+        return client;
+    }
+
+    /** Gives feeds of recorded events. */
+    public Connection connection() {
+        return connection;
+    }
+
+    /**
+     * Runs work in one transaction of the store, on the service's thread.
+     *
+     * @throws NotActiveException if another process has taken over; nothing is written then
+     */
+    public <T> T transact(Function<Transaction, T> work) {
+        if (stream == null) {
+            throw new IllegalStateException("this service was started without a store");
+        }
+        return stream.transact(work);
+    }
+
+    /**
+     * Writes a command to the outbox. If the transaction commits, the exchange executes the command exactly once, through any
+     * crash or takeover, and {@link Service#onResult} gets its result. Commands are sent in the order of this call.
+     *
+     * @param tag the service's own name for it, such as the id of a row
+     * @param command calls one method of its argument
+     */
+    public void enqueue(Transaction transaction, String tag, Consumer<ExchangeCommands> command) {
+        stream.enqueue(transaction, tag, EncodedCommand.of(venue.venue().protocolVersion(), command));
+    }
+
+    /** Runs a task on the service's thread. @throws RejectedExecutionException if 1,024 tasks are waiting */
+    @Override
+    public void execute(Runnable task) {
+        if (!tasks.offer(task)) {
+            throw new RejectedExecutionException(MAX_TASKS + " calls are waiting already; try again later");
+        }
+    }
+
+    private Map<String, Object> status() {
+        Map<String, Object> status = new LinkedHashMap<>();
+        status.put("lastEventSequence", client.lastEventSequence());
+        if (stream != null) {
+            status.put("cursor", stream.cursor());
+        }
+        if (working) {
+            status.putAll(service.status(nowNs));
+        }
+        return status;
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietCloseAll(stream, client);
+    }
+}

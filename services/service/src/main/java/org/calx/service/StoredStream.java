@@ -1,0 +1,188 @@
+package org.calx.service;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.agrona.CloseHelper;
+import org.calx.api.client.CommandOutcome;
+import org.calx.api.client.EncodedCommand;
+import org.calx.api.client.EventFeed;
+import org.calx.api.client.EventsMissingException;
+import org.calx.api.client.ExchangeClient;
+import org.calx.api.event.ExchangeEvent;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.service.store.Store;
+import org.calx.service.store.Transaction;
+
+/**
+ * Feeds the event stream to a service from the cursor in its store, and moves the cursor in the transaction that holds the
+ * service's own writes.
+ *
+ * <p>The store has one owner, named by the event that accepted its claim. That number grows with each takeover, and every
+ * transaction checks it first, so a replaced process cannot write even before it has learned of the takeover.
+ */
+final class StoredStream implements AutoCloseable {
+    private static final int BATCHES_PER_POLL = 64;
+    private static final long RETAIN_EVERY_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long RETAIN_FOR_NS = TimeUnit.DAYS.toNanos(7);
+    private static final List<String> MIGRATIONS = List.of("""
+        CREATE TABLE calx_cursor (owner BIGINT NOT NULL, last_event BIGINT);
+        INSERT INTO calx_cursor (owner) VALUES (0);
+        """ + Outbox.TABLE);
+
+    private record Event(long sequence, long timestampNs, ExchangeEvent event) {}
+
+    private final Store store;
+    private final Connection connection;
+    private final ExchangeClient client;
+    private final Standby standby;
+    private final Service service;
+    private final Outbox outbox;
+    private final List<Event> unstored = new ArrayList<>();
+
+    private EventFeed feed;
+    private long owner;
+    private int wholeEvents;
+    private long retainAtNs;
+    private CompletableFuture<CommandOutcome> probe;
+    private volatile long cursor;
+
+    StoredStream(Store store, Connection connection, ExchangeClient client, Standby standby, Service service) {
+        this.store = store;
+        this.connection = connection;
+        this.client = client;
+        this.standby = standby;
+        this.service = service;
+        outbox = new Outbox(client);
+        store.migrate("runtime", MIGRATIONS);
+    }
+
+    /** @param active whether the process holds its sender and knows the venue */
+    int doWork(long nowNs, boolean active) {
+        if (!active) {
+            close();
+            return 0;
+        }
+        try {
+            if (owner != standby.fenceSequence()) {
+                takeStore(nowNs);
+            }
+            return feed == null ? checkTakeover() : follow(nowNs);
+        } catch (NotActiveException e) {
+            close();
+            return 1;
+        } catch (EventsMissingException e) {
+            throw new UserError(
+                    ExitCode.FAILED,
+                    store + " has the events up to " + cursor + ", and the cluster no longer has the next one;"
+                            + " restore a newer copy of the store, or start with an empty one",
+                    e);
+        }
+    }
+
+    private void takeStore(long nowNs) {
+        close();
+        owner = standby.fenceSequence();
+        long stored = store.transact(transaction -> {
+            if (transaction.update("UPDATE calx_cursor SET owner = ? WHERE owner < ?", owner, owner) == 0) {
+                throw new NotActiveException();
+            }
+            return transaction.number("SELECT COALESCE(last_event, -1) FROM calx_cursor");
+        });
+        cursor = stored < 0 ? connection.firstEvent() - 1 : stored;
+        feed = connection.feed(cursor);
+        outbox.begin(standby.epoch());
+        retainAtNs = nowNs;
+    }
+
+    /** The store has a later owner. After a takeover the exchange rejects a heartbeat; if it does not, the store is not ours. */
+    private int checkTakeover() {
+        if (probe == null) {
+            probe = client.heartbeat();
+            return 1;
+        }
+        if (probe.isDone() && probe.join().accepted()) {
+            throw new UserError(
+                    ExitCode.CONFLICT,
+                    store + " is in use by another sender or belongs to another venue; give this service its own");
+        }
+        return 0;
+    }
+
+    private int follow(long nowNs) {
+        int work = feed.poll(this::onEvent, BATCHES_PER_POLL);
+        if (wholeEvents > 0) {
+            storeWholeCommands();
+        }
+        if (nowNs - retainAtNs >= 0) {
+            retainAtNs = nowNs + RETAIN_EVERY_NS;
+            client.retainEvents(cursor, RETAIN_FOR_NS);
+            work++;
+        }
+        if (isCaughtUp() && outbox.mayHaveDue()) {
+            work += outbox.send(transact(outbox::numberDue));
+        }
+        return work;
+    }
+
+    private void onEvent(long sequence, long timestampNs, boolean lastOfCommand, ExchangeEvent event) {
+        unstored.add(new Event(sequence, timestampNs, event));
+        if (lastOfCommand) {
+            wholeEvents = unstored.size();
+        }
+    }
+
+    private void storeWholeCommands() {
+        List<Event> whole = unstored.subList(0, wholeEvents);
+        long last = whole.getLast().sequence();
+        transact(transaction -> {
+            for (Event each : whole) {
+                service.onEvent(transaction, each.sequence(), each.timestampNs(), each.event());
+                if (each.event() instanceof ExchangeEvent.CommandResult result) {
+                    outbox.remove(transaction, result).ifPresent(tag -> service.onResult(transaction, tag, result));
+                }
+            }
+            return transaction.update("UPDATE calx_cursor SET last_event = ?", last);
+        });
+        cursor = last;
+        whole.clear();
+        wholeEvents = 0;
+    }
+
+    <T> T transact(Function<Transaction, T> work) {
+        if (feed == null) {
+            throw new NotActiveException();
+        }
+        return store.transact(transaction -> {
+            if (transaction.number("SELECT owner FROM calx_cursor") != owner) {
+                throw new NotActiveException();
+            }
+            return work.apply(transaction);
+        });
+    }
+
+    void enqueue(Transaction transaction, String tag, EncodedCommand command) {
+        outbox.add(transaction, tag, command);
+    }
+
+    /** Whether the store holds all that happened before this process took over. */
+    boolean isCaughtUp() {
+        return feed != null && cursor >= owner;
+    }
+
+    long cursor() {
+        return cursor;
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietClose(feed);
+        feed = null;
+        probe = null;
+        unstored.clear();
+        wholeEvents = 0;
+    }
+}

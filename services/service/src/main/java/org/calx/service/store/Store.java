@@ -1,0 +1,175 @@
+package org.calx.service.store;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Properties;
+import java.util.function.Function;
+import java.util.zip.CRC32C;
+import org.agrona.CloseHelper;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.app.config.ConfigFile;
+
+/** One connection to a service's database, for one thread at a time. Transactions of all its processes run one after another. */
+public final class Store implements AutoCloseable {
+    private static final String POSTGRESQL = "jdbc:postgresql:";
+
+    /** How long a process waits for the transaction of another. */
+    private static final int LOCK_TIMEOUT_MS = 30_000;
+
+    /** After this PostgreSQL ends the transaction of a process that hangs, so that its standby can take over. */
+    private static final int IDLE_TIMEOUT_MS = 20_000;
+
+    private final Connection connection;
+    private final String name;
+    private final String begin;
+    private boolean inTransaction;
+
+    private Store(Connection connection, String name, String begin) {
+        this.connection = connection;
+        this.name = name;
+        this.begin = begin;
+    }
+
+    /**
+     * Opens the store that a configuration key names: a {@code jdbc:postgresql:} URL, or the path of a SQLite file.
+     *
+     * @param service the service's name: its schema in PostgreSQL, and {@code NAME.db} beside the file if the key is not set
+     */
+    public static Store open(ConfigFile config, String key, String service) {
+        String location = config.text(key, service + ".db");
+        if (location.startsWith(POSTGRESQL)) {
+            return postgresql(location, service);
+        }
+        if (location.matches("(?s)[a-z]{2,}:.*")) {
+            throw config.wrong(key, "must be the path of a file, or a URL such as " + POSTGRESQL + "//host/database");
+        }
+        return sqlite(config.beside(location));
+    }
+
+    /** Opens a SQLite file, and creates it and its folder if needed. @throws UserError if it cannot be opened */
+    public static Store sqlite(Path file) {
+        Properties settings = new Properties();
+        settings.setProperty("busy_timeout", Integer.toString(LOCK_TIMEOUT_MS));
+        settings.setProperty("journal_mode", "WAL");
+        settings.setProperty("synchronous", "FULL");
+        settings.setProperty("foreign_keys", "true");
+        String name = "the store " + file;
+        try {
+            Files.createDirectories(file.toAbsolutePath().getParent());
+            // As a URI, since the driver would take a question mark in a plain path for the start of its options.
+            return new Store(DriverManager.getConnection("jdbc:sqlite:" + file.toUri(), settings), name, "BEGIN IMMEDIATE");
+        } catch (IOException | SQLException e) {
+            throw new UserError(ExitCode.UNAVAILABLE, name + " cannot be opened: " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Opens a schema of a PostgreSQL database, and creates it if needed.
+     *
+     * @param schema small letters, digits and hyphens
+     * @throws UserError if it cannot be opened; the message leaves out the URL's options, which may hold a password
+     */
+    public static Store postgresql(String url, String schema) {
+        if (!schema.matches("[a-z][a-z0-9-]*")) {
+            throw new IllegalArgumentException("a schema's name has small letters, digits and hyphens, not " + schema);
+        }
+        String shown = url.replaceFirst("\\?.*", "").replaceFirst("//.*@", "//");
+        String name = "the store " + shown;
+        Store store = null;
+        try {
+            String begin = "BEGIN; SET LOCAL lock_timeout = %d; SET LOCAL idle_in_transaction_session_timeout = %d;"
+                            .formatted(LOCK_TIMEOUT_MS, IDLE_TIMEOUT_MS)
+                    + " SET LOCAL search_path = \"%s\"; DO 'BEGIN PERFORM pg_advisory_xact_lock(%d); END'"
+                            .formatted(schema, checksum(schema));
+            store = new Store(DriverManager.getConnection(url), name, begin);
+            store.transact(transaction -> transaction.number("SELECT COUNT(*) FROM pg_namespace WHERE nspname = ?", schema) > 0
+                    ? 0
+                    : transaction.update("CREATE SCHEMA \"" + schema + "\""));
+            return store;
+        } catch (SQLException | StoreException e) {
+            CloseHelper.quietClose(store);
+            String cause = String.valueOf(e.getMessage()).replace(url, shown);
+            throw new UserError(ExitCode.UNAVAILABLE, name + " cannot be opened: " + cause);
+        }
+    }
+
+    /**
+     * Applies the migrations that the store does not have yet, all or none.
+     *
+     * @param part whose tables they create; each part counts its own migrations
+     * @param migrations SQL scripts, oldest first; a release only appends to the list
+     * @throws UserError if the store was written by a newer release, or an applied migration has been edited
+     */
+    public void migrate(String part, List<String> migrations) {
+        transact(transaction -> {
+            transaction.script("CREATE TABLE IF NOT EXISTS calx_migration"
+                    + " (part TEXT, version INTEGER, checksum BIGINT NOT NULL, PRIMARY KEY (part, version))");
+            List<Long> applied = transaction.query(
+                    "SELECT checksum FROM calx_migration WHERE part = ? ORDER BY version", row -> row.getLong(1), part);
+            if (applied.size() > migrations.size()) {
+                throw new UserError(
+                        ExitCode.CONFLICT,
+                        "%s is at version %d of %s, and this release knows %d; run the newer release"
+                                .formatted(name, applied.size(), part, migrations.size()));
+            }
+            for (int i = 0; i < migrations.size(); i++) {
+                long checksum = checksum(migrations.get(i));
+                if (i >= applied.size()) {
+                    transaction.script(migrations.get(i));
+                    transaction.update("INSERT INTO calx_migration VALUES (?, ?, ?)", part, i + 1, checksum);
+                } else if (applied.get(i) != checksum) {
+                    throw new UserError(
+                            ExitCode.CONFLICT,
+                            "%s was made with another text of migration %d of %s; restore that one and append a new one"
+                                    .formatted(name, i + 1, part));
+                }
+            }
+            return null;
+        });
+    }
+
+    /** Runs work and commits it; if it throws, nothing is written. Transactions do not nest. */
+    public <T> T transact(Function<Transaction, T> work) {
+        if (inTransaction) {
+            throw new IllegalStateException("a transaction is open already; use that one");
+        }
+        Transaction transaction = new Transaction(connection);
+        T result;
+        inTransaction = true;
+        try {
+            transaction.script(begin);
+            result = work.apply(transaction);
+            transaction.commit();
+        } finally {
+            transaction.end();
+            inTransaction = false;
+        }
+        transaction.runAfterCommit();
+        return result;
+    }
+
+    /** White space does not count, so that a formatter cannot change it. */
+    private static long checksum(String text) {
+        CRC32C crc = new CRC32C();
+        crc.update(text.replaceAll("\\s+", "").getBytes(StandardCharsets.UTF_8));
+        return crc.getValue();
+    }
+
+    /** Its name in messages, without credentials. */
+    @Override
+    public String toString() {
+        return name;
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietClose(connection);
+    }
+}

@@ -1,0 +1,126 @@
+package org.calx.service.store;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Statements that commit together. Arguments are bound to the {@code ?} marks in order; strings, integers, longs, booleans,
+ * byte arrays and null work in both engines. Each method throws {@link StoreException} if its statement fails.
+ */
+public final class Transaction {
+
+    /** Reads the current row of a result. */
+    @FunctionalInterface
+    public interface RowReader<T> {
+        /** The row as a value. */
+        T read(ResultSet row) throws SQLException;
+    }
+
+    private final Connection connection;
+    private final List<Runnable> afterCommit = new ArrayList<>();
+    private StoreException failure;
+    private boolean ended;
+
+    Transaction(Connection connection) {
+        this.connection = connection;
+    }
+
+    /** Runs a statement that returns no rows. @return the number of rows changed */
+    public int update(String sql, Object... arguments) {
+        try (PreparedStatement statement = prepare(sql)) {
+            return bind(statement, arguments).executeUpdate();
+        } catch (SQLException e) {
+            throw failed(sql, e);
+        }
+    }
+
+    /** All rows of a query. */
+    public <T> List<T> query(String sql, RowReader<T> reader, Object... arguments) {
+        try (PreparedStatement statement = prepare(sql);
+                ResultSet row = bind(statement, arguments).executeQuery()) {
+            List<T> rows = new ArrayList<>();
+            while (row.next()) {
+                rows.add(reader.read(row));
+            }
+            return rows;
+        } catch (SQLException e) {
+            throw failed(sql, e);
+        }
+    }
+
+    /** The first row of a query, if it has one. */
+    public <T> Optional<T> first(String sql, RowReader<T> reader, Object... arguments) {
+        return query(sql, reader, arguments).stream().findFirst();
+    }
+
+    /** The first column of the first row as a whole number; 0 if there is no row or the value is null. */
+    public long number(String sql, Object... arguments) {
+        return first(sql, row -> row.getLong(1), arguments).orElse(0L);
+    }
+
+    /** Runs an action once the transaction has committed, such as a notification. A crash in between loses it. */
+    public void afterCommit(Runnable action) {
+        afterCommit.add(action);
+    }
+
+    /** Runs statements that are separated by semicolons. */
+    void script(String sql) {
+        try (Statement statement = connection.createStatement()) {
+            statement.executeUpdate(sql);
+        } catch (SQLException e) {
+            throw failed(sql, e);
+        }
+    }
+
+    /** PostgreSQL drops a transaction after a failed statement and SQLite does not; here both do. */
+    void commit() {
+        if (failure != null) {
+            throw failure;
+        }
+        script("COMMIT");
+        ended = true;
+    }
+
+    /** Rolls back unless it has committed. */
+    void end() {
+        if (!ended) {
+            ended = true;
+            try {
+                script("ROLLBACK");
+            } catch (StoreException lost) {
+                // The connection is gone, and the transaction with it; the first failure is the one to report.
+            }
+        }
+    }
+
+    void runAfterCommit() {
+        afterCommit.forEach(Runnable::run);
+    }
+
+    private PreparedStatement prepare(String sql) throws SQLException {
+        if (ended) {
+            throw new IllegalStateException("the transaction has ended");
+        }
+        return connection.prepareStatement(sql);
+    }
+
+    private static PreparedStatement bind(PreparedStatement statement, Object... arguments) throws SQLException {
+        for (int i = 0; i < arguments.length; i++) {
+            statement.setObject(i + 1, arguments[i]);
+        }
+        return statement;
+    }
+
+    private StoreException failed(String sql, SQLException cause) {
+        StoreException failed = new StoreException(
+                cause.getMessage() + ", in: " + sql.strip().lines().findFirst().orElse(""), cause);
+        failure = failure == null ? failed : failure;
+        return failed;
+    }
+}
