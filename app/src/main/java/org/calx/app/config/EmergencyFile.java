@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.calx.cluster.MemberAddress;
+import org.calx.service.ServiceConfig;
 
 /**
  * What a tool is given that orders something without a gateway.
@@ -15,7 +16,7 @@ import org.calx.cluster.MemberAddress;
  * @param doors the members' operators' doors; may be empty where they are not needed
  */
 public record EmergencyFile(List<MemberAddress> members, String host, int sender, Path key, List<HostPort> doors) {
-    private static final Set<String> KEYS = Set.of("members", "host", "sender", "key", "doors");
+    private static final Set<String> KEYS = ServiceConfig.keysWith(Set.of("doors"));
     private static final int MAX_SENDER = 65_535;
 
     /** Reads a file. @throws org.calx.app.UserError if it is wrong */
@@ -27,6 +28,11 @@ public record EmergencyFile(List<MemberAddress> members, String host, int sender
                 config.whole("sender", 1, MAX_SENDER),
                 config.path("key"),
                 config.addresses("doors"));
+    }
+
+    /** Reads the same file for a long-running process. @throws org.calx.app.UserError if it is wrong */
+    public static ServiceConfig readService(Path file) {
+        return ServiceConfig.of(ConfigFile.read(file, KEYS));
     }
 
     /** Reads a file that must name the door of every member. @throws org.calx.app.UserError if it is wrong */

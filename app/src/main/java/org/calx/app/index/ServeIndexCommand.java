@@ -9,31 +9,38 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.calx.api.client.SigningKey;
 import org.calx.app.DurationConverter;
-import org.calx.app.Ending;
 import org.calx.app.ExitCode;
 import org.calx.app.Ports;
 import org.calx.app.UserError;
 import org.calx.app.config.ExchangeSettings;
+import org.calx.app.config.HostPort;
 import org.calx.index.input.InputException;
 import org.calx.index.methodology.Methodology;
 import org.calx.index.push.IndexService;
 import org.calx.index.push.PushKeys;
+import org.calx.service.ServiceProcess;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code calx index serve}: takes observations over HTTP and prints fixings, until it is told to end. */
 @Command(name = "serve", description = "Take observations over HTTP with keys, and print fixings from them.")
 public final class ServeIndexCommand implements Callable<Integer> {
+    private static final int MAX_PORT = 65_535;
     private static final int MOST_CONNECTIONS = 256;
     private static final int MOST_REQUESTS = 32;
 
     @Option(names = "--http", required = true, paramLabel = "PORT", description = "Port, 0 for any free one.")
     private int port;
+
+    @Option(names = "--ops", paramLabel = "PORT", description = "Port of /livez, /readyz, /status and /metrics.")
+    private Integer opsPort;
 
     @Option(names = "--host", paramLabel = "NAME", description = "Address to listen on (${DEFAULT-VALUE}).")
     private String host = "127.0.0.1";
@@ -82,6 +89,9 @@ public final class ServeIndexCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        if (opsPort != null && (opsPort < 0 || opsPort > MAX_PORT)) {
+            throw new UserError(ExitCode.USAGE, "--ops must be a port from 0 to " + MAX_PORT + ", not " + opsPort);
+        }
         Methodology rules = IndexInputs.methodology(methodology);
         PushKeys keys = IndexInputs.refusing(List.of(keysFile), () -> PushKeys.read(keysFile, IndexInputs::tell));
         ExchangeSettings own = exchange == null ? null : ExchangeSettings.read(exchange);
@@ -89,14 +99,21 @@ public final class ServeIndexCommand implements Callable<Integer> {
             Files.createDirectories(folder);
             return new IndexService(folder, rules, inputs, signingKey());
         });
-        CountDownLatch end = new CountDownLatch(1);
-        Ending ending = Ending.on(end::countDown);
+        Optional<HostPort> ops = Optional.ofNullable(opsPort).map(at -> new HostPort(host, at));
+        return ServiceProcess.run("index", ops, process -> serve(process, service, keys, own));
+    }
+
+    /** @param own the exchange whose trades are read; null for none */
+    private void serve(ServiceProcess process, IndexService service, PushKeys keys, ExchangeSettings own)
+            throws IOException, InterruptedException {
         WebServer server = webServer(new IndexHttp(service, keys, InstantSource.system(), System::nanoTime));
-        try (ExchangeTrades trades =
-                own == null ? null : ExchangeTrades.start(own, service, generated, end::countDown)) {
+        try (ExchangeTrades trades = own == null ? null : ExchangeTrades.start(own, service, generated, process)) {
             start(server);
-            System.out.println("listening http://" + host + ":" + server.port());
+            process.readyWhen(server::isRunning);
+            process.addStatus(() -> Map.of("http", host + ":" + server.port()));
+            System.out.println("listening http://" + host + ":" + server.port() + process.opsSuffix());
             long endNs = length == null ? Long.MAX_VALUE : System.nanoTime() + length.toNanos();
+            CountDownLatch end = process.stopSignal();
             do {
                 publish(service);
             } while (!end.await(Math.min(every.toNanos(), endNs - System.nanoTime()), TimeUnit.NANOSECONDS)
@@ -110,13 +127,8 @@ public final class ServeIndexCommand implements Callable<Integer> {
                 throw new UserError(
                         ExitCode.FAILED, "--exchange: " + trades.failure().getMessage(), trades.failure());
             }
-            return ExitCode.OK;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return ExitCode.FAILED;
         } finally {
             server.stop();
-            ending.close();
         }
     }
 

@@ -12,6 +12,7 @@ import org.calx.operations.manual.OperatorClient;
 import org.calx.operations.manual.OrderWords;
 import org.calx.view.Detail;
 import org.calx.view.InstrumentView;
+import org.calx.view.VenueMirror;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.json.JsonMapper;
@@ -50,14 +51,19 @@ final class ClearingOptions {
 
     /** An earlier venue might not even answer. */
     static OperatorClient checked(OperatorClient operator) {
-        int version = operator.venue().venue().protocolVersion();
+        checked(operator.venue());
+        return operator;
+    }
+
+    static VenueMirror checked(VenueMirror venue) {
+        int version = venue.venue().protocolVersion();
         int needed = ProtocolVersion.MEMBERS_AND_DELIVERY.number();
         if (version < needed) {
             throw new OperatorError(
                     OperatorError.Kind.FAILED,
                     "the venue is at protocol version " + version + ", and this needs " + needed);
         }
-        return operator;
+        return venue;
     }
 
     static InstrumentView instrument(OperatorClient operator, String symbol) {

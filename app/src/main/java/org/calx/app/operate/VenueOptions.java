@@ -1,6 +1,7 @@
 package org.calx.app.operate;
 
 import java.nio.file.Path;
+import java.util.Optional;
 import org.calx.app.DataFolder;
 import picocli.CommandLine.Option;
 
@@ -30,6 +31,11 @@ public final class VenueOptions {
     /** With the key that a demo keeps for those who run its day by hand, or as the file says. */
     public VenueAccess operator() {
         return file != null ? VenueAccess.ofFile(file) : VenueAccess.ofDemoByHand(folder);
+    }
+
+    /** The configuration file, if one was given. */
+    Optional<Path> configFile() {
+        return Optional.ofNullable(file);
     }
 
     /** Whether it is a demo, whose calendar is known. */

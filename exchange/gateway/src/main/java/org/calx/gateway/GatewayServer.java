@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import org.calx.api.client.ExchangeClient;
 import org.calx.gateway.auth.Authenticator;
 import org.calx.gateway.channel.ChannelHub;
@@ -62,6 +63,7 @@ public final class GatewayServer implements AutoCloseable {
     private final String address;
     private final WebServer server;
     private final Watch watch = new Watch(this::complaint);
+    private final BooleanSupplier isReplaced;
     private long knockedNs = System.nanoTime();
 
     private GatewayServer(GatewayConfig config, ExchangeClient client, long recordedSequence) {
@@ -69,6 +71,7 @@ public final class GatewayServer implements AutoCloseable {
         count = new ConnectionCount(limits.maxConnections());
         VenueMirror mirror = new VenueMirror(Detail.HISTORY);
         loop = new ExchangeLoop(client);
+        isReplaced = client::isReplaced;
         OperatorNotes notes = new OperatorNotes(config.notes());
         hub = new ChannelHub(mirror, notes, System::nanoTime, limits.maxSubscriptions());
         mirror.setListener(hub);
@@ -164,6 +167,9 @@ public final class GatewayServer implements AutoCloseable {
         }
         if (!loop.isWorking()) {
             return "its event loop stands still";
+        }
+        if (isReplaced.getAsBoolean()) {
+            return "another process sends as its sender; each gateway and tool needs a sender of its own";
         }
         if (System.nanoTime() - knockedNs < KNOCK_NS) {
             return "";

@@ -19,6 +19,7 @@ import org.calx.app.Logging;
 import org.calx.app.config.HostPort;
 import org.calx.app.ops.Metrics;
 import org.calx.app.ops.OpsServer;
+import org.calx.model.RejectReason;
 
 /**
  * The shell of a long-running process: admin endpoint, metrics, work loop and shutdown.
@@ -108,14 +109,27 @@ public final class ServiceProcess {
         metrics.flag("calx.service.active", "Whether this process holds its sender", standby::isActive)
                 .counter("calx.service.takeovers", "How often it has become active", standby::takeovers);
         boolean[] wasActive = {false};
+        RejectReason[] rejection = {RejectReason.NONE};
         loop(nowNs -> {
             int done = work.applyAsInt(nowNs);
             if (standby.isActive() != wasActive[0]) {
                 wasActive[0] = standby.isActive();
                 logRole(standby);
             }
+            if (standby.rejection() != rejection[0]) {
+                rejection[0] = standby.rejection();
+                logRejection(rejection[0]);
+            }
             return done;
         });
+    }
+
+    private void logRejection(RejectReason reason) {
+        if (reason != RejectReason.NONE) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    kind + " is rejected by the exchange and keeps trying: " + reason.text());
+        }
     }
 
     private void logRole(Standby standby) {

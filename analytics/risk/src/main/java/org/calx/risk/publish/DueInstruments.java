@@ -54,6 +54,12 @@ final class DueInstruments implements ChangeListener {
         }
     }
 
+    /** Makes all due after a takeover: what was sent just before the last loss of the sender may have been rejected. */
+    void touchAll() {
+        sentNs.clear();
+        mirror.listings().held().forEach(this::touch);
+    }
+
     private void touch(InstrumentView instrument) {
         if (instrument.spec.kind().hasLegs()) {
             return;

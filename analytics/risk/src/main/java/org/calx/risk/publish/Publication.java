@@ -10,7 +10,6 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
-import org.calx.model.RejectReason;
 import org.calx.model.RiskRules;
 import org.calx.risk.array.OptionTerms;
 import org.calx.risk.array.RiskArray;
@@ -45,14 +44,9 @@ final class Publication {
         this.client = client;
     }
 
-    /** Forgets what was answered. @return whether another publisher has taken over */
-    boolean takeAnswers() {
-        boolean fenced = inFlight.values().stream()
-                .flatMap(List::stream)
-                .anyMatch(answer -> answer.isDone()
-                        && (answer.isCompletedExceptionally() || answer.join().reason() == RejectReason.STALE_EPOCH));
+    /** Forgets what was answered. */
+    void takeAnswers() {
         inFlight.values().removeIf(answers -> answers.stream().allMatch(CompletableFuture::isDone));
-        return fenced;
     }
 
     /** Sends what is due for instruments of which something has changed. @return commands sent */

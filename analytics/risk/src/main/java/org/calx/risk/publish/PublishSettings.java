@@ -30,10 +30,7 @@ public record PublishSettings(
     /** Beats that may be missing before another takes over. */
     public static final int BEATS_MISSED = 3;
 
-    /**
-     * A process takes over for the first time when it has run for so long: epochs are at most two seconds beyond the clock when they
-     * are first used, so by then the clock gives one that no earlier life of the process has had.
-     */
+    /** A new process listens for so long before it takes over for the first time. */
     public static final long FIRST_TAKEOVER_NS = 3_500_000_000L;
 
     /** @throws IllegalArgumentException outside the ranges */

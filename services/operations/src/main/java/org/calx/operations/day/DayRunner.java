@@ -24,6 +24,7 @@ import org.calx.view.VenueMirror;
 public final class DayRunner {
     /** Refusals that say that somebody else has moved the day meanwhile; the plan then knows it. */
     private static final Set<RejectReason> OVERTAKEN = EnumSet.of(
+            RejectReason.STALE_EPOCH,
             RejectReason.WRONG_PHASE,
             RejectReason.WRONG_BUSINESS_DATE,
             RejectReason.MARKET_HALTED,
@@ -35,6 +36,9 @@ public final class DayRunner {
     private static final long FIRST_PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long LONGEST_PAUSE_NS = TimeUnit.MINUTES.toNanos(1);
     private static final int MOST_AT_ONCE = 1_000;
+
+    /** A step of the plan that the venue has rejected or a gate holds. @param step its {@link DayStep#name} */
+    public record Blocked(String step, String reason) {}
 
     /** A step on its way. */
     private record Sent(DayStep step, CompletableFuture<CommandOutcome> outcome) {}
@@ -104,6 +108,22 @@ public final class DayRunner {
             }
         }
         return sent.size();
+    }
+
+    /** The steps of the present plan that have been tried without success, in the plan's order. */
+    public List<Blocked> blocked(long nanoTime) {
+        Instant now = clock.apply(nanoTime);
+        List<Blocked> blocked = new ArrayList<>();
+        for (MarketView market : venue.listings().markets()) {
+            for (DayStep step : plan.next(market, now)) {
+                Refused last = refused.get(step.name());
+                if (last != null) {
+                    String why = last.reason() instanceof RejectReason reason ? reason.text() : (String) last.reason();
+                    blocked.add(new Blocked(step.name(), why));
+                }
+            }
+        }
+        return blocked;
     }
 
     private CompletableFuture<?> tried(DayStep.Gate gate, MarketView market) {

@@ -3,10 +3,12 @@ package org.calx.operations.manual;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import org.calx.api.client.EventFeed;
@@ -51,6 +53,12 @@ public final class StatusQuery {
         return new StatusQuery(venue, calendar).ask(recording);
     }
 
+    /** The status without reading the recording, so at once: it lacks who halted a market, and proposals older than the mirror. */
+    public static VenueStatus ofMirror(VenueMirror venue, VenueCalendar calendar) {
+        return new StatusQuery(venue, calendar)
+                .status(market -> Optional.empty(), venue.senders().proposals());
+    }
+
     private VenueStatus ask(LongFunction<EventFeed> recording) {
         Set<Integer> halted = venue.listings().markets().stream()
                 .filter(market -> market.phase() == MarketPhase.HALTED)
@@ -58,13 +66,18 @@ public final class StatusQuery {
                 .collect(Collectors.toSet());
         RecordedOrders orders = RecordedOrders.find(
                 recording, venue.lastSequence(), halted, operators(venue).size() > 1, logNs);
+        return status(market -> halt(market, orders), orders.proposals());
+    }
+
+    private VenueStatus status(
+            Function<MarketView, Optional<VenueStatus.Halt>> halts, Collection<ProposalChanged> proposals) {
         return new VenueStatus(
                 now,
                 venue.listings().markets().stream()
-                        .map(market -> status(market, orders))
+                        .map(market -> status(market, halts.apply(market)))
                         .toList(),
                 smallHalts(),
-                orders.proposals().stream()
+                proposals.stream()
                         .filter(proposal -> proposal.expiresNs() > logNs)
                         .map(proposal -> proposal(venue, proposal))
                         .toList());
@@ -83,10 +96,13 @@ public final class StatusQuery {
         }
     }
 
-    private VenueStatus.Market status(MarketView market, RecordedOrders orders) {
-        Optional<VenueStatus.Halt> halt = Optional.ofNullable(orders.halts().get(market.spec.marketId()))
+    private Optional<VenueStatus.Halt> halt(MarketView market, RecordedOrders orders) {
+        return Optional.ofNullable(orders.halts().get(market.spec.marketId()))
                 .map(found -> new VenueStatus.Halt(
                         found.senderId(), role(found.senderId()), VenueTime.instant(found.sinceNs())));
+    }
+
+    private VenueStatus.Market status(MarketView market, Optional<VenueStatus.Halt> halt) {
         return new VenueStatus.Market(
                 market.spec.code(),
                 LocalDate.ofEpochDay(market.businessDay()),

@@ -64,7 +64,8 @@ public final class Store implements AutoCloseable {
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
             // As a URI, since the driver would take a question mark in a plain path for the start of its options.
-            return new Store(DriverManager.getConnection("jdbc:sqlite:" + file.toUri(), settings), name, "BEGIN IMMEDIATE");
+            return new Store(
+                    DriverManager.getConnection("jdbc:sqlite:" + file.toUri(), settings), name, "BEGIN IMMEDIATE");
         } catch (IOException | SQLException e) {
             throw new UserError(ExitCode.UNAVAILABLE, name + " cannot be opened: " + e.getMessage(), e);
         }
@@ -89,9 +90,10 @@ public final class Store implements AutoCloseable {
                     + " SET LOCAL search_path = \"%s\"; DO 'BEGIN PERFORM pg_advisory_xact_lock(%d); END'"
                             .formatted(schema, checksum(schema));
             store = new Store(DriverManager.getConnection(url), name, begin);
-            store.transact(transaction -> transaction.number("SELECT COUNT(*) FROM pg_namespace WHERE nspname = ?", schema) > 0
-                    ? 0
-                    : transaction.update("CREATE SCHEMA \"" + schema + "\""));
+            store.transact(
+                    transaction -> transaction.number("SELECT COUNT(*) FROM pg_namespace WHERE nspname = ?", schema) > 0
+                            ? 0
+                            : transaction.update("CREATE SCHEMA \"" + schema + "\""));
             return store;
         } catch (SQLException | StoreException e) {
             CloseHelper.quietClose(store);

@@ -1,0 +1,89 @@
+package org.calx.app.operate;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import org.calx.model.RejectReason;
+import org.calx.operations.calendar.VenueCalendar;
+import org.calx.operations.day.DayEnd;
+import org.calx.operations.day.DayListener;
+import org.calx.operations.day.DayPlan;
+import org.calx.operations.day.DayRunner;
+import org.calx.operations.day.DayStep;
+import org.calx.operations.day.Liquidator;
+import org.calx.operations.day.VenueTime;
+import org.calx.operations.duty.DutyTiers;
+import org.calx.operations.manual.StatusQuery;
+import org.calx.service.Service;
+import org.calx.service.ServiceRuntime;
+import org.calx.view.VenueMirror;
+
+/**
+ * The day runner and the liquidator as a service. Both outlive a loss of the sender, so a tool that borrows it again and again
+ * cannot restart an account's grace period.
+ */
+final class DayService implements Service, DayListener {
+    private final ServiceRuntime runtime;
+    private final VenueCalendar calendar;
+    private final Supplier<DayEnd> dayEnd;
+    private final Optional<Liquidator> liquidator;
+    private DayRunner runner;
+
+    /**
+     * @param dayEnd asked once, when the venue is known; it may check the venue and throw
+     * @param grace how long an account may lack margin before it is liquidated; empty for no liquidation
+     */
+    DayService(ServiceRuntime runtime, VenueCalendar calendar, Supplier<DayEnd> dayEnd, Optional<Duration> grace) {
+        this.runtime = runtime;
+        this.calendar = calendar;
+        this.dayEnd = dayEnd;
+        liquidator = grace.map(time -> new Liquidator(
+                runtime.client(),
+                runtime.venue(),
+                time.toNanos(),
+                account -> System.out.println("liquidates account " + account.accountId + " " + account.name)));
+    }
+
+    @Override
+    public void onActive() {
+        if (runner != null) {
+            return;
+        }
+        VenueMirror venue = runtime.venue();
+        DayPlan plan = new DayPlan(venue, calendar, new DutyTiers(venue, runtime.connection()::feed), dayEnd.get());
+        runner = new DayRunner(runtime.client(), venue, plan, new VenueTime(venue)::now, this);
+        System.out.println("runs the days of "
+                + String.join(", ", new TreeSet<>(calendar.markets().keySet())));
+    }
+
+    @Override
+    public int doWork(long nowNs) {
+        return (liquidator.isPresent() ? liquidator.get().doWork(nowNs) : 0) + runner.doWork(nowNs);
+    }
+
+    @Override
+    public Map<String, Object> status(long nowNs) {
+        Map<String, Object> fields = StatusText.fields(StatusQuery.ofMirror(runtime.venue(), calendar));
+        fields.put("blocked", runner.blocked(nowNs));
+        return fields;
+    }
+
+    @Override
+    public void onDone(DayStep step, Instant now) {
+        System.out.println(now.truncatedTo(ChronoUnit.SECONDS) + " " + step.name());
+    }
+
+    @Override
+    public void onRefused(DayStep step, RejectReason reason) {
+        System.err.println("calx: " + step.name() + " is refused and will be tried again: " + reason.text());
+    }
+
+    @Override
+    public void onHeld(DayStep step, String why) {
+        System.err.println("calx: " + step.name() + " is held and will be tried again: " + why);
+    }
+}
