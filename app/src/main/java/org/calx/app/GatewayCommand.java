@@ -11,6 +11,7 @@ import org.calx.api.client.AeronEndpoint;
 import org.calx.api.client.AeronExchangeClient;
 import org.calx.api.client.ExchangeClient;
 import org.calx.app.config.GatewaySettings;
+import org.calx.app.config.ServiceEndpoints;
 import org.calx.app.ops.Doors;
 import org.calx.app.ops.Metrics;
 import org.calx.app.ops.OpsServer;
@@ -83,6 +84,7 @@ final class GatewayCommand implements Callable<Integer> {
         GatewayConfig config = GatewayConfig.at(
                         settings.http().host(), settings.http().port(), keys)
                 .withNotes(() -> notes)
+                .withServices(ServiceEndpoints.read(file))
                 .withOthers(doors::ask);
         config = config.withLimits(config.limits().withMaxConnections(settings.webSockets()));
         if (settings.terminal().isPresent()) {

@@ -85,6 +85,7 @@ public record GatewaySettings(
             "web-sockets",
             "member-doors",
             "gateway-doors",
+            "services",
             "maker-pages");
 
     /** Reads a file. @throws org.calx.app.UserError if it is wrong */

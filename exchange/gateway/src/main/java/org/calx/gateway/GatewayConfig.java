@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.calx.gateway.auth.KeyStore;
+import org.calx.gateway.forward.ServiceEndpoint;
 import org.calx.gateway.session.GatewayLimits;
 import org.calx.gateway.shape.ProcessState;
 import org.calx.gateway.shape.VenueNotes;
@@ -21,6 +22,7 @@ import org.calx.gateway.shape.VenueNotes;
  * @param limits what is taken before something is refused
  * @param clock wall clock, for tokens and signatures
  * @param others how the members and other gateways do; asked when an operator wants to know, and may wait for them
+ * @param services the services whose methods and channels it forwards
  */
 public record GatewayConfig(
         String host,
@@ -30,7 +32,21 @@ public record GatewayConfig(
         Supplier<VenueNotes> notes,
         GatewayLimits limits,
         InstantSource clock,
-        Supplier<List<ProcessState>> others) {
+        Supplier<List<ProcessState>> others,
+        List<ServiceEndpoint> services) {
+
+    /** A gateway without services. */
+    public GatewayConfig(
+            String host,
+            int port,
+            Optional<Path> terminalFolder,
+            KeyStore keys,
+            Supplier<VenueNotes> notes,
+            GatewayLimits limits,
+            InstantSource clock,
+            Supplier<List<ProcessState>> others) {
+        this(host, port, terminalFolder, keys, notes, limits, clock, others, List.of());
+    }
 
     /** A gateway on this machine alone, without a terminal or notes. */
     public static GatewayConfig local(int port, KeyStore keys) {
@@ -52,26 +68,31 @@ public record GatewayConfig(
 
     /** The same with a web terminal. */
     public GatewayConfig withTerminal(Path folder) {
-        return new GatewayConfig(host, port, Optional.of(folder), keys, notes, limits, clock, others);
+        return new GatewayConfig(host, port, Optional.of(folder), keys, notes, limits, clock, others, services);
     }
 
     /** The same with notes. */
     public GatewayConfig withNotes(Supplier<VenueNotes> newNotes) {
-        return new GatewayConfig(host, port, terminalFolder, keys, newNotes, limits, clock, others);
+        return new GatewayConfig(host, port, terminalFolder, keys, newNotes, limits, clock, others, services);
     }
 
     /** The same with other limits. */
     public GatewayConfig withLimits(GatewayLimits newLimits) {
-        return new GatewayConfig(host, port, terminalFolder, keys, notes, newLimits, clock, others);
+        return new GatewayConfig(host, port, terminalFolder, keys, notes, newLimits, clock, others, services);
     }
 
     /** The same with another clock. */
     public GatewayConfig withClock(InstantSource newClock) {
-        return new GatewayConfig(host, port, terminalFolder, keys, notes, limits, newClock, others);
+        return new GatewayConfig(host, port, terminalFolder, keys, notes, limits, newClock, others, services);
     }
 
     /** The same that can ask how members and other gateways do. */
     public GatewayConfig withOthers(Supplier<List<ProcessState>> newOthers) {
-        return new GatewayConfig(host, port, terminalFolder, keys, notes, limits, clock, newOthers);
+        return new GatewayConfig(host, port, terminalFolder, keys, notes, limits, clock, newOthers, services);
+    }
+
+    /** The same with services. */
+    public GatewayConfig withServices(List<ServiceEndpoint> newServices) {
+        return new GatewayConfig(host, port, terminalFolder, keys, notes, limits, clock, others, newServices);
     }
 }

@@ -18,10 +18,12 @@ import java.util.function.BooleanSupplier;
 import org.calx.api.client.ExchangeClient;
 import org.calx.gateway.auth.Authenticator;
 import org.calx.gateway.channel.ChannelHub;
+import org.calx.gateway.forward.Services;
 import org.calx.gateway.guard.Guards;
 import org.calx.gateway.guard.SessionCounts;
 import org.calx.gateway.loop.ExchangeLoop;
 import org.calx.gateway.rpc.Dispatcher;
+import org.calx.gateway.rpc.MethodRegistry;
 import org.calx.gateway.rpc.RpcContext;
 import org.calx.gateway.session.Connection;
 import org.calx.gateway.session.ConnectionCount;
@@ -59,6 +61,7 @@ public final class GatewayServer implements AutoCloseable {
     private final ExchangeLoop loop;
     private final ChannelHub hub;
     private final Guards guards;
+    private final Services services;
     private final Entrance entrance;
     private final String address;
     private final WebServer server;
@@ -87,8 +90,12 @@ public final class GatewayServer implements AutoCloseable {
         RpcContext context = new RpcContext(
                 loop, client, mirror, hub, guards, authenticator, notes, () -> processes(config, client));
         RateLimiter rates = new RateLimiter(limits, System::nanoTime);
-        Dispatcher dispatcher =
-                new Dispatcher(Dispatcher.methods(context, config.notes().get()), context, rates, limits);
+        // Half, so that the error names the service before the request as a whole times out.
+        services = new Services(config.services(), limits.answerWithin().dividedBy(2));
+        hub.announce(services.status());
+        MethodRegistry methods =
+                Dispatcher.methods(context, config.notes().get()).withServices(services);
+        Dispatcher dispatcher = new Dispatcher(methods, context, rates, limits);
         entrance = new Entrance(new Entrance.Inside(
                 dispatcher,
                 authenticator,
@@ -156,6 +163,7 @@ public final class GatewayServer implements AutoCloseable {
         GatewayServer gateway = new GatewayServer(config, client, recordedSequence);
         gateway.loop.start(gateway::tick);
         gateway.server.start();
+        gateway.services.start(gateway.loop, gateway.hub);
         gateway.watch.start();
         return gateway;
     }
@@ -239,6 +247,7 @@ public final class GatewayServer implements AutoCloseable {
         guards.sendEndings();
         connections.forEach(Connection::awaitGone);
         server.stop();
+        services.close();
         loop.close();
         entrance.close();
     }

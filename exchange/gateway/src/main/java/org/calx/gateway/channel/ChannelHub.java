@@ -16,6 +16,7 @@ import org.calx.gateway.shape.OperatorNotes;
 import org.calx.view.ChangeListener;
 import org.calx.view.Changes;
 import org.calx.view.VenueMirror;
+import tools.jackson.databind.JsonNode;
 
 /** All channels and who listens to them. Used on the exchange loop's thread alone. */
 public final class ChannelHub implements ChangeListener {
@@ -27,6 +28,7 @@ public final class ChannelHub implements ChangeListener {
     private final MarketTopics marketTopics;
     private final UserTopics userTopics;
     private final VenueTopics venueTopics;
+    private final ServiceTopics serviceTopics = new ServiceTopics();
     private final Map<String, Topic> topics = new LinkedHashMap<>();
     private final Map<Subscriber, Map<String, Subscription>> subscriptions = new HashMap<>();
     private final Map<Interval, Set<Topic>> due = new HashMap<>();
@@ -97,9 +99,36 @@ public final class ChannelHub implements ChangeListener {
                 throw RpcException.ofParam(
                         ErrorCode.AUTHORIZATION_REQUIRED, "channels", channel + " needs private/subscribe");
             }
-            return mirror.accounts().find(identity.accountId()).flatMap(account -> userTopics.make(channel, account));
+            return mirror.accounts()
+                    .find(identity.accountId())
+                    .flatMap(account -> userTopics.make(channel, account).or(() -> serviceTopics.make(channel)));
         }
-        return marketTopics.make(channel).or(() -> venueTopics.make(channel));
+        return marketTopics.make(channel).or(() -> venueTopics.make(channel)).or(() -> serviceTopics.make(channel));
+    }
+
+    /** The channels that services have declared. */
+    public ServiceTopics services() {
+        return serviceTopics;
+    }
+
+    /**
+     * Sends a service's message to the channel's subscribers.
+     *
+     * @param accountId whose subscribers, if the channel is private
+     * @return whether there are any
+     */
+    public boolean publish(String channel, int accountId, JsonNode data) {
+        Topic topic = topics.get(channel.startsWith(USER_PREFIX) ? channel + "#" + accountId : channel);
+        if (topic != null) {
+            topic.send(data);
+        }
+        return topic != null;
+    }
+
+    /** Publishes which services are available. */
+    public void announce(JsonNode status) {
+        serviceTopics.setStatus(status);
+        publish(ServiceTopics.STATUS_CHANNEL, 0, status);
     }
 
     /** Ends subscriptions. @return the channels that were subscribed */

@@ -37,10 +37,15 @@ abstract class Topic {
     /** Tells all subscribers what there is to tell. */
     final void publish() {
         for (JsonNode data : drain()) {
-            Frame message = message(data);
-            for (Subscriber subscriber : subscribers) {
-                subscriber.send(message);
-            }
+            send(data);
+        }
+    }
+
+    /** Sends one message to all subscribers. */
+    final void send(JsonNode data) {
+        Frame message = message(data);
+        for (Subscriber subscriber : subscribers) {
+            subscriber.send(message);
         }
     }
 

@@ -123,7 +123,8 @@ public final class Dispatcher {
         }
         try {
             Call call = call(session, method, Request.params(request));
-            return method.weight() == Method.Weight.QUERY
+            // A service's answer is not waited for, or a slow service would delay the connection's next order.
+            return method.weight() == Method.Weight.QUERY && !(method.handler() instanceof ForwardedMethod)
                     ? ask(method, call, envelope)
                     : answer(begin(method, call), call, envelope);
         } catch (RuntimeException e) {

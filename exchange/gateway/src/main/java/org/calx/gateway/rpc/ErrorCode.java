@@ -1,5 +1,7 @@
 package org.calx.gateway.rpc;
 
+import org.calx.service.method.ApiError;
+
 /**
  * Errors of the edge: what a request can be refused for before the exchange sees it. Numbers and names are Deribit's where
  * Deribit has the same error. What the exchange refuses is in {@link RejectCode}.
@@ -35,7 +37,11 @@ public enum ErrorCode {
     NOT_OPEN_ORDER(11_044, "not_open_order", "The order is filled or cancelled."),
     ORDER_NOT_FOUND(10_004, "order_not_found", "The account has no such order."),
     TOO_MANY_SUBSCRIPTIONS(20_102, "too_many_subscriptions", "The connection has as many channels as it is allowed."),
-    UNKNOWN_REFUSAL(20_103, "unknown_refusal", "The exchange refused, for a reason that is newer than the gateway.");
+    UNKNOWN_REFUSAL(20_103, "unknown_refusal", "The exchange refused, for a reason that is newer than the gateway."),
+    SERVICE_UNAVAILABLE(
+            ApiError.SERVICE_UNAVAILABLE.code(),
+            ApiError.SERVICE_UNAVAILABLE.message(),
+            ApiError.SERVICE_UNAVAILABLE.description());
 
     private final int code;
     private final String symbol;

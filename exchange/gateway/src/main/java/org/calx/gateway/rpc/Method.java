@@ -31,6 +31,16 @@ public record Method(String name, Access access, Weight weight, String summary, 
         /** A key or token that may have money paid out. */
         WITHDRAW;
 
+        static Access of(org.calx.service.method.Access declared, boolean webSocketOnly) {
+            return switch (declared) {
+                case PUBLIC -> webSocketOnly ? PUBLIC_WEBSOCKET : PUBLIC;
+                case READ -> webSocketOnly ? READ_WEBSOCKET : READ;
+                case TRADE -> TRADE;
+                case WITHDRAW -> WITHDRAW;
+                case OPERATOR -> OPERATOR_WEBSOCKET;
+            };
+        }
+
         /** Whether the method needs a connection that stays. */
         public boolean webSocketOnly() {
             return this == PUBLIC_WEBSOCKET || this == READ_WEBSOCKET || this == OPERATOR_WEBSOCKET;

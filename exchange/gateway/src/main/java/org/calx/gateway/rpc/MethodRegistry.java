@@ -3,6 +3,8 @@ package org.calx.gateway.rpc;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.calx.gateway.forward.Services;
 import org.calx.gateway.rpc.Method.Access;
 import org.calx.gateway.rpc.Method.Handler;
 import org.calx.gateway.rpc.Method.Weight;
@@ -10,6 +12,17 @@ import org.calx.gateway.rpc.Method.Weight;
 /** All methods by name. Filled before the first request, not changed afterwards. */
 public final class MethodRegistry {
     private final Map<String, Method> methods = new LinkedHashMap<>();
+    private Services services;
+
+    /** Also finds the methods of these services, and adds the method that lists them. */
+    public MethodRegistry withServices(Services forwarded) {
+        services = forwarded;
+        return query(
+                "public/calx.get_services",
+                Access.PUBLIC,
+                "Lists the venue's services and whether each is available.",
+                call -> CompletableFuture.completedFuture(forwarded.status()));
+    }
 
     /** Adds a method that asks. */
     MethodRegistry query(String name, Access access, String summary, Handler handler) {
@@ -40,7 +53,8 @@ public final class MethodRegistry {
 
     /** The method, or null. */
     Method find(String name) {
-        return methods.get(name);
+        Method own = methods.get(name);
+        return own != null || services == null ? own : ForwardedMethod.find(services, name);
     }
 
     /** All methods in the order of the documentation. */

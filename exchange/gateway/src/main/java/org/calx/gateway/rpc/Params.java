@@ -40,6 +40,11 @@ public final class Params {
         return values.propertyNames().stream().filter(this::has).toList();
     }
 
+    /** All parameters but the access token, which must not leave the gateway. */
+    ObjectNode withoutCredentials() {
+        return values.deepCopy().without("access_token");
+    }
+
     /** A text that must be there. */
     public String text(String name) {
         return optionalText(name).orElseThrow(() -> RpcException.invalid(name, "missing"));

@@ -2,6 +2,7 @@ package org.calx.gateway.rpc;
 
 import org.calx.gateway.json.Json;
 import org.calx.model.RejectReason;
+import org.calx.service.method.Wire;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The error that a request is answered with. */
@@ -28,6 +29,13 @@ public final class RpcException extends RuntimeException {
     public static RpcException ofParam(ErrorCode error, String param, String reason) {
         ObjectNode data = Json.object().put("param", param).put("reason", reason);
         return new RpcException(error.code(), error.symbol(), data);
+    }
+
+    /** The error that a service answered with. */
+    public static RpcException of(Wire.Failure failure) {
+        ObjectNode data = Json.object();
+        failure.param().ifPresent(param -> data.put("param", param));
+        return new RpcException(failure.code(), failure.message(), data.put("reason", failure.reason()));
     }
 
     /** A parameter that is missing or not understood. */

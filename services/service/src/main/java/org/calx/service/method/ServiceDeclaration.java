@@ -10,7 +10,20 @@ import java.util.List;
  * @param channels named {@code NAME.…} or {@code user.NAME.…}
  */
 public record ServiceDeclaration(String name, List<MethodDeclaration> methods, List<ChannelDeclaration> channels) {
-    private static final List<String> RESERVED = List.of("calx", "user");
+    /** The first words of the gateway's own channels. */
+    private static final List<String> RESERVED = List.of(
+            "calx",
+            "user",
+            "book",
+            "ticker",
+            "quote",
+            "trades",
+            "chart",
+            "orders",
+            "changes",
+            "portfolio",
+            "instrument",
+            "markprice");
 
     /** @throws IllegalArgumentException if the name is not permitted, or a method or channel is outside the namespace */
     public ServiceDeclaration {
@@ -25,6 +38,11 @@ public record ServiceDeclaration(String name, List<MethodDeclaration> methods, L
             requirePrefix(
                     channel.name(), (channel.needsAccount() ? ChannelDeclaration.PRIVATE_PREFIX : "") + name + ".");
         }
+    }
+
+    /** Whether a channel is in this service's namespace. */
+    public boolean owns(String channel) {
+        return channel.startsWith(name + ".") || channel.startsWith(ChannelDeclaration.PRIVATE_PREFIX + name + ".");
     }
 
     /** @throws IllegalArgumentException if a service cannot have this name */

@@ -1,0 +1,121 @@
+package org.calx.gateway.forward;
+
+import java.net.ConnectException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.calx.gateway.rpc.ErrorCode;
+import org.calx.gateway.rpc.RpcException;
+import org.calx.service.method.ApiJson;
+import org.calx.service.method.ServiceDeclaration;
+import org.calx.service.method.Wire;
+import tools.jackson.databind.JsonNode;
+
+/** One service as the gateway sees it: what it last declared, whether it is available, and calls to it. Thread-safe. */
+public final class ServiceLink {
+    /** Calls that may wait for one service; each holds a connection. */
+    static final int MAX_CALLS_IN_FLIGHT = 256;
+
+    private final ServiceEndpoint endpoint;
+    private final HttpClient http;
+    private final Duration callTimeout;
+    private final Semaphore inFlight = new Semaphore(MAX_CALLS_IN_FLIGHT);
+    private volatile ServiceDeclaration declaration;
+    private volatile URI activeUrl;
+
+    ServiceLink(ServiceEndpoint endpoint, HttpClient http, Duration callTimeout) {
+        this.endpoint = endpoint;
+        this.http = http;
+        this.callTimeout = callTimeout;
+    }
+
+    ServiceEndpoint endpoint() {
+        return endpoint;
+    }
+
+    void connected(URI url, ServiceDeclaration declared) {
+        declaration = declared;
+        activeUrl = url;
+    }
+
+    void disconnected() {
+        activeUrl = null;
+    }
+
+    boolean isAvailable() {
+        return activeUrl != null;
+    }
+
+    /** What it declared when it was last available; empty if it has not been since the gateway started. */
+    public Optional<ServiceDeclaration> declaration() {
+        return Optional.ofNullable(declaration);
+    }
+
+    /** The error of a call that did not reach it. */
+    public RpcException unavailable() {
+        return new RpcException(
+                ErrorCode.SERVICE_UNAVAILABLE, "the " + endpoint.name() + " service is not available; try again later");
+    }
+
+    /** Sends a call without blocking. The future completes with the result or fails with an {@link RpcException}. */
+    public CompletableFuture<JsonNode> call(Wire.Call call) {
+        URI url = activeUrl;
+        if (url == null) {
+            return CompletableFuture.failedFuture(unavailable());
+        }
+        HttpRequest request = HttpRequest.newBuilder(url.resolve(Wire.CALL_PATH))
+                .header("Authorization", "Bearer " + endpoint.token())
+                .timeout(callTimeout)
+                .POST(HttpRequest.BodyPublishers.ofByteArray(ApiJson.MAPPER.writeValueAsBytes(call)))
+                .build();
+        if (!inFlight.tryAcquire()) {
+            return CompletableFuture.failedFuture(new RpcException(
+                    ErrorCode.SERVICE_UNAVAILABLE,
+                    "%d calls already wait for the %s service; try again later"
+                            .formatted(MAX_CALLS_IN_FLIGHT, endpoint.name())));
+        }
+        return http.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray())
+                .orTimeout(callTimeout.toMillis(), TimeUnit.MILLISECONDS)
+                .handle((response, failure) -> {
+                    inFlight.release();
+                    if (failure != null) {
+                        throw explain(failure instanceof CompletionException ? failure.getCause() : failure);
+                    }
+                    return result(response);
+                });
+    }
+
+    private RpcException explain(Throwable failure) {
+        if (failure instanceof ConnectException || failure instanceof HttpConnectTimeoutException) {
+            return unavailable();
+        }
+        return new RpcException(
+                ErrorCode.TIMEOUT,
+                "no answer from the %s service within %d ms; the call may still take effect"
+                        .formatted(endpoint.name(), callTimeout.toMillis()));
+    }
+
+    private JsonNode result(HttpResponse<byte[]> response) {
+        int status = response.statusCode();
+        if (status == HttpURLConnection.HTTP_UNAVAILABLE || status == HttpURLConnection.HTTP_UNAUTHORIZED) {
+            throw unavailable();
+        }
+        if (status != HttpURLConnection.HTTP_OK) {
+            throw new IllegalStateException("service " + endpoint.name() + " answered with HTTP status " + status);
+        }
+        Wire.Reply reply = ApiJson.MAPPER.readValue(response.body(), Wire.Reply.class);
+        if (reply.error().isPresent()) {
+            throw RpcException.of(reply.error().get());
+        }
+        return reply.result();
+    }
+}

@@ -1,0 +1,66 @@
+package org.calx.gateway.rpc;
+
+import java.util.concurrent.CompletionStage;
+import org.calx.gateway.forward.ServiceLink;
+import org.calx.gateway.forward.Services;
+import org.calx.service.method.ApiException;
+import org.calx.service.method.Caller;
+import org.calx.service.method.MethodDeclaration;
+import org.calx.service.method.Validator;
+import org.calx.service.method.Wire;
+import org.calx.view.SenderView;
+import tools.jackson.databind.JsonNode;
+
+/** The handler of a service's method: validates the parameters against the service's declaration and passes the call on. */
+record ForwardedMethod(ServiceLink link, MethodDeclaration declaration) implements Method.Handler {
+
+    /**
+     * The service's method of that name, or null.
+     *
+     * @throws RpcException if the name is in the namespace of a service that has not yet said which methods it has
+     */
+    static Method find(Services services, String name) {
+        ServiceLink link = services.owner(name).orElse(null);
+        if (link == null) {
+            return null;
+        }
+        for (MethodDeclaration method :
+                link.declaration().orElseThrow(link::unavailable).methods()) {
+            if (method.name().equals(name)) {
+                return new Method(
+                        name,
+                        Method.Access.of(method.access(), method.webSocketOnly()),
+                        Method.Weight.valueOf(method.rate().name()),
+                        method.summary(),
+                        new ForwardedMethod(link, method));
+            }
+        }
+        return null;
+    }
+
+    @Override
+    public CompletionStage<JsonNode> handle(Call call) {
+        if (declaration.webSocketOnly() && call.session().connection() == null) {
+            throw new RpcException(ErrorCode.WEBSOCKET_ONLY, declaration.name() + " needs a WebSocket");
+        }
+        JsonNode params;
+        try {
+            params = Validator.read(declaration.params(), call.params().withoutCredentials());
+        } catch (ApiException e) {
+            throw RpcException.invalid(e.param().orElseThrow(), e.reason());
+        }
+        return link.call(new Wire.Call(declaration.name(), caller(call), params));
+    }
+
+    private Caller caller(Call call) {
+        return switch (declaration.access()) {
+            case PUBLIC -> Caller.ANONYMOUS;
+            case READ, TRADE, WITHDRAW ->
+                Caller.account(call.identity().accountId(), call.identity().keyId());
+            case OPERATOR -> {
+                SenderView operator = call.session().operator();
+                yield Caller.operator(operator.senderId(), OverviewMethods.name(operator.role()));
+            }
+        };
+    }
+}
