@@ -8,10 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.calx.app.ExitCode;
+import org.calx.app.UserError;
 import org.calx.app.bank.Reconciliation.Kind;
 import org.calx.app.bank.Reconciliation.Match;
 import org.calx.app.operate.VenueConnection;
 import org.calx.app.operate.VenueOptions;
+import org.calx.model.Currency;
 import org.calx.operations.manual.OperatorClient;
 import org.calx.view.Detail;
 import org.calx.view.VenueMirror;
@@ -50,10 +52,10 @@ public final class ReconcileCommand implements Callable<Integer> {
     @Option(names = "--currency", paramLabel = "CUR", description = "Currency of a table without a column for it.")
     private String currency;
 
-    @Option(names = "--opening", paramLabel = "AMOUNT", description = "Opening balance of a table without balances.")
+    @Option(names = "--opening", paramLabel = "AMOUNT", description = "Opening balance of a file that has none.")
     private BigDecimal opening;
 
-    @Option(names = "--closing", paramLabel = "AMOUNT", description = "Closing balance of a table without balances.")
+    @Option(names = "--closing", paramLabel = "AMOUNT", description = "Closing balance of a file that has none.")
     private BigDecimal closing;
 
     @Option(names = "--json", description = "Print a JSON object.")
@@ -61,15 +63,18 @@ public final class ReconcileCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        List<BankStatement> statements = CamtReader.isXml(file)
-                ? CamtReader.read(file)
-                : List.of(StatementTable.read(file, bankAccount, currency, opening, closing));
+        List<BankStatement> statements = BankStatement.read(file, bankAccount, currency, opening, closing);
+        if (statements.isEmpty()) {
+            throw new UserError(
+                    ExitCode.USAGE,
+                    file + " has no booked statement in a currency of the exchange: " + List.of(Currency.values()));
+        }
         try (VenueConnection connection =
                 VenueConnection.open(VenueOptions.orStandard(given).operator(), Detail.ACCOUNTS)) {
             OperatorClient operator = connection.operator();
             List<Map<String, Object>> told = new ArrayList<>();
             for (BankStatement statement : statements) {
-                List<Match> matches = Reconciliation.of(statement, operator.venue(), alsoAlike);
+                List<Match> matches = Reconciliation.of(statement, statements, operator.venue(), alsoAlike);
                 if (!json) {
                     print(statement, matches, operator.venue());
                 }

@@ -15,6 +15,7 @@ import org.calx.table.LeftOut;
 import org.calx.table.Row;
 import org.calx.table.TableFault;
 import org.calx.table.TableRows;
+import org.calx.table.Truth;
 
 /**
  * A text table in memory, read as {@link TableRows} says ({@code docs/reference/input-files.md}). What breaks it is a {@link UserError} with file
@@ -207,6 +208,15 @@ public final class CsvTable {
 
     public double number(int row, String column) {
         return number(row, place(column));
+    }
+
+    /** Whether a cell says yes ({@link Truth}); an empty one says no. */
+    public boolean truth(int row, int column) {
+        try {
+            return Truth.of(text(row, column));
+        } catch (IllegalArgumentException e) {
+            throw refuseRow(row, header().get(column) + " " + e.getMessage());
+        }
     }
 
     /** A finite number of at least 0. */

@@ -1,6 +1,7 @@
 package org.calx.app.bank;
 
 import java.util.List;
+import java.util.Set;
 
 /**
  * An entry of a bank statement.
@@ -10,5 +11,16 @@ import java.util.List;
  * @param amountMicros above zero for money that came in
  * @param reference what the bank knows it by: no other entry of the account has the same
  * @param texts all that is said about it: whose it is stands in one of them
+ * @param isReversal whether the bank marks it as a reversal or a returned payment
+ * @param identifiers payment ids and counterparty accounts, which a reversal shares with its original
+ * @param doubt why the amount cannot be attributed to one payment; empty if it can
  */
-public record BankEntry(String place, int bookingDay, long amountMicros, String reference, List<String> texts) {}
+public record BankEntry(
+        String place,
+        int bookingDay,
+        long amountMicros,
+        String reference,
+        List<String> texts,
+        boolean isReversal,
+        Set<String> identifiers,
+        String doubt) {}

@@ -36,7 +36,7 @@ public final class BankGate implements DayStep.Gate {
         List<BankStatement> statements = read(date);
         CompletableFuture<Void> booked = CompletableFuture.completedFuture(null);
         for (BankStatement statement : statements) {
-            booked = booked.thenCompose(_ -> book(statement, client));
+            booked = booked.thenCompose(_ -> book(statement, statements, client));
         }
         return booked.thenRun(() -> Arrays.stream(Currency.values()).forEach(each -> compare(statements, each, date)));
     }
@@ -45,17 +45,15 @@ public final class BankGate implements DayStep.Gate {
         try (Stream<Path> files = Files.list(folder)) {
             return files.filter(file -> file.getFileName().toString().startsWith(date.toString()))
                     .sorted()
-                    .flatMap(file -> CamtReader.isXml(file)
-                            ? CamtReader.read(file).stream()
-                            : Stream.of(StatementTable.read(file, "", null, null, null)))
+                    .flatMap(file -> BankStatement.read(file, "", null, null, null).stream())
                     .toList();
         } catch (IOException e) {
             throw new UserError(ExitCode.FAILED, "the folder " + folder + " cannot be read", e);
         }
     }
 
-    private CompletableFuture<Void> book(BankStatement statement, ExchangeClient client) {
-        return ClearingGates.all(Reconciliation.of(statement, venue, false).stream()
+    private CompletableFuture<Void> book(BankStatement statement, List<BankStatement> all, ExchangeClient client) {
+        return ClearingGates.all(Reconciliation.of(statement, all, venue, false).stream()
                 .filter(Reconciliation.Match::isToBook)
                 .map(match -> ClearingGates.accepted(
                         statement.name() + ", " + match.entry().place(), match.book(statement.currency(), client))));

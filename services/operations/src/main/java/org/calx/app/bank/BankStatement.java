@@ -1,6 +1,7 @@
 package org.calx.app.bank;
 
 import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.util.List;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
@@ -36,6 +37,22 @@ public record BankStatement(
         }
     }
 
+    /**
+     * Reads a camt.053 or a table: one statement for each bank account and currency that the exchange settles in.
+     *
+     * @param account the bank account that a table belongs to
+     * @param currencyCode of a table without a currency column; else null
+     * @param opening balance before the first entry, where the file has none; else null
+     * @param closing balance after the last entry, likewise
+     * @throws UserError with file, place and reason
+     */
+    public static List<BankStatement> read(
+            Path file, String account, String currencyCode, BigDecimal opening, BigDecimal closing) {
+        return CamtReader.isXml(file)
+                ? CamtReader.read(file, opening, closing)
+                : StatementTable.read(file, account, currencyCode, opening, closing);
+    }
+
     /** The currency of this code. @throws IllegalArgumentException if nothing is settled in it */
     public static Currency currency(String code) {
         for (Currency currency : Currency.values()) {
@@ -50,6 +67,15 @@ public record BankStatement(
     /** Micros of a decimal amount. @throws ArithmeticException if it has more digits */
     public static long micros(BigDecimal amount) {
         return amount.movePointRight(MICRO_DIGITS).longValueExact();
+    }
+
+    /** Micros of the amount of a command-line option. */
+    static long micros(BigDecimal amount, String option) {
+        try {
+            return micros(amount);
+        } catch (ArithmeticException e) {
+            throw new UserError(ExitCode.USAGE, option + " " + amount + " is no amount of money");
+        }
     }
 
     /** An amount as people write it, with two decimals or as many as it has. */

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,15 +30,28 @@ public final class CamtReader {
     private static final int MOST_ELEMENTS = 20_000_000;
 
     private final Path file;
+    private final CamtFile shared;
     private int elements;
 
-    private CamtReader(Path file) {
+    private CamtReader(Path file, BigDecimal opening, BigDecimal closing) {
         this.file = file;
+        shared = new CamtFile(file, opening, closing);
     }
 
     /** All statements of the file. @throws UserError with file, place and reason */
     public static List<BankStatement> read(Path file) {
-        CamtReader reader = new CamtReader(file);
+        return read(file, null, null);
+    }
+
+    /**
+     * The file's statements in the exchange's currencies; the others are skipped with a notice.
+     *
+     * @param opening balance of the first statement that has no booked opening balance; null to compute it
+     * @param closing likewise
+     * @throws UserError with file, place and reason
+     */
+    public static List<BankStatement> read(Path file, BigDecimal opening, BigDecimal closing) {
+        CamtReader reader = new CamtReader(file, opening, closing);
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
         factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
@@ -47,13 +61,15 @@ public final class CamtReader {
         } catch (XMLStreamException e) {
             int line = e.getLocation() == null ? 0 : e.getLocation().getLineNumber();
             throw reader.refuse(line, "is no whole XML: " + firstLine(e));
+        } catch (ArithmeticException e) {
+            throw reader.refuse(0, "its amounts are too large to add up");
         } catch (IOException e) {
             throw new UserError(ExitCode.USAGE, file + " cannot be read: " + e.getMessage(), e);
         }
     }
 
     /** Whether the file's first character that shows is that of a tag. */
-    public static boolean isXml(Path file) {
+    static boolean isXml(Path file) {
         if (!Files.isRegularFile(file)) {
             throw new UserError(ExitCode.NOT_FOUND, "there is no file " + file);
         }
@@ -94,6 +110,7 @@ public final class CamtReader {
     private List<BankStatement> statements(XMLStreamReader xml) throws XMLStreamException {
         List<BankStatement> statements = new ArrayList<>();
         boolean isStatement = false;
+        boolean hasStatement = false;
         while (xml.hasNext()) {
             int event = xml.next();
             if (event == XMLStreamConstants.DTD) {
@@ -105,7 +122,10 @@ public final class CamtReader {
             switch (xml.getLocalName()) {
                 case "Document", "BizMsgEnvlp" -> {}
                 case "BkToCstmrStmt" -> isStatement = true;
-                case "Stmt" -> statements.add(new CamtStatement(file, element(xml, 1)).read());
+                case "Stmt" -> {
+                    hasStatement = true;
+                    statements.addAll(new CamtStatement(shared, element(xml, 1)).read());
+                }
                 case "AppHdr", "GrpHdr", "SplmtryData" -> element(xml, 1);
                 default -> {
                     if (!isStatement) {
@@ -117,7 +137,7 @@ public final class CamtReader {
                 }
             }
         }
-        if (statements.isEmpty()) {
+        if (!hasStatement) {
             throw refuse(0, "has no statement");
         }
         return statements;

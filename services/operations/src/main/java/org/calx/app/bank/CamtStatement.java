@@ -1,151 +1,142 @@
 package org.calx.app.bank;
 
-import java.math.BigDecimal;
-import java.nio.file.Path;
-import java.time.DateTimeException;
-import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
-import org.calx.app.ExitCode;
-import org.calx.app.UserError;
 import org.calx.model.Currency;
 
-/** One statement of a camt.053: booked entries alone count, and one that has several transactions is taken apart. */
+/**
+ * One {@code Stmt} of a camt.053. Only booked entries count. A multi-currency account gives one statement for each currency, and currencies
+ * that the exchange does not settle in are skipped with a notice.
+ */
 final class CamtStatement {
-    private static final int DATE_LENGTH = 10;
+    /** ISO 4217 for "no currency", which banks give for a multi-currency account. */
+    private static final String NO_CURRENCY = "XXX";
 
-    private final Path file;
+    private final CamtFile file;
     private final XmlNode statement;
-    private final List<BankEntry> entries = new ArrayList<>();
-    private String account;
-    private Currency currency;
+    private final String account;
 
-    CamtStatement(Path file, XmlNode statement) {
+    CamtStatement(CamtFile file, XmlNode statement) {
         this.file = file;
         this.statement = statement;
-    }
-
-    BankStatement read() {
-        XmlNode opening = balance("OPBD", "PRCD", "ITBD")
-                .orElseThrow(() -> refuse(statement, "the statement has no opening balance (OPBD or PRCD)"));
-        XmlNode closing = balance("CLBD", "ITBD")
-                .orElseThrow(() -> refuse(statement, "the statement has no closing balance (CLBD)"));
         account = Stream.of(statement.text("Acct", "Id", "IBAN"), statement.text("Acct", "Id", "Othr", "Id"))
                 .filter(id -> !id.isEmpty())
                 .findFirst()
                 .orElse("");
-        currency = currency(opening.find("Amt").orElseThrow(() -> refuse(opening, "the balance has no amount")));
-        statement.all("Ntry").forEach(this::entry);
-        String name = file + ", statement " + statement.text("Id");
-        return new BankStatement(name, account, currency, amount(opening), amount(closing), List.copyOf(entries));
     }
 
-    /** The balance of the first of these kinds that is there; of interim ones the last is the closing one. */
-    private Optional<XmlNode> balance(String... kinds) {
-        for (String kind : kinds) {
-            List<XmlNode> found = statement
-                    .all("Bal")
-                    .filter(node -> node.text("Tp", "CdOrPrtry", "Cd").equals(kind))
-                    .toList();
-            if (!found.isEmpty()) {
-                return Optional.of(kinds[0].equals("CLBD") ? found.getLast() : found.getFirst());
+    List<BankStatement> read() {
+        List<XmlNode> booked = statement.all("Ntry").filter(this::isBooked).toList();
+        List<BankStatement> statements = new ArrayList<>();
+        List<BankEntry> entries = new ArrayList<>();
+        for (String code : currencies(booked)) {
+            Currency currency;
+            try {
+                currency = BankStatement.currency(code);
+            } catch (IllegalArgumentException e) {
+                file.warn(statement, "the statement of account " + account + " is skipped: " + e.getMessage());
+                continue;
             }
+            int first = entries.size();
+            booked.stream()
+                    .filter(entry -> file.currency(entry).equals(code))
+                    .forEach(entry -> new CamtEntry(file, entry, account).addTo(entries));
+            statements.add(balanced(currency, List.copyOf(entries.subList(first, entries.size()))));
         }
-        return Optional.empty();
+        return statements;
     }
 
-    private void entry(XmlNode entry) {
+    private boolean isBooked(XmlNode entry) {
         String status = entry.text("Sts", "Cd") + entry.text("Sts");
         if (!"BOOK".equals(status)) {
-            System.err.println(
-                    "calx: " + file + ", line " + entry.line + ": left out, as the entry is not booked yet: " + status);
-            return;
+            file.warn(entry, "left out, as the entry is not booked yet: " + status);
         }
-        long micros = amount(entry);
-        int day = day(entry);
-        List<XmlNode> transactions =
-                entry.all("NtryDtls").flatMap(details -> details.all("TxDtls")).toList();
-        List<Long> parts = parts(entry, transactions, micros);
-        for (int i = 0; i < parts.size(); i++) {
-            List<String> texts = new ArrayList<>();
-            (parts.size() == 1 ? entry : transactions.get(i)).texts(texts::add);
-            String reference = reference(entry, transactions) + (parts.size() == 1 ? "" : "." + (i + 1));
-            String key = EntryKeys.of(account, reference, day, parts.get(i), texts, entries);
-            entries.add(new BankEntry("line " + entry.line, day, parts.get(i), key, texts));
-        }
+        return "BOOK".equals(status);
     }
 
-    /** The bank's own; NtryRef counts within the statement alone. */
-    private static String reference(XmlNode entry, List<XmlNode> transactions) {
-        String reference = entry.text("AcctSvcrRef");
-        return reference.isEmpty() && transactions.size() == 1
-                ? transactions.getFirst().text("Refs", "AcctSvcrRef")
-                : reference;
-    }
-
-    /** The amounts of an entry's transactions, if each has one and they come to the entry's; else the entry's alone. */
-    private List<Long> parts(XmlNode entry, List<XmlNode> transactions, long micros) {
-        List<Long> parts = new ArrayList<>();
-        long sum = 0;
-        for (XmlNode transaction : transactions) {
-            Optional<XmlNode> amount = transaction.find("Amt").or(() -> transaction.find("AmtDtls", "TxAmt", "Amt"));
-            if (amount.isEmpty() || !amount.get().currency.equalsIgnoreCase(currency.name())) {
-                return List.of(micros);
+    /** Balances may be repeated in a reporting currency, so they decide only where the account names no currency. */
+    private Collection<String> currencies(List<XmlNode> entries) {
+        List<String> ofBalances = statement.all("Bal").map(file::currency).toList();
+        Set<String> codes = new LinkedHashSet<>();
+        String ofAccount = statement.text("Acct", "Ccy");
+        if (ofAccount.isEmpty() || ofAccount.equals(NO_CURRENCY)) {
+            codes.addAll(ofBalances);
+        } else {
+            codes.add(ofAccount);
+        }
+        for (XmlNode entry : entries) {
+            String code = file.currency(entry);
+            if (!ofBalances.isEmpty() && !ofBalances.contains(code)) {
+                throw file.reject(
+                        entry.find("Amt").orElse(entry),
+                        "the amount is in " + code + ", the statement in " + ofBalances.getFirst());
             }
-            String direction = transaction.text("CdtDbtInd");
-            long part = signed(amount.get(), direction.isEmpty() ? entry.text("CdtDbtInd") : direction);
-            parts.add(part);
-            sum = Math.addExact(sum, part);
+            codes.add(code);
         }
-        return sum == micros && !parts.isEmpty() ? parts : List.of(micros);
+        return codes;
     }
 
-    private long amount(XmlNode owner) {
-        XmlNode amount = owner.find("Amt").orElseThrow(() -> refuse(owner, owner.name + " has no amount"));
-        if (currency(amount) != currency) {
-            throw refuse(amount, "the amount is in " + amount.currency + ", the statement in " + currency);
-        }
-        return signed(amount, owner.text("CdtDbtInd"));
-    }
-
-    private long signed(XmlNode amount, String direction) {
-        try {
-            long micros = BankStatement.micros(new BigDecimal(amount.text()));
-            return switch (direction) {
-                case "CRDT" -> micros;
-                case "DBIT" -> -micros;
-                default -> throw refuse(amount, "CdtDbtInd must be CRDT or DBIT, not '" + direction + "'");
-            };
-        } catch (ArithmeticException | NumberFormatException e) {
-            throw refuse(amount, "'" + amount.text() + "' is no amount");
-        }
-    }
-
-    private Currency currency(XmlNode amount) {
-        try {
-            return BankStatement.currency(amount.currency);
-        } catch (IllegalArgumentException e) {
-            throw refuse(amount, e.getMessage());
-        }
-    }
-
-    private int day(XmlNode entry) {
-        String text = Stream.of("BookgDt", "ValDt")
-                .map(date -> entry.text(date, "Dt") + entry.text(date, "DtTm"))
-                .filter(date -> !date.isEmpty())
+    private BankStatement balanced(Currency currency, List<BankEntry> entries) {
+        long netMicros = entries.stream().map(BankEntry::amountMicros).reduce(0L, Math::addExact);
+        List<Long> interim = balances(currency, "ITBD");
+        Optional<Long> closing = balances(currency, "CLBD").reversed().stream().findFirst();
+        // Without a final balance the last interim one closes the statement, and so cannot also open it.
+        List<Long> earlier =
+                closing.isPresent() || interim.isEmpty() ? interim : interim.subList(0, interim.size() - 1);
+        closing = closing.or(() -> interim.reversed().stream().findFirst()).or(file::takeClosing);
+        Optional<Long> opening = Stream.of(balances(currency, "OPBD"), balances(currency, "PRCD"), earlier)
+                .flatMap(List::stream)
                 .findFirst()
-                .orElseThrow(() -> refuse(entry, "the entry has no booking date"));
-        try {
-            return (int) LocalDate.parse(text.substring(0, Math.min(DATE_LENGTH, text.length())))
-                    .toEpochDay();
-        } catch (DateTimeException e) {
-            throw refuse(entry, "'" + text + "' is no date");
+                .or(file::takeOpening);
+        if (opening.isEmpty() && closing.isEmpty()) {
+            return ofAvailableBalances(currency, entries, netMicros);
         }
+        long closingMicros = closing.orElseGet(() -> Math.addExact(opening.orElseThrow(), netMicros));
+        long openingMicros = opening.orElse(Math.subtractExact(closingMicros, netMicros));
+        if (opening.isEmpty()) {
+            warnComputed("opening", openingMicros);
+        } else if (closing.isEmpty()) {
+            warnComputed("closing", closingMicros);
+        }
+        return new BankStatement(name(), account, currency, openingMicros, closingMicros, entries);
     }
 
-    private UserError refuse(XmlNode node, String reason) {
-        return new UserError(ExitCode.USAGE, file + ", line " + node.line + ": " + reason);
+    /** Available balances include holds and credit lines; they serve only if the booked entries explain their change. */
+    private BankStatement ofAvailableBalances(Currency currency, List<BankEntry> entries, long netMicros) {
+        List<Long> opening = balances(currency, "OPAV");
+        List<Long> closing = balances(currency, "CLAV");
+        if (opening.isEmpty() || closing.isEmpty() || closing.getLast() - opening.getFirst() != netMicros) {
+            throw file.reject(
+                    statement,
+                    "the statement has no booked balance (OPBD, PRCD or CLBD) in " + currency
+                            + "; give --opening or --closing");
+        }
+        file.warn(statement, "the statement has no booked balance; its available balances (OPAV, CLAV) are used");
+        return new BankStatement(name(), account, currency, opening.getFirst(), closing.getLast(), entries);
+    }
+
+    private void warnComputed(String which, long micros) {
+        file.warn(
+                statement,
+                "the statement has no booked " + which + " balance; it was computed from the entries as "
+                        + BankStatement.amount(micros) + ". Give --" + which + " to check that no entry is missing");
+    }
+
+    private List<Long> balances(Currency currency, String kind) {
+        return statement
+                .all("Bal")
+                .filter(balance -> balance.text("Tp", "CdOrPrtry", "Cd").equals(kind))
+                .filter(balance -> file.currency(balance).equals(currency.name()))
+                .map(file::micros)
+                .toList();
+    }
+
+    private String name() {
+        return file.path() + ", statement " + statement.text("Id");
     }
 }

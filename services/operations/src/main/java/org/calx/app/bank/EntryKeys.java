@@ -26,7 +26,7 @@ final class EntryKeys {
     static String of(
             String account, String reference, int day, long micros, List<String> texts, List<BankEntry> before) {
         String own = account.isEmpty() ? reference : account + "/" + reference;
-        boolean isOwn = !NO_REFERENCE.matcher(reference).matches()
+        boolean isOwn = isReference(reference)
                 && before.stream().noneMatch(other -> other.reference().equals(own));
         if (isOwn) {
             boolean isName = own.length() <= MOST && own.chars().allMatch(c -> c >= ' ' && c <= '~');
@@ -39,6 +39,11 @@ final class EntryKeys {
                 .count();
         String said = account + "\n" + micros + "\n" + String.join("\n", texts) + "\n" + (alike + 1);
         return LocalDate.ofEpochDay(day) + "/" + hash(said);
+    }
+
+    /** Whether a text identifies something, unlike the placeholders that banks write for none. */
+    static boolean isReference(String text) {
+        return !NO_REFERENCE.matcher(text).matches();
     }
 
     private static String hash(String text) {

@@ -3,10 +3,7 @@ package org.calx.app.bank;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -14,7 +11,6 @@ import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.model.Currency;
-import org.calx.model.PaymentReference;
 import org.calx.view.AccountView;
 import org.calx.view.VenueMirror;
 import org.calx.view.WithdrawalView;
@@ -30,6 +26,7 @@ public final class Reconciliation {
     private final Currency currency;
     private final Set<Long> paid = new HashSet<>();
     private final List<ExchangeEvent.BankEntryBooked> fromOtherFiles;
+    private final Reversals reversals;
 
     /** What an entry means. */
     public enum Kind {
@@ -60,9 +57,10 @@ public final class Reconciliation {
         }
     }
 
-    private Reconciliation(BankStatement statement, VenueMirror venue, boolean alsoAlike) {
+    private Reconciliation(BankStatement statement, List<BankStatement> all, VenueMirror venue, boolean alsoAlike) {
         this.venue = venue;
         currency = statement.currency();
+        reversals = new Reversals(all, currency, venue.payments());
         Set<String> own = statement.entries().stream().map(BankEntry::reference).collect(Collectors.toSet());
         fromOtherFiles = new ArrayList<>();
         if (!alsoAlike) {
@@ -79,7 +77,17 @@ public final class Reconciliation {
      * @param alsoAlike whether it is all the same
      */
     public static List<Match> of(BankStatement statement, VenueMirror venue, boolean alsoAlike) {
-        Reconciliation reconciliation = new Reconciliation(statement, venue, alsoAlike);
+        return of(statement, List.of(statement), venue, alsoAlike);
+    }
+
+    /**
+     * As {@link #of(BankStatement, VenueMirror, boolean)} for one of several statements, of which another may reverse its entries.
+     *
+     * @param all the statements that are read together, this one included
+     */
+    public static List<Match> of(
+            BankStatement statement, List<BankStatement> all, VenueMirror venue, boolean alsoAlike) {
+        Reconciliation reconciliation = new Reconciliation(statement, all, venue, alsoAlike);
         List<Match> matches = new ArrayList<>();
         for (BankEntry entry : statement.entries()) {
             matches.add(reconciliation.unlessAlike(reconciliation.match(entry)));
@@ -108,6 +116,10 @@ public final class Reconciliation {
     }
 
     private Match match(BankEntry entry) {
+        Optional<String> reversed = reversals.reason(entry);
+        if (reversed.isPresent()) {
+            return unmatched(entry, reversed.get());
+        }
         Optional<ExchangeEvent.BankEntryBooked> booked = venue.payments().booked(entry.reference());
         if (booked.isPresent()) {
             ExchangeEvent.BankEntryBooked as = booked.get();
@@ -117,6 +129,9 @@ public final class Reconciliation {
             return isSame
                     ? new Match(entry, Kind.BOOKED, as.accountId(), as.withdrawalId(), "")
                     : unmatched(entry, "another entry is booked under the same reference");
+        }
+        if (!entry.doubt().isEmpty()) {
+            return unmatched(entry, entry.doubt());
         }
         if (entry.amountMicros() == 0) {
             return unmatched(entry, "moves no money");
@@ -129,14 +144,7 @@ public final class Reconciliation {
     }
 
     private Match credit(BankEntry entry) {
-        Set<Integer> named = new HashSet<>();
-        for (String text : entry.texts()) {
-            if (PaymentReference.withdrawalIn(text).isPresent()) {
-                return unmatched(entry, "a withdrawal has come back");
-            }
-            OptionalInt account = PaymentReference.accountIn(text);
-            account.ifPresent(named::add);
-        }
+        Set<Integer> named = References.of(entry).accounts();
         if (named.size() != 1) {
             return unmatched(entry, named.isEmpty() ? "carries no account's reference" : "carries several references");
         }
@@ -150,21 +158,22 @@ public final class Reconciliation {
         List<WithdrawalView> waiting = venue.payments().waiting().stream()
                 .filter(withdrawal -> !paid.contains(withdrawal.withdrawalId()))
                 .toList();
-        for (String text : entry.texts()) {
-            OptionalLong named = PaymentReference.withdrawalIn(text);
-            if (named.isPresent()) {
-                return waiting.stream()
-                        .filter(withdrawal -> withdrawal.withdrawalId() == named.getAsLong())
-                        .findFirst()
-                        .map(withdrawal -> isPaidBy(withdrawal, entry)
-                                ? paid(entry, withdrawal)
-                                : unmatched(
-                                        entry,
-                                        "withdrawal " + named.getAsLong() + " is of "
-                                                + BankStatement.amount(withdrawal.amountMicros()) + " "
-                                                + withdrawal.currency()))
-                        .orElseGet(() -> unmatched(entry, "withdrawal " + named.getAsLong() + " does not wait"));
-            }
+        Set<Long> named = References.of(entry).withdrawals();
+        if (named.size() > 1) {
+            return unmatched(entry, "carries several references");
+        }
+        if (named.size() == 1) {
+            long id = named.iterator().next();
+            return waiting.stream()
+                    .filter(withdrawal -> withdrawal.withdrawalId() == id)
+                    .findFirst()
+                    .map(withdrawal -> isPaidBy(withdrawal, entry)
+                            ? paid(entry, withdrawal)
+                            : unmatched(
+                                    entry,
+                                    "withdrawal " + id + " is of " + BankStatement.amount(withdrawal.amountMicros())
+                                            + " " + withdrawal.currency()))
+                    .orElseGet(() -> unmatched(entry, "withdrawal " + id + " does not wait"));
         }
         List<WithdrawalView> fitting = waiting.stream()
                 .filter(withdrawal -> isPaidBy(withdrawal, entry) && isTo(withdrawal.address(), entry))
@@ -180,13 +189,10 @@ public final class Reconciliation {
 
     /** Whether the entry names the bank account, however it is written in groups. */
     private static boolean isTo(String address, BankEntry entry) {
-        String wanted = letters(address);
+        String wanted = References.letters(address);
         return wanted.length() >= SHORTEST_ADDRESS
-                && entry.texts().stream().anyMatch(text -> letters(text).contains(wanted));
-    }
-
-    private static String letters(String text) {
-        return text.replaceAll("[^\\p{Alnum}]", "").toUpperCase(Locale.ROOT);
+                && entry.texts().stream()
+                        .anyMatch(text -> References.letters(text).contains(wanted));
     }
 
     private Match paid(BankEntry entry, WithdrawalView withdrawal) {

@@ -4,10 +4,13 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
 import org.calx.app.CsvTable;
-import org.calx.app.ExitCode;
-import org.calx.app.UserError;
 import org.calx.model.Currency;
 import org.calx.table.TimeForm;
 
@@ -25,6 +28,27 @@ public final class StatementTable {
     private static final List<String> CURRENCY = List.of("currency", "Währung", "币种");
     private static final List<String> REFERENCE =
             List.of("bank reference", "transaction id", "reference", "id", "Bankreferenz", "流水号", "交易流水号");
+    private static final List<String> DIRECTION = List.of(
+            "credit/debit",
+            "debit/credit",
+            "credit debit indicator",
+            "CdtDbtInd",
+            "dr/cr",
+            "cr/dr",
+            "d/c",
+            "c/d",
+            "direction",
+            "Soll/Haben",
+            "Soll/Haben-Kennzeichen",
+            "S/H",
+            "借贷标志",
+            "借贷方向");
+    private static final Set<String> CREDITS = Set.of("c", "cr", "crdt", "credit", "in", "h", "haben", "贷", "收入");
+    private static final Set<String> DEBITS = Set.of("d", "dr", "dbit", "debit", "out", "s", "soll", "借", "支出");
+    private static final List<String> STATUS = List.of("status", "state", "Info", "状态", "交易状态");
+    private static final Pattern NOT_BOOKED = Pattern.compile(
+            "(?iu)pending|pdng|processing|declined|failed|rejected|cancell?ed|reverted|(umsatz )?vorgemerkt|处理中|失败");
+    private static final List<String> REVERSAL = List.of("reversal", "reversal indicator", "RvslInd", "Storno", "冲正标志");
     private static final int NONE = -1;
 
     private final Path file;
@@ -34,6 +58,7 @@ public final class StatementTable {
     private final int credit;
     private final int debit;
     private final int balance;
+    private final int direction;
 
     private StatementTable(Path file, String currencyCode) {
         this.file = file;
@@ -43,20 +68,21 @@ public final class StatementTable {
         credit = place(CREDIT);
         debit = place(DEBIT);
         balance = place(BALANCE);
+        direction = place(DIRECTION);
         if (amount == NONE && (credit == NONE || debit == NONE)) {
             throw table.headerFault("has no column amount, nor credit and debit");
         }
     }
 
     /**
-     * Reads a file.
+     * Reads a file: one statement for each currency that the exchange settles in. Other currencies are skipped with a notice.
      *
      * @param account the bank account that it is of
      * @param currencyCode used where the table has no column for it; null for none
      * @param opening balance before the first entry, null if the table has a column of balances
      * @param closing balance after the last one, null likewise
      */
-    public static BankStatement read(
+    public static List<BankStatement> read(
             Path file, String account, String currencyCode, BigDecimal opening, BigDecimal closing) {
         return new StatementTable(file, currencyCode).read(account, opening, closing);
     }
@@ -69,24 +95,63 @@ public final class StatementTable {
                 .orElse(NONE);
     }
 
-    private BankStatement read(String account, BigDecimal opening, BigDecimal closing) {
+    private List<BankStatement> read(String account, BigDecimal opening, BigDecimal closing) {
         if (balance == NONE && (opening == null || closing == null)) {
             throw table.headerFault("has no column balance: say --opening and --closing");
         }
-        List<Integer> rows = new ArrayList<>();
-        for (int row = 0; row < table.size(); row++) {
-            rows.add(row);
+        Map<Currency, List<Integer>> byCurrency = bookedRows();
+        if (byCurrency.size() > 1 && (opening != null || closing != null)) {
+            throw table.headerFault(
+                    "has rows in " + byCurrency.keySet() + ", but --opening and --closing are of one currency");
         }
+        List<BankEntry> earlier = new ArrayList<>();
+        List<BankStatement> statements = new ArrayList<>();
+        byCurrency.forEach((currency, rows) -> {
+            sortOldestFirst(rows);
+            long first = opening != null
+                    ? BankStatement.micros(opening, "--opening")
+                    : balance(rows.getFirst()) - amount(rows.getFirst());
+            long last = closing != null ? BankStatement.micros(closing, "--closing") : balance(rows.getLast());
+            statements.add(new BankStatement(
+                    file.toString(), account, currency, first, last, entries(account, rows, earlier)));
+        });
+        return statements;
+    }
+
+    private Map<Currency, List<Integer>> bookedRows() {
+        int column = place(CURRENCY);
+        if (column == NONE && currencyCode == null) {
+            throw table.headerFault("has no column currency: say --currency");
+        }
+        int status = place(STATUS);
+        Map<String, List<Integer>> byCode = new LinkedHashMap<>();
+        for (int row = 0; row < table.size(); row++) {
+            String code = column == NONE ? currencyCode : table.text(row, column);
+            if (status != NONE && NOT_BOOKED.matcher(table.text(row, status)).matches()) {
+                table.tell(row, "left out, as the entry is not booked: " + table.text(row, status));
+            } else if (code.isEmpty()) {
+                throw table.refuseRow(row, "has no currency");
+            } else {
+                byCode.computeIfAbsent(code.toUpperCase(Locale.ROOT), _ -> new ArrayList<>())
+                        .add(row);
+            }
+        }
+        Map<Currency, List<Integer>> byCurrency = new LinkedHashMap<>();
+        byCode.forEach((code, rows) -> {
+            try {
+                byCurrency.put(BankStatement.currency(code), rows);
+            } catch (IllegalArgumentException e) {
+                table.tell(rows.getFirst(), "the rows in this currency are skipped: " + e.getMessage());
+            }
+        });
+        return byCurrency;
+    }
+
+    private void sortOldestFirst(List<Integer> rows) {
         if (balance != NONE && !isContinued(rows)) {
             Collections.reverse(rows);
             checkContinued(rows);
         }
-        Currency currency = currency();
-        List<BankEntry> entries = entries(account, rows);
-        long first =
-                opening != null ? micros(opening, "--opening") : balance(rows.getFirst()) - amount(rows.getFirst());
-        long last = closing != null ? micros(closing, "--closing") : balance(rows.getLast());
-        return new BankStatement(file.toString(), account, currency, first, last, entries);
     }
 
     private boolean isContinued(List<Integer> rows) {
@@ -114,14 +179,15 @@ public final class StatementTable {
         }
     }
 
-    private List<BankEntry> entries(String account, List<Integer> rows) {
+    /** @param entries those of the file so far, to which the new ones are added */
+    private List<BankEntry> entries(String account, List<Integer> rows, List<BankEntry> entries) {
         int date = place(DATE);
         if (date == NONE) {
             throw table.headerFault("has no column date");
         }
         int reference = place(REFERENCE);
         TimeForm form = TimeForm.of(table.texts(date));
-        List<BankEntry> entries = new ArrayList<>();
+        int first = entries.size();
         for (int row : rows) {
             List<String> texts = new ArrayList<>();
             for (int column = 0; column < table.header().size(); column++) {
@@ -131,9 +197,16 @@ public final class StatementTable {
             int day = day(row, date, form);
             long micros = amount(row);
             String key = EntryKeys.of(account, own, day, micros, texts, entries);
-            entries.add(new BankEntry("row " + (row + 1), day, micros, key, texts));
+            boolean isReversal = isMarkedReversal(row) || texts.stream().anyMatch(Reversals::isNamedIn);
+            Set<String> identifiers = EntryKeys.isReference(own) ? Set.of(own) : Set.of();
+            entries.add(new BankEntry("row " + (row + 1), day, micros, key, texts, isReversal, identifiers, ""));
         }
-        return entries;
+        return List.copyOf(entries.subList(first, entries.size()));
+    }
+
+    private boolean isMarkedReversal(int row) {
+        int column = place(REVERSAL);
+        return column != NONE && table.truth(row, column);
     }
 
     private int day(int row, int date, TimeForm form) {
@@ -146,11 +219,23 @@ public final class StatementTable {
 
     private long amount(int row) {
         if (amount != NONE) {
-            return micros(row, amount);
+            return direction == NONE ? micros(row, amount) : directed(row, micros(row, amount));
         }
         long in = table.text(row, credit).isEmpty() ? 0 : micros(row, credit);
         long out = table.text(row, debit).isEmpty() ? 0 : micros(row, debit);
         return in - Math.abs(out);
+    }
+
+    /** A negative credit is the reversal of one, so only a debit sets the sign. */
+    private long directed(int row, long micros) {
+        String word = table.text(row, direction).toLowerCase(Locale.ROOT);
+        if (!CREDITS.contains(word) && !DEBITS.contains(word)) {
+            throw table.refuseRow(
+                    row,
+                    table.header().get(direction) + " '" + table.text(row, direction)
+                            + "' is neither credit nor debit");
+        }
+        return DEBITS.contains(word) ? -Math.abs(micros) : micros;
     }
 
     private long balance(int row) {
@@ -163,32 +248,6 @@ public final class StatementTable {
             return BankStatement.micros(table.decimal(row, name));
         } catch (ArithmeticException e) {
             throw table.refuseRow(row, name + " '" + table.text(row, column) + "' is no amount of money");
-        }
-    }
-
-    private static long micros(BigDecimal amount, String option) {
-        try {
-            return BankStatement.micros(amount);
-        } catch (ArithmeticException e) {
-            throw new UserError(ExitCode.USAGE, option + " " + amount + " is no amount of money");
-        }
-    }
-
-    private Currency currency() {
-        int column = place(CURRENCY);
-        if (column == NONE && currencyCode == null) {
-            throw table.headerFault("has no column currency: say --currency");
-        }
-        String code = column == NONE ? currencyCode : table.text(0, column);
-        for (int row = 0; column != NONE && row < table.size(); row++) {
-            if (!table.text(row, column).equalsIgnoreCase(code)) {
-                throw table.refuseRow(row, "is in another currency than the first row, " + code);
-            }
-        }
-        try {
-            return BankStatement.currency(code);
-        } catch (IllegalArgumentException e) {
-            throw new UserError(ExitCode.USAGE, file + ": " + e.getMessage());
         }
     }
 }

@@ -86,7 +86,7 @@ class ReconciliationTest {
         Path file = write(
                 "Date,Amount,Currency,Balance,Text" + row.formatted(3500) + row.formatted(6000),
                 StandardCharsets.UTF_8);
-        BankStatement table = StatementTable.read(file, "", null, null, null);
+        BankStatement table = StatementTable.read(file, "", null, null, null).getFirst();
         assertThat(matches(table)).containsExactly("UNMATCHED 0 2500.00", "DEPOSIT 1 2500.00");
         assertThat(Reconciliation.of(table, venue, false).getFirst().reason())
                 .contains("as much is booked for account 1 on this date");
@@ -122,7 +122,7 @@ class ReconciliationTest {
                 "<Document | <!DOCTYPE D SYSTEM \"file:///etc/hostname\"><Document | line 3: has a document type",
                 "1.50</Amt> | 1,50</Amt> | line 31: '1,50' is no amount",
                 "</Document> | ' ' | is no whole XML",
-                "\"EUR\">1.50 | \"CHF\">1.50 | line 31: 'CHF' is no currency",
+                "\"EUR\">1.50 | \"CHF\">1.50 | line 31: the amount is in CHF, the statement in EUR",
             })
     void whatIsWrongIsToldWithItsPlace(String right, String wrong, String message) throws IOException {
         Path file = write(Files.readString(STATEMENT).replace(right, wrong), StandardCharsets.UTF_8);
@@ -144,7 +144,8 @@ class ReconciliationTest {
             })
     void tablesOfBanksSayTheSame(String text) throws IOException {
         Path file = write(text.replace(';', '\n'), StandardCharsets.UTF_8);
-        BankStatement statement = StatementTable.read(file, "", null, null, null);
+        BankStatement statement =
+                StatementTable.read(file, "", null, null, null).getFirst();
         assertThat(matches(statement)).containsExactly("DEPOSIT 1 2500.00", "WITHDRAWAL 1 -1250.00");
         assertThat(statement.openingMicros()).isEqualTo(1_000 * EUR);
     }

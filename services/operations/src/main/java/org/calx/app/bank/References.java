@@ -1,0 +1,56 @@
+package org.calx.app.bank;
+
+import java.util.Collections;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.calx.model.PaymentReference;
+
+/**
+ * The payment references that a bank entry carries.
+ *
+ * @param accounts ids of the accounts whose deposit references it carries
+ * @param withdrawals ids of the withdrawals whose references it carries
+ */
+record References(Set<Integer> accounts, Set<Long> withdrawals) {
+    private static final Pattern START = Pattern.compile("(?=RF[0-9]{2}CALX)");
+
+    static References of(BankEntry entry) {
+        References found = new References(new TreeSet<>(), new TreeSet<>());
+        for (String text : entry.texts()) {
+            // One text may carry several references, and each of them counts.
+            for (String part : START.split(letters(text))) {
+                PaymentReference.accountIn(part).ifPresent(found.accounts::add);
+                PaymentReference.withdrawalIn(part).ifPresent(found.withdrawals::add);
+            }
+        }
+        return found;
+    }
+
+    /** Letters and digits alone, in upper case. */
+    static String letters(String text) {
+        return text.replaceAll("[^\\p{Alnum}]", "").toUpperCase(Locale.ROOT);
+    }
+
+    boolean isEmpty() {
+        return accounts.isEmpty() && withdrawals.isEmpty();
+    }
+
+    boolean overlap(References other) {
+        return !Collections.disjoint(accounts, other.accounts) || !Collections.disjoint(withdrawals, other.withdrawals);
+    }
+
+    /** For messages: {@code account 1's deposit}, {@code withdrawal 17}. */
+    @Override
+    public String toString() {
+        return isEmpty()
+                ? "a payment"
+                : Stream.concat(
+                                withdrawals.stream().map(id -> "withdrawal " + id),
+                                accounts.stream().map(id -> "account " + id + "'s deposit"))
+                        .collect(Collectors.joining(" or "));
+    }
+}
