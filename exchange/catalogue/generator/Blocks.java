@@ -24,7 +24,18 @@ final class Blocks {
                 read(source, block, besides);
             }
         });
+        deprecatedRead(source, "", "null");
+        deprecatedRead(source, ", OptionTerms option", "option");
         return source.line("}");
+    }
+
+    /** The first release read an instrument with fewer arguments, since it knew futures and options only. */
+    private static void deprecatedRead(Source source, String parameter, String option) {
+        source.line("").line("/** @deprecated use the method that takes the terms of every kind of instrument */");
+        source.line("@Deprecated");
+        source.line("public static InstrumentSpec read(InstrumentSpecDecoder block, String symbol" + parameter + ") {");
+        source.line("return read(block, symbol, " + option + ", null, null, null, null);");
+        source.line("}");
     }
 
     private static void write(Source source, Block block) {

@@ -53,6 +53,16 @@ public final class ReferencePrices {
     }
 
     /**
+     * The benchmarks of a user's file; rows that are left out are not reported.
+     *
+     * @deprecated use {@link #withFile(Path, Consumer)}, which reports them
+     */
+    @Deprecated
+    public static ReferencePrices withFile(Path file) {
+        return withFile(file, _ -> {});
+    }
+
+    /**
      * The benchmarks of a user's file, what it lacks taken from the built-in tables.
      *
      * @param notices takes what is left out, a line each

@@ -50,6 +50,45 @@ public record GatewaySettings(
         List<HostPort> gatewayDoors,
         List<String> makerPages) {
 
+    /**
+     * Settings with the defaults for everything that is not given.
+     *
+     * @deprecated use the canonical constructor or {@link #read}
+     */
+    @Deprecated
+    public GatewaySettings(
+            List<MemberAddress> members,
+            String host,
+            int sender,
+            HostPort http,
+            HostPort ops,
+            Path keys,
+            Path masterKey,
+            History history,
+            IdleMode idle,
+            String notice,
+            List<String> attributions,
+            Optional<Path> terminal) {
+        this(
+                members,
+                host,
+                sender,
+                http,
+                ops,
+                keys,
+                masterKey,
+                history,
+                idle,
+                notice,
+                "",
+                attributions,
+                terminal,
+                GatewayLimits.defaults().maxConnections(),
+                List.of(),
+                List.of(),
+                List.of());
+    }
+
     /** What the gateway tells every user. */
     public VenueNotes notes() {
         Map<String, String> translations = noticeZh.isEmpty() ? Map.of() : Map.of("zh", noticeZh);

@@ -48,6 +48,23 @@ public record GatewayConfig(
         this(host, port, terminalFolder, keys, notes, limits, clock, others, List.of());
     }
 
+    /**
+     * A gateway that knows no other processes.
+     *
+     * @deprecated use {@link #at} and the {@code with} methods
+     */
+    @Deprecated
+    public GatewayConfig(
+            String host,
+            int port,
+            Optional<Path> terminalFolder,
+            KeyStore keys,
+            Supplier<VenueNotes> notes,
+            GatewayLimits limits,
+            InstantSource clock) {
+        this(host, port, terminalFolder, keys, notes, limits, clock, List::of);
+    }
+
     /** A gateway on this machine alone, without a terminal or notes. */
     public static GatewayConfig local(int port, KeyStore keys) {
         return at("127.0.0.1", port, keys);

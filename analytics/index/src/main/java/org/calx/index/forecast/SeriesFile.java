@@ -37,7 +37,18 @@ public final class SeriesFile {
      * @param notes what was sorted, left out or bridged, for the user
      */
     public record Series(
-            List<String> times, double[] values, Map<String, double[]> factors, Steps steps, List<String> notes) {}
+            List<String> times, double[] values, Map<String, double[]> factors, Steps steps, List<String> notes) {
+
+        /**
+         * A series whose steps are unknown, without notes.
+         *
+         * @deprecated use the canonical constructor
+         */
+        @Deprecated
+        public Series(List<String> times, double[] values, Map<String, double[]> factors) {
+            this(times, values, factors, Steps.UNKNOWN, List.of());
+        }
+    }
 
     private final Path file;
     private final SeriesColumns columns;

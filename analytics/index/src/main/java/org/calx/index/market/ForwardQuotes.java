@@ -33,6 +33,16 @@ public final class ForwardQuotes {
     private ForwardQuotes() {}
 
     /**
+     * The quotes of files; rows that are left out are not reported.
+     *
+     * @deprecated use {@link #read(List, Consumer)}, which reports them
+     */
+    @Deprecated
+    public static List<ForwardQuote> read(List<Path> files) {
+        return read(files, _ -> {});
+    }
+
+    /**
      * The quotes of files.
      *
      * @param notices takes what is left out, a line each

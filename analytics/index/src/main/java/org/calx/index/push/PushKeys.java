@@ -36,6 +36,16 @@ public final class PushKeys {
     }
 
     /**
+     * Reads a file of keys; rows that are left out are not reported.
+     *
+     * @deprecated use {@link #read(Path, Consumer)}, which reports them
+     */
+    @Deprecated
+    public static PushKeys read(Path file) {
+        return read(file, _ -> {});
+    }
+
+    /**
      * Reads a file of keys.
      *
      * @param notices takes what is left out, a line each

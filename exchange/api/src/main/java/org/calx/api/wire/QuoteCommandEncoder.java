@@ -6,7 +6,8 @@ import org.calx.model.MassQuote;
 import org.calx.model.Quote;
 
 /** The part of {@link CommandEncoder} for commands that carry many quotes. */
-public abstract class QuoteCommandEncoder extends CommandBuffer {
+@SuppressWarnings("deprecation") // a CommandEncoder must remain a RiskCommandEncoder for released programs
+public abstract class QuoteCommandEncoder extends RiskCommandEncoder {
     private final MassQuoteEncoder massQuote = new MassQuoteEncoder();
 
     QuoteCommandEncoder(int senderId, int epoch) {

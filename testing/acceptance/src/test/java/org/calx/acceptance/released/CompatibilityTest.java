@@ -1,0 +1,113 @@
+package org.calx.acceptance.released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
+import org.calx.testkit.gateway.GatewayVenue;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
+
+/** Everything that a release offered is still there. The baselines are {@link PublicSurface}'s output on the released builds. */
+class CompatibilityTest {
+    static final List<String> RELEASES = List.of("1c0c8ae", "34e5a624");
+
+    private static final String REQUIRED = " is required";
+    private static final String METHOD_NOT_FOUND = "-32601";
+
+    private static Set<String> current;
+
+    @BeforeAll
+    static void listThisBuild() throws IOException, ReflectiveOperationException {
+        current = PublicSurface.list();
+    }
+
+    @ParameterizedTest
+    @FieldSource("RELEASES")
+    void nothingReleasedIsGone(String release) throws IOException {
+        List<Pattern> superseded = superseded(release);
+        List<String> gone = baseline(release).stream()
+                .filter(fact -> !current.contains(fact) && !fact.endsWith(REQUIRED))
+                .filter(fact -> superseded.stream()
+                        .noneMatch(pattern -> pattern.matcher(fact).matches()))
+                .toList();
+        assertThat(gone)
+                .withFailMessage(
+                        "Release %s offered these. Keep them, as deprecated forwards if need be:%n%s",
+                        release, String.join("\n", gone))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @FieldSource("RELEASES")
+    void noReleasedCommandRequiresANewArgument(String release) throws IOException {
+        Set<String> released = baseline(release);
+        assertThat(current)
+                .filteredOn(fact -> fact.endsWith(REQUIRED) && released.contains(fact.replaceFirst(" [-#].*", "")))
+                .isNotEmpty()
+                .allMatch(released::contains);
+    }
+
+    /** The demo's methods are served by a demo only. */
+    @Test
+    void aGatewayAnswersEveryReleasedMethod() throws IOException, InterruptedException {
+        Set<String> methods = new TreeSet<>();
+        for (String release : RELEASES) {
+            baseline(release).stream()
+                    .filter(fact -> fact.startsWith("api ") && !fact.contains("_demo_"))
+                    .forEach(fact -> methods.add(fact.substring("api ".length())));
+        }
+        assertThat(methods).contains("private/buy", "public/calx.get_venue");
+        try (GatewayVenue venue = new GatewayVenue();
+                HttpClient http = HttpClient.newHttpClient()) {
+            assertThat(call(http, venue, "public/no_such_method")).contains("\"code\":" + METHOD_NOT_FOUND);
+            for (String method : methods) {
+                assertThat(call(http, venue, method)).as(method).doesNotContain("\"code\":" + METHOD_NOT_FOUND);
+            }
+        }
+    }
+
+    private static String call(HttpClient http, GatewayVenue venue, String method)
+            throws IOException, InterruptedException {
+        URI uri = URI.create(venue.url() + "/api/v2/" + method);
+        return http.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString())
+                .body();
+    }
+
+    private static Set<String> baseline(String release) throws IOException {
+        try (InputStream bytes = new GZIPInputStream(resource(release, "surface.txt.gz"))) {
+            return new TreeSet<>(lines(bytes));
+        }
+    }
+
+    private static List<Pattern> superseded(String release) throws IOException {
+        try (InputStream bytes = resource(release, "superseded.txt")) {
+            return bytes == null
+                    ? List.of()
+                    : lines(bytes).stream()
+                            .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                            .map(Pattern::compile)
+                            .toList();
+        }
+    }
+
+    private static InputStream resource(String release, String name) {
+        return CompatibilityTest.class.getResourceAsStream("/released/" + release + "/" + name);
+    }
+
+    private static List<String> lines(InputStream bytes) throws IOException {
+        return new String(bytes.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+    }
+}
