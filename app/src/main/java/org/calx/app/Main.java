@@ -73,6 +73,7 @@ public final class Main implements Runnable {
             RiskArraysCommand.class,
             PublisherCommand.class,
             MakerCommand.class,
+            ServiceCommand.class,
             PriceCommand.class,
             AuctionCommand.class,
             ImpliedVolatilityCommand.class,

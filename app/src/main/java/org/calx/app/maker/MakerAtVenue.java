@@ -86,7 +86,7 @@ final class MakerAtVenue {
 
     /** Works until it is told to end. @param hasTurn whether no other process may quote at a venue elsewhere; once so, always so */
     void work(BooleanSupplier hasTurn) throws InterruptedException {
-        try (MakerVenues venues = new MakerVenues(config, this::print)) {
+        try (MakerVenues venues = new MakerVenues(config, this::print, () -> end.getCount() == 0)) {
             if (config.port().isPresent()) {
                 workElsewhere(venues, hasTurn);
                 return;

@@ -5,22 +5,20 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import org.calx.app.Ending;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.config.MakerFile;
-import org.calx.app.ops.Metrics;
-import org.calx.app.ops.OpsServer;
 import org.calx.maker.VenueRefusal;
 import org.calx.maker.page.TraderDesk;
 import org.calx.maker.page.TraderPage;
 import org.calx.maker.port.Turn;
+import org.calx.service.ServiceProcess;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -33,7 +31,6 @@ import picocli.CommandLine.Spec;
         description = "Make a market in options: quote whole chains, hedge in futures, keep inside limits.",
         subcommands = {ReplayMakerCommand.class, PlayMakerCommand.class, PanicMakerCommand.class})
 public final class MakerCommand implements Callable<Integer> {
-    private final CountDownLatch end = new CountDownLatch(1);
     private final Map<String, MakerAtVenue> makers = new TreeMap<>();
 
     @Spec
@@ -49,34 +46,31 @@ public final class MakerCommand implements Callable<Integer> {
         }
         Map<String, MakerFile> configs = MakerFile.readAll(file);
         MakerFile config = configs.values().iterator().next();
-        configs.forEach((name, each) -> makers.put(name, new MakerAtVenue(name, each, end)));
-        Ending ending = Ending.on(end::countDown);
-        Metrics metrics =
-                new Metrics().flag("calx.maker.deciding", "Whether this maker is the one at work", this::isAtWork);
+        return ServiceProcess.run("maker", Optional.of(config.ops()), process -> {
+            configs.forEach((name, each) -> makers.put(name, new MakerAtVenue(name, each, process.stopSignal())));
+            run(process, config);
+        });
+    }
+
+    private void run(ServiceProcess process, MakerFile config) throws InterruptedException {
         try (Turn turn = config.lock().map(Turn::new).orElse(null);
-                OpsServer ops = OpsServer.start(config.ops(), this::isAtWork, this::status);
                 TraderPage page = config.page().map(this::startPage).orElse(null)) {
             if (turn != null && !config.standsBy() && !turn.take()) {
                 throw new UserError(
                         ExitCode.CONFLICT,
                         config.lock().orElseThrow() + ": another maker has it; standby = true waits for it");
             }
-            ops.page("/metrics", OpsServer.METRICS, metrics::scrape);
-            ops.page("/duties", "text/plain", this::duties);
-            System.out.println("maker of " + String.join(", ", config.settings().products()) + ", ops http://"
-                    + config.ops().host() + ":" + ops.port());
+            process.readyWhen(this::isAtWork);
+            process.addStatus(this::status);
+            process.addPage("/duties", this::duties);
+            process.metrics().flag("calx.maker.deciding", "Whether this maker is the one at work", this::isAtWork);
+            System.out.println("maker of " + String.join(", ", config.settings().products()) + process.opsSuffix());
             if (page != null) {
                 System.out.println(page.banner());
             }
-            work(() -> turn == null || turn.take());
-            return ExitCode.OK;
+            work(process, () -> turn == null || turn.take());
         } catch (VenueRefusal e) {
             throw new UserError(ExitCode.FAILED, e.getMessage(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return ExitCode.FAILED;
-        } finally {
-            ending.close();
         }
     }
 
@@ -93,7 +87,7 @@ public final class MakerCommand implements Callable<Integer> {
     }
 
     /** Each venue has a thread of its own. One that fails ends all, in order. @param hasTurn whether no other process may quote */
-    private void work(BooleanSupplier hasTurn) throws InterruptedException {
+    private void work(ServiceProcess process, BooleanSupplier hasTurn) throws InterruptedException {
         AtomicReference<Throwable> failure = new AtomicReference<>();
         List<Thread> threads = new ArrayList<>();
         makers.forEach((name, maker) ->
@@ -105,7 +99,7 @@ public final class MakerCommand implements Callable<Integer> {
                     } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();
                     } finally {
-                        end.countDown();
+                        process.stop();
                     }
                 })));
         for (Thread thread : threads) {
@@ -125,7 +119,7 @@ public final class MakerCommand implements Callable<Integer> {
 
     /** One alone has no name. */
     private Map<String, Object> status() {
-        Map<String, Object> status = new TreeMap<>(Map.of("kind", "maker"));
+        Map<String, Object> status = new TreeMap<>();
         makers.forEach((name, maker) -> {
             if (name.isEmpty()) {
                 status.putAll(maker.status());

@@ -1,15 +1,12 @@
 package org.calx.app.maker;
 
-import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.calx.api.client.AeronEndpoint;
-import org.calx.api.client.AeronExchangeClient;
 import org.calx.api.client.ExchangeClient;
 import org.calx.app.config.MakerFile;
 import org.calx.app.config.PortSection;
-import org.calx.cluster.ClientDriver;
 import org.calx.maker.CalxVenue;
 import org.calx.maker.Venue;
 import org.calx.maker.page.DutyState;
@@ -17,13 +14,12 @@ import org.calx.maker.port.DutyPort;
 import org.calx.maker.port.Port;
 import org.calx.maker.port.Tap;
 import org.calx.maker.port.WireRecorder;
+import org.calx.service.ClusterConnection;
 import org.calx.view.Detail;
 import org.calx.view.VenueMirror;
 
 /** Connects a maker to the venue that its file names: a cluster of this exchange, or one elsewhere. */
 final class MakerVenues implements AutoCloseable {
-    private static final Duration MEMBER_PATIENCE = Duration.ofMinutes(2);
-
     /** A venue for one life of a maker. @param duties what the account still owes today */
     record Connected(Venue venue, Supplier<List<DutyState>> duties) implements AutoCloseable {
         @Override
@@ -34,13 +30,15 @@ final class MakerVenues implements AutoCloseable {
 
     private final MakerFile config;
     private final Consumer<String> printer;
-    private final ClientDriver driver;
+    private final ClusterConnection connection;
 
-    /** Ready to connect. @param printer takes lines for people */
-    MakerVenues(MakerFile config, Consumer<String> printer) {
+    /** Ready to connect. @param printer takes lines for people @param stopping ends the wait for the cluster */
+    MakerVenues(MakerFile config, Consumer<String> printer, BooleanSupplier stopping) {
         this.printer = printer;
         this.config = config;
-        driver = config.elsewhere().isPresent() ? null : ClientDriver.start(config.idle());
+        connection = config.elsewhere().isPresent()
+                ? null
+                : ClusterConnection.open(config.members(), config.host(), config.idle(), stopping);
     }
 
     /** A port to the venue elsewhere that has sent nothing. */
@@ -69,9 +67,7 @@ final class MakerVenues implements AutoCloseable {
      * @param standsBy whether it waits until no other process works as its sender
      */
     Connected connectHere(boolean standsBy) {
-        AeronEndpoint endpoint = driver.endpoint(config.members(), config.host());
-        long first = AeronExchangeClient.firstRecordedEvent(endpoint, MEMBER_PATIENCE);
-        ExchangeClient client = AeronExchangeClient.connect(endpoint, config.sender(), null, first - 1);
+        ExchangeClient client = connection.client(config.sender(), null, connection.firstEvent() - 1);
         VenueMirror mirror = new VenueMirror(Detail.ORDERS);
         client.addReader(mirror);
         CalxVenue venue = new CalxVenue(
@@ -80,15 +76,15 @@ final class MakerVenues implements AutoCloseable {
             venue.keepFlow();
         }
         if (standsBy) {
-            venue.standBy(AeronExchangeClient.lastRecordedEvent(endpoint, MEMBER_PATIENCE));
+            venue.standBy(connection.recentEvent());
         }
         return new Connected(venue, () -> DutyState.of(mirror, config.account()));
     }
 
     @Override
     public void close() {
-        if (driver != null) {
-            driver.close();
+        if (connection != null) {
+            connection.close();
         }
     }
 }

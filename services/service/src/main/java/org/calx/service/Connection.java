@@ -1,7 +1,10 @@
 package org.calx.service;
 
+import java.util.function.LongFunction;
+import org.calx.api.client.CommandLog;
 import org.calx.api.client.EventFeed;
 import org.calx.api.client.ExchangeClient;
+import org.calx.api.client.SequencedClient;
 import org.calx.api.client.SigningKey;
 
 /** A service's access to the exchange. Its clients and feeds reconnect by themselves when a node or the leader is lost. */
@@ -18,4 +21,29 @@ public interface Connection {
 
     /** Number of a recent event, from which on a reader sees the present; 0 to read all. */
     long recentEvent();
+
+    /** A connection to a log that keeps all its events, such as an exchange in this process. Clients read from the first event. */
+    static Connection of(CommandLog log, LongFunction<EventFeed> feeds) {
+        return new Connection() {
+            @Override
+            public ExchangeClient client(int senderId, SigningKey key, long afterSequence) {
+                return new SequencedClient(senderId, key, log, feed(afterSequence));
+            }
+
+            @Override
+            public EventFeed feed(long afterSequence) {
+                return feeds.apply(afterSequence);
+            }
+
+            @Override
+            public long firstEvent() {
+                return 1;
+            }
+
+            @Override
+            public long recentEvent() {
+                return 0;
+            }
+        };
+    }
 }

@@ -1,7 +1,9 @@
 package org.calx.service;
 
+import java.util.concurrent.RejectedExecutionException;
+
 /** The process is a standby, or another one has taken over its store. The caller can try the active process. */
-public final class NotActiveException extends RuntimeException {
+public final class NotActiveException extends RejectedExecutionException {
     private static final long serialVersionUID = 1L;
 
     NotActiveException() {

@@ -175,12 +175,16 @@ public final class ServiceRuntime implements Executor, AutoCloseable {
         if (stream == null) {
             throw new IllegalStateException("this service was started without a store");
         }
+        if (!working) {
+            throw new NotActiveException();
+        }
         return stream.transact(work);
     }
 
     /**
      * Writes a command to the outbox. If the transaction commits, the exchange executes the command exactly once, through any
-     * crash or takeover, and {@link Service#onResult} gets its result. Commands are sent in the order of this call.
+     * crash or takeover, and {@link Service#onResult} gets its result. Commands are sent in the order of this call, but a lost one is
+     * sent again later: enqueue a command that depends on another from that one's result.
      *
      * @param tag the service's own name for it, such as the id of a row
      * @param command calls one method of its argument

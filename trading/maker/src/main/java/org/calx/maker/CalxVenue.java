@@ -3,18 +3,26 @@ package org.calx.maker;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.calx.api.client.AeronExchangeClient;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.model.QuoteGroupLimits;
 import org.calx.model.Side;
+import org.calx.service.Standby;
 import org.calx.view.VenueMirror;
 
 /**
- * This exchange, by its event stream. One that {@link #standBy stands by} sends nothing until its sender is silent. Its first command then begins a
- * later life of the sender, and the exchange refuses whatever the other process still sends.
+ * This exchange, by its event stream. One that {@link #standBy stands by} sends nothing until its sender is silent. Its {@link Standby} then claims
+ * the sender, and the exchange rejects whatever the other process still sends.
  */
 public final class CalxVenue implements Venue {
+    /** The longest that a maker at work sends nothing. */
+    private static final long BEAT_NS = 150_000_000;
+
+    private static final long TAKEOVER_NS = 600_000_000;
+    private static final long QUIET_TAKEOVER_NS = 1_100_000_000;
+
     private final VenueMirror mirror;
     private final ExchangeClient client;
     private final int accountId;
@@ -24,7 +32,7 @@ public final class CalxVenue implements Venue {
     private final ExchangeOrders orders;
     private final ToldDuties owed;
     private final FlowTape tape;
-    private OtherLife other;
+    private Standby standby;
     private boolean hasBegun;
     private CompletableFuture<CommandOutcome> heartbeat = CompletableFuture.completedFuture(null);
     private long heardSequence;
@@ -79,8 +87,8 @@ public final class CalxVenue implements Venue {
 
     /** Lets it wait, from before the first event on, until no other process works as its sender. @param presentSequence events up to it are history */
     public void standBy(long presentSequence) {
-        other = new OtherLife(client.senderId(), presentSequence);
-        client.addReader(other);
+        Standby.Timing timing = new Standby.Timing(BEAT_NS, TAKEOVER_NS, QUIET_TAKEOVER_NS, TAKEOVER_NS);
+        standby = new Standby(client, timing, presentSequence, AeronExchangeClient::epochFromClock);
     }
 
     /** Lets it keep the orders of others from the first picture on, for {@link #flow}. */
@@ -102,8 +110,7 @@ public final class CalxVenue implements Venue {
 
     @Override
     public boolean begin(long nowNs) {
-        boolean isAlone = other == null || other.isSilent(nowNs);
-        if (!isAlone || !mirror.isReady() || mirror.accounts().find(accountId).isEmpty()) {
+        if (!mirror.isReady() || mirror.accounts().find(accountId).isEmpty() || !holdsSender(nowNs)) {
             return false;
         }
         orders.setTime(nowNs);
@@ -113,6 +120,14 @@ public final class CalxVenue implements Venue {
         return true;
     }
 
+    private boolean holdsSender(long nowNs) {
+        if (standby == null) {
+            return true;
+        }
+        standby.doWork(nowNs);
+        return standby.isActive();
+    }
+
     @Override
     public void keepAlive(long nowNs) {
         orders.setTime(nowNs);
@@ -120,7 +135,7 @@ public final class CalxVenue implements Venue {
             heardSequence = mirror.lastSequence();
             heardNs = nowNs;
         }
-        if (nowNs - beatNs >= OtherLife.BEAT_NS && heartbeat.isDone()) {
+        if (nowNs - beatNs >= BEAT_NS && heartbeat.isDone()) {
             beatNs = nowNs;
             heartbeat = orders.watch(client.heartbeat());
         }
@@ -143,12 +158,12 @@ public final class CalxVenue implements Venue {
 
     @Override
     public boolean isStandingBy() {
-        return other != null && !hasBegun && other.isPresent();
+        return standby != null && !hasBegun && standby.isCaughtUp();
     }
 
     @Override
     public boolean isReplaced() {
-        return orders.isStale();
+        return hasBegun && client.isReplaced();
     }
 
     @Override

@@ -50,7 +50,6 @@ final class ExchangeOrders implements OrderPort, EventReader {
     private long answeredMassQuotes;
     private CompletableFuture<CommandOutcome> cleared;
     private CompletableFuture<CommandOutcome> grouped;
-    private boolean isStale;
     private long nowNs;
 
     ExchangeOrders(ExchangeClient client, VenueMirror mirror, int accountId, FlowTape tape) {
@@ -83,11 +82,6 @@ final class ExchangeOrders implements OrderPort, EventReader {
         return hasBegun()
                 && !grouped.isCompletedExceptionally()
                 && grouped.join().reason() == RejectReason.NONE;
-    }
-
-    /** Whether a later life of the sender is at work: nothing that this one sends is carried out any more. */
-    boolean isStale() {
-        return isStale;
     }
 
     /** Sets the time by a clock that never goes back. */
@@ -236,13 +230,10 @@ final class ExchangeOrders implements OrderPort, EventReader {
         }));
     }
 
-    /** Notes when it is told that this life of the sender is over. */
+    /** Times the reply. */
     CompletableFuture<CommandOutcome> watch(CompletableFuture<CommandOutcome> outcome) {
         replies.sent(outcome);
-        return outcome.whenComplete((answer, _) -> {
-            replies.answered(outcome);
-            isStale |= answer != null && answer.reason() == RejectReason.STALE_EPOCH;
-        });
+        return outcome.whenComplete((_, _) -> replies.answered(outcome));
     }
 
     ReplyTimes replies() {

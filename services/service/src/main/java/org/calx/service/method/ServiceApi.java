@@ -41,6 +41,9 @@ public final class ServiceApi {
             } catch (RejectedExecutionException e) {
                 throw ApiError.SERVICE_UNAVAILABLE.because("the service is busy or stopping; try again");
             } catch (ExecutionException e) {
+                if (e.getCause() instanceof RejectedExecutionException rejected) {
+                    throw ApiError.SERVICE_UNAVAILABLE.because(rejected.getMessage());
+                }
                 throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

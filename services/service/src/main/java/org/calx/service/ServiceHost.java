@@ -1,0 +1,110 @@
+package org.calx.service;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.app.config.ConfigFile;
+import org.calx.app.config.HostPort;
+import org.calx.service.method.ApiServer;
+import org.calx.service.method.ServiceApi;
+import org.calx.service.method.Wire;
+import org.calx.service.store.Store;
+
+/** Runs a registered service as a process, from its configuration file. */
+public final class ServiceHost {
+    private static final String STORE = "store";
+    private static final String API = "api";
+    private static final String TOKEN_FILE = "token-file";
+
+    private final ServiceProvider provider;
+    private final ConfigFile file;
+    private final ServiceConfig config;
+    private final HostPort apiAddress;
+    private final String token;
+
+    /** Reads and checks the configuration. @throws UserError naming the key that is wrong */
+    public ServiceHost(ServiceProvider provider, Path path) {
+        this.provider = provider;
+        Set<String> keys = new HashSet<>(provider.configKeys());
+        keys.addAll(Set.of(API, TOKEN_FILE));
+        if (hasStore()) {
+            keys.add(STORE);
+        }
+        file = ConfigFile.read(path, ServiceConfig.keysWith(keys));
+        config = ServiceConfig.of(file);
+        apiAddress = file.has(API) ? file.address(API) : null;
+        token = apiAddress == null ? null : readToken();
+    }
+
+    /** Runs until a termination signal. @return the exit code */
+    public int run() {
+        return ServiceProcess.run(provider.name(), config.ops(), process -> {
+            try (Store store = hasStore() ? Store.open(file, STORE, provider.name()) : null;
+                    ClusterConnection connection = ClusterConnection.open(
+                            config.members(), config.host(), config.idle(), process::isStopping);
+                    ServiceRuntime runtime = new ServiceRuntime(
+                            connection,
+                            config.sender(),
+                            config.key().orElse(null),
+                            config.timing(),
+                            provider.detail());
+                    ApiServer server = serve(start(provider, runtime, store, file), runtime)) {
+                String api = server == null ? "" : ", api http://" + apiAddress.host() + ":" + server.port();
+                System.out.println(provider.name() + " runs as sender " + config.sender() + api + process.opsSuffix());
+                runtime.runIn(process);
+            }
+        });
+    }
+
+    /**
+     * Migrates the store and starts a provider's service in a runtime; tests use it without a process.
+     *
+     * @param store null for a service without one
+     * @return its methods and channels
+     */
+    public static ServiceApi start(ServiceProvider provider, ServiceRuntime runtime, Store store, ConfigFile file) {
+        ServiceApi api = new ServiceApi(provider.name(), runtime);
+        Service service = provider.create(runtime, api, file);
+        if (store == null) {
+            runtime.start(service);
+        } else {
+            store.migrate(provider.name(), provider.migrations());
+            runtime.start(service, store);
+        }
+        return api;
+    }
+
+    private boolean hasStore() {
+        return !provider.migrations().isEmpty();
+    }
+
+    private ApiServer serve(ServiceApi api, ServiceRuntime runtime) {
+        if (apiAddress == null) {
+            return null;
+        }
+        try {
+            return ApiServer.start(
+                    api, new InetSocketAddress(apiAddress.host(), apiAddress.port()), token, runtime::isWorking);
+        } catch (IOException e) {
+            throw new UserError(ExitCode.CONFLICT, API + ": cannot listen on " + apiAddress + ": " + e.getMessage(), e);
+        }
+    }
+
+    private String readToken() {
+        Path path = file.path(TOKEN_FILE);
+        try {
+            String read = Files.readString(path).strip();
+            Wire.checkToken(read);
+            return read;
+        } catch (IOException e) {
+            throw file.wrong(TOKEN_FILE, "names " + path + ", which cannot be read");
+        } catch (IllegalArgumentException e) {
+            throw file.wrong(TOKEN_FILE, "names " + path + ": " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package org.calx.service;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.Set;
+import org.calx.app.config.ConfigFile;
+import org.calx.model.SenderRole;
+import org.calx.service.method.ServiceApi;
+import org.calx.view.Detail;
+
+/**
+ * A service's one registration. Name the class in {@code META-INF/services/org.calx.service.ServiceProvider}; then
+ * {@code calx service}, the systemd unit {@code calx-service@}, {@code calx up} and the gateway know it by its name.
+ *
+ * <p>Providers are instantiated whenever services are listed, so a provider loads none of its service's libraries before
+ * {@link #create}.
+ */
+public interface ServiceProvider {
+
+    /** Small letters and digits: the name in commands and configuration, and the namespace of its methods and channels. */
+    String name();
+
+    /** One line for the list of {@code calx service}. */
+    String summary();
+
+    /** The role that its sender needs. */
+    default SenderRole role() {
+        return SenderRole.SERVICE;
+    }
+
+    /** How much of the venue its view keeps. */
+    default Detail detail() {
+        return Detail.LISTINGS;
+    }
+
+    /** Its own keys in the configuration file. */
+    default Set<String> configKeys() {
+        return Set.of();
+    }
+
+    /** SQL scripts that create its tables, oldest first and never edited; empty for a service without a store. */
+    default List<String> migrations() {
+        return List.of();
+    }
+
+    /**
+     * Builds the service, before it is active.
+     *
+     * @param api takes its methods and channels; handlers run on the service's thread
+     * @throws org.calx.app.UserError if one of its keys is wrong
+     */
+    Service create(ServiceRuntime runtime, ServiceApi api, ConfigFile config);
+
+    /** The services on the class path, by name. */
+    static List<ServiceProvider> all() {
+        return ServiceLoader.load(ServiceProvider.class).stream()
+                .map(ServiceLoader.Provider::get)
+                .sorted(Comparator.comparing(ServiceProvider::name))
+                .toList();
+    }
+
+    /** The service of this name, if there is one. */
+    static Optional<ServiceProvider> named(String name) {
+        return all().stream().filter(provider -> provider.name().equals(name)).findFirst();
+    }
+}

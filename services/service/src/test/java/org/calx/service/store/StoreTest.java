@@ -1,0 +1,165 @@
+package org.calx.service.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.calx.app.UserError;
+import org.calx.app.config.ConfigFile;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What a store promises, on each engine. */
+class StoreTest {
+    private static final String NOTES = "CREATE TABLE note (id BIGINT PRIMARY KEY, body TEXT)";
+    private static final String MORE = "ALTER TABLE note ADD done BOOLEAN; ALTER TABLE note ADD data BYTEA";
+
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @EnumSource
+    void valuesComeBackAfterReopeningAndMigrating(Engine engine) {
+        String body = "'; DROP TABLE note; -- 算力 ?";
+        byte[] data = {'1', '2', 0, -1};
+        try (Store store = notes(engine)) {
+            store.transact(t -> t.update("INSERT INTO note VALUES (?, ?)", Long.MAX_VALUE, body));
+        }
+        try (Store store = engine.open(folder)) {
+            store.migrate("notes", List.of(NOTES, MORE));
+            store.transact(t -> t.update("INSERT INTO note VALUES (?, ?, ?, ?)", 1, null, true, data));
+            List<List<Object>> rows = store.transact(t -> t.query(
+                    "SELECT * FROM note ORDER BY id",
+                    row -> Arrays.<Object>asList(
+                            row.getLong(1), row.getString(2), row.getBoolean(3), Arrays.toString(row.getBytes(4)))));
+            assertThat(rows)
+                    .containsExactly(
+                            Arrays.asList(1L, null, true, Arrays.toString(data)),
+                            Arrays.asList(Long.MAX_VALUE, body, false, "null"));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aTransactionThatThrowsWritesAndNotifiesNothing(Engine engine) {
+        try (Store store = notes(engine)) {
+            List<String> notified = new ArrayList<>();
+            assertThatThrownBy(() -> store.transact(t -> {
+                        t.update("INSERT INTO note VALUES (1, 'a')");
+                        t.afterCommit(() -> notified.add("rolled back"));
+                        throw new ArithmeticException();
+                    }))
+                    .isInstanceOf(ArithmeticException.class);
+            store.transact(t -> {
+                t.afterCommit(() -> notified.add("committed with " + count(store)));
+                return t.update("INSERT INTO note VALUES (1, 'b')");
+            });
+            assertThat(notified).containsExactly("committed with 1");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aFailedStatementFailsTheTransactionEvenIfItIsCaught(Engine engine) {
+        try (Store store = notes(engine)) {
+            assertThatThrownBy(() -> store.transact(t -> {
+                        t.update("INSERT INTO note VALUES (1, 'a')");
+                        assertThatThrownBy(() -> t.update("INSERT INTO note VALUES (1, 'b')"))
+                                .isInstanceOf(StoreException.class);
+                        return null;
+                    }))
+                    .isInstanceOf(StoreException.class);
+            assertThat(count(store)).isZero();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void migrationsApplyWholeAndAreNeitherUndoneNorEdited(Engine engine) {
+        try (Store store = notes(engine)) {
+            assertThatThrownBy(() -> store.migrate("notes", List.of(NOTES, MORE, "CREATE NONSENSE")))
+                    .isInstanceOf(StoreException.class);
+            store.migrate("notes", List.of(NOTES, MORE));
+            assertThatThrownBy(() -> store.migrate("notes", List.of(NOTES)))
+                    .isInstanceOf(UserError.class)
+                    .hasMessageContaining("is at version 2 of notes, and this release knows 1");
+            assertThatThrownBy(() -> store.migrate("notes", List.of(NOTES.replace("body", "text"), MORE)))
+                    .isInstanceOf(UserError.class)
+                    .hasMessageContaining("migration 1 of notes");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void transactionsOfSeveralProcessesRunOneAfterAnother(Engine engine) {
+        notes(engine).close();
+        Runnable writer = () -> {
+            try (Store store = notes(engine)) {
+                for (int i = 0; i < 25; i++) {
+                    store.transact(t ->
+                            t.update("INSERT INTO note (id) VALUES (?)", t.number("SELECT MAX(id) FROM note") + 1));
+                }
+            }
+        };
+        Stream.generate(() -> CompletableFuture.runAsync(writer, task -> new Thread(task).start()))
+                .limit(3)
+                .toList()
+                .forEach(CompletableFuture::join);
+        try (Store store = notes(engine)) {
+            assertThat(count(store)).isEqualTo(75);
+        }
+    }
+
+    @Test
+    void theConfigurationChoosesTheEngineAndServicesDoNotShareTables() throws IOException {
+        open("", "alpha").close();
+        assertThat(folder.resolve("alpha.db")).isRegularFile();
+        String postgres = "store = \"" + Engine.url() + "\"";
+        try (Store alpha = open(postgres, "alpha");
+                Store beta = open(postgres, "beta")) {
+            alpha.migrate("notes", List.of(NOTES));
+            beta.migrate("notes", List.of(NOTES));
+            alpha.transact(t -> t.update("INSERT INTO note (id) VALUES (1)"));
+            assertThat(count(beta)).isZero();
+        }
+    }
+
+    @Test
+    void aStoreThatCannotBeOpenedIsNamedWithoutItsPassword() throws IOException {
+        String absent = Engine.url().replace("/postgres?", "/absent?") + "&password=hunter2";
+        assertThatThrownBy(() -> open("store = \"" + absent + "\"", "alpha"))
+                .isInstanceOf(UserError.class)
+                .hasMessageContaining("/absent")
+                .hasMessageNotContaining("hunter2");
+        assertThatThrownBy(() -> open("store = \"postgres://localhost/calx\"", "alpha"))
+                .hasMessageContaining("service.conf:1: store must be the path of a file, or a URL such as");
+        Files.writeString(folder.resolve("prices.csv"), "date,price\n".repeat(20));
+        assertThatThrownBy(() -> open("store = prices.csv", "alpha"))
+                .isInstanceOf(UserError.class)
+                .hasMessageContaining("prices.csv cannot be opened");
+    }
+
+    private Store open(String text, String service) throws IOException {
+        Path file = Files.writeString(folder.resolve("service.conf"), text);
+        return Store.open(ConfigFile.readWithAnyKeys(file), "store", service);
+    }
+
+    private Store notes(Engine engine) {
+        Store store = engine.open(folder);
+        store.migrate("notes", List.of(NOTES));
+        return store;
+    }
+
+    private static long count(Store store) {
+        return store.transact(t -> t.number("SELECT COUNT(*) FROM note"));
+    }
+}
