@@ -8,7 +8,7 @@ import java.net.ServerSocket;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Finds ports in a row that nobody has, below those that the operating system hands out by itself. */
-final class FreePorts {
+public final class FreePorts {
     private static final int FIRST = 20_000;
     private static final int LAST = 32_000;
     private static final int ATTEMPTS = 100;
@@ -16,7 +16,7 @@ final class FreePorts {
     private FreePorts() {}
 
     /** The first of so many ports that are free now, for TCP and UDP. */
-    static int find(int count) {
+    public static int find(int count) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             int first = ThreadLocalRandom.current().nextInt(FIRST, LAST - count);
             if (areFree(first, count)) {

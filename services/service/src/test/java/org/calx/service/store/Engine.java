@@ -30,7 +30,9 @@ public enum Engine {
         try {
             if (server == null) {
                 SERVER_LOG.setLevel(Level.WARNING);
-                server = EmbeddedPostgres.builder().setPGStartupWait(Duration.ofMinutes(2)).start();
+                server = EmbeddedPostgres.builder()
+                        .setPGStartupWait(Duration.ofMinutes(2))
+                        .start();
             }
             return server.getJdbcUrl("postgres", "postgres");
         } catch (IOException e) {
