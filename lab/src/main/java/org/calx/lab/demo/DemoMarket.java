@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.calx.api.client.ExchangeClient;
 import org.calx.index.ReferencePrices;
+import org.calx.lab.LabException;
 import org.calx.maker.CalxVenue;
 import org.calx.maker.Decision;
 import org.calx.maker.DecisionLog;
@@ -178,9 +179,20 @@ public final class DemoMarket implements AutoCloseable {
     /** Works until {@link #stop}. @param nanoClock a clock that never goes back, such as {@code System::nanoTime} */
     public void run(LongSupplier nanoClock) {
         while (!stopped) {
+            requireSender(operator);
+            clients.forEach(DemoMarket::requireSender);
             if (doWork(nanoClock.getAsLong()) == 0) {
                 LockSupport.parkNanos(IDLE_NS);
             }
+        }
+    }
+
+    private static void requireSender(ExchangeClient client) {
+        if (client.isReplaced()) {
+            throw new LabException(
+                    LabException.Kind.CONFLICT,
+                    "another process sends as sender " + client.senderId()
+                            + " of the demo market; start the market again");
         }
     }
 

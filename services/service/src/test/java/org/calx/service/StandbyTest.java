@@ -93,6 +93,15 @@ class StandbyTest {
     }
 
     @Test
+    void aQueryUnderALaterEpochTakesNothingOver() {
+        Instance service = active();
+        long sequence = service.client.nextSequence() - 1;
+        venue.exchange.client(SENDER, NOW_SECONDS + 50).queryOutcome(service.standby.epoch(), sequence);
+        run(200, service);
+        assertThat(service.standby.isActive()).isTrue();
+    }
+
+    @Test
     void anEpochThatWasNeverReadIsFoundAlthoughTheClockIsADayBehind() {
         venue.exchange.client(SENDER, NOW_SECONDS + 86_400).heartbeat();
         ExchangeClient client = Connection.of(venue.exchange, venue.exchange::feed)

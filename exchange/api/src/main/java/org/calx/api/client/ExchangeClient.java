@@ -43,8 +43,8 @@ public interface ExchangeClient extends ExchangeCommands, AutoCloseable {
     }
 
     /**
-     * Whether another client has taken over this sender: the exchange has rejected a command of this one for that reason, and
-     * will reject every further one. A long-running process must then exit or {@link #beginEpoch}. Any thread may ask.
+     * Whether another client has taken over this sender, as far as the events are read: the exchange then rejects every
+     * further command of this one. A long-running process must then exit or {@link #beginEpoch}. Any thread may ask.
      */
     default boolean isReplaced() {
         return false;

@@ -43,6 +43,7 @@ public final class SequencedClient extends CommandSender {
     private EpochSearch search;
     private long term;
     private Optional<ExchangeEvent.OrderRefused> refusal = Optional.empty();
+    private boolean isQueryAnswer;
     private boolean closed;
 
     /** A client that does not sign and sends again after {@link #RESEND_AFTER_NS}. */
@@ -243,6 +244,9 @@ public final class SequencedClient extends CommandSender {
         }
         if (event instanceof ExchangeEvent.CommandResult result) {
             if (search == null) {
+                if (isOfLaterEpoch(result)) {
+                    replaced = true;
+                }
                 complete(result, sequence, timestampNs);
             } else if (search.isAnswer(result)) {
                 synchronized (window) {
@@ -252,9 +256,18 @@ public final class SequencedClient extends CommandSender {
                 }
             }
         }
+        isQueryAnswer = event instanceof ExchangeEvent.OutcomeFound;
         if (lastOfCommand) {
             refusal = Optional.empty();
         }
+    }
+
+    /** Whether another client has begun a later epoch of this sender. A query begins none, whatever its own numbers. */
+    private boolean isOfLaterEpoch(ExchangeEvent.CommandResult result) {
+        return result.senderId() == senderId
+                && result.epoch() > epoch
+                && result.reason() == RejectReason.NONE
+                && !isQueryAnswer;
     }
 
     private void complete(ExchangeEvent.CommandResult result, long eventSequence, long timestampNs) {
