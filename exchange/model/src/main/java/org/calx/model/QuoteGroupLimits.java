@@ -48,4 +48,17 @@ public record QuoteGroupLimits(long windowNs, long freezeNs, long lots, long del
     public boolean isNone() {
         return windowNs == 0;
     }
+
+    /** Whether a window with these sums has reached any of the limits, or the one on vega. */
+    public boolean areReachedBy(
+            long tradedLots, long tradedDeltaBps, int fillCount, long vegaMicros, long vegaLimitMicros) {
+        return isReached(tradedLots, lots)
+                || isReached(Math.abs(tradedDeltaBps), deltaBps)
+                || isReached(Math.abs(vegaMicros), vegaLimitMicros)
+                || isReached(fillCount, fills);
+    }
+
+    private static boolean isReached(long value, long limit) {
+        return limit != 0 && value >= limit;
+    }
 }

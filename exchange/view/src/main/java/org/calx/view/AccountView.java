@@ -34,6 +34,8 @@ public final class AccountView {
     public final int accountId;
     public final String name;
 
+    final QuoteWindows quoteWindows = new QuoteWindows();
+
     private final Map<Long, OrderView> open = new LinkedHashMap<>();
     private final ArrayDeque<OrderView> closed = new ArrayDeque<>();
     private final ArrayDeque<UserTrade> trades = new ArrayDeque<>();

@@ -21,6 +21,7 @@ public final class Accounts {
     private final Map<Integer, Long> disconnectGraceNs = new ConcurrentHashMap<>();
     private final Changes changes;
     private final Detail detail;
+    private boolean imageRuns;
     private final Positions positions;
     private final Collaterals collaterals;
     private final long[] bankMicros = new long[Currency.count()];
@@ -63,6 +64,10 @@ public final class Accounts {
             case ExchangeEvent.QuoteGroupVegaSet e -> quoteGroupVegaSet(e);
             case ExchangeEvent.QuoteGroupFrozen e -> quoteGroupFrozen(e);
             case ExchangeEvent.ImageBalance e -> setBalance(e.accountId(), e.currency(), e.balanceMicros());
+            case ExchangeEvent.ImageBegin _, ExchangeEvent.ImageEnd _ -> {
+                imageRuns = event instanceof ExchangeEvent.ImageBegin;
+                return false;
+            }
             case ExchangeEvent.ProtocolVersionSet e -> {
                 positions.changeVersion(e.version());
                 return false;
@@ -92,6 +97,10 @@ public final class Accounts {
         AccountView account = get(event.accountId());
         QuoteGroupView before = account.quoteGroups().get(event.quoteGroup());
         long frozenUntilNs = before == null ? 0 : before.frozenUntilNs();
+        // A state image repeats the limits, which begins no new window.
+        if (!imageRuns || before == null || !before.limits().equals(event.limits())) {
+            account.quoteWindows.restart(event.quoteGroup());
+        }
         account.setQuoteGroup(new QuoteGroupView(event.quoteGroup(), event.name(), event.limits(), frozenUntilNs));
     }
 
@@ -106,6 +115,7 @@ public final class Accounts {
 
     private void quoteGroupFrozen(ExchangeEvent.QuoteGroupFrozen event) {
         AccountView account = get(event.accountId());
+        account.quoteWindows.restart(event.quoteGroup());
         QuoteGroupView group = account.quoteGroups().get(event.quoteGroup());
         if (group != null) {
             account.setQuoteGroup(new QuoteGroupView(

@@ -8,6 +8,9 @@ final class BookPlace {
         if (!order.inBook) {
             order.inBook = true;
             order.state = OrderState.OPEN;
+            if (order.reduceOnly || order.quoteGroup != 0 || order.atMarket) {
+                order.instrument.book.conditional.add(order);
+            }
             add(order, order.shownLots(), order.remainingLots() - order.shownLots());
         }
     }
@@ -15,6 +18,7 @@ final class BookPlace {
     static void leave(OrderView order) {
         if (order.inBook) {
             order.inBook = false;
+            order.instrument.book.conditional.remove(order);
             add(order, -order.shownLots(), order.shownLots() - order.remainingLots());
         }
     }

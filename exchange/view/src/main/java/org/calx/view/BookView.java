@@ -4,9 +4,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import org.calx.model.AuctionLots;
 import org.calx.model.AuctionPrice;
@@ -28,6 +30,9 @@ public final class BookView {
 
     /** Lots of the market that wait for an auction, by the worst price that they may get. */
     private final Map<Side, Map<Long, Long>> atMarket = new EnumMap<>(Side.class);
+
+    /** The orders in the book that are not simply lots at a price: reduce-only, protected, or without a limit. */
+    final Set<OrderView> conditional = new HashSet<>();
 
     private long changeId;
     private long changedNs;
@@ -103,7 +108,7 @@ public final class BookView {
     }
 
     /**
-     * What an auction would find now.
+     * What an auction of all lots would find now, as before protocol version 11; {@link ExecutableOrders#auction} has the later rule.
      *
      * @param referenceTicks next to which price it is where nothing else decides
      */

@@ -191,7 +191,9 @@ public final class InstrumentView {
 
     /** Whether orders are collected for an auction, of its market or of its own. */
     public boolean isCall() {
-        return product.market.isCall() || product.market.isOpen() && volatilityCall != null;
+        return !isHaltedByOperator()
+                && !isHalted()
+                && (product.market.isCall() || product.market.isOpen() && volatilityCall != null);
     }
 
     void setHalt(HaltSet newHalt) {
@@ -368,6 +370,15 @@ public final class InstrumentView {
 
     /** Whether its orders may trade now. */
     public boolean isOpen() {
-        return !expired && product.market.isOpen() && !isHalted() && !isHaltedByOperator() && volatilityCall == null;
+        return !expired && product.market.isOpen() && !isInterrupted();
+    }
+
+    /** Whether an operator, a daily limit or a volatility auction keeps it from trading, whatever its market does; of a spread also in a leg. */
+    public boolean isInterrupted() {
+        return isHalted()
+                || isHaltedByOperator()
+                || volatilityCall != null
+                || !legs.isEmpty()
+                        && (legs.getFirst().isInterrupted() || legs.getLast().isInterrupted());
     }
 }

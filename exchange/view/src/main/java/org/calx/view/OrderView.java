@@ -38,6 +38,12 @@ public final class OrderView {
     long changedSequence;
     boolean fromImage;
     boolean inBook;
+
+    /** Its place in time among the orders of its price: the lower one is first. */
+    long place;
+
+    AccountView account;
+
     OrderState state = OrderState.OPEN;
     CancelReason cancelReason;
     long linkedOrderId;

@@ -335,10 +335,11 @@ public final class Orders {
         if (order.inBook) {
             order.instrument.orders.trade(order, lots);
         }
-        accounts.get(order.accountId).traffic().fill(order.instrument, lots);
+        order.account.traffic().fill(order.instrument, lots);
+        order.account.quoteWindows.fill(order, lots, timestampNs);
         unlink(order);
         if (order.state == OrderState.FILLED) {
-            order.inBook = false;
+            BookPlace.leave(order);
             close(order);
         } else {
             touch(order);
@@ -351,7 +352,8 @@ public final class Orders {
     }
 
     private void enter(OrderView order) {
-        accounts.get(order.accountId).addOpen(order);
+        order.account = accounts.get(order.accountId);
+        order.account.addOpen(order);
         byId.put(order.orderId, order);
         touch(order);
     }

@@ -1,6 +1,7 @@
 package org.calx.view;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -23,11 +24,13 @@ public final class VisibleOrders {
     private final Set<OrderView> moving = new LinkedHashSet<>();
 
     private List<VisibleChange> changes = new ArrayList<>();
+    private long lastPlace;
     private long changeId;
     private long changedNs;
 
     /** An order goes to the back of its price, if it has one: what an auction takes at any price stands at none. */
     void stand(OrderView order) {
+        order.place = ++lastPlace;
         if (order.atMarket) {
             return;
         }
@@ -84,6 +87,11 @@ public final class VisibleOrders {
         changeId = sequence;
         changedNs = timestampNs;
         return done;
+    }
+
+    /** The orders that have a limit, in no order. */
+    Collection<OrderView> standing() {
+        return standing.values();
     }
 
     /** Those of a side, in the order in which they trade. */

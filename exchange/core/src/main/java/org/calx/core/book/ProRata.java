@@ -15,12 +15,23 @@ public final class ProRata {
     /** No account's orders are avoided. */
     public static final int NOBODY = -1;
 
+    /** Says how many lots of each order at a price take part in the sharing. */
+    public interface Weights {
+        /** The orders of a price follow, the oldest first. */
+        default void restart() {}
+
+        /** Lots of the next one: at most those that it shows, and more than 0 for the first. */
+        long next(int slot);
+    }
+
     private final Orders orders;
+    private final Weights weights;
     private final IntConsumer leaving;
     private final long minimumLots;
     private final long topLots;
     private final int[] slots = new int[MOST];
     private final long[] shares = new long[MOST];
+    private final long[] weightLots = new long[MOST];
     private int count;
     private long offeredLots;
 
@@ -32,6 +43,12 @@ public final class ProRata {
      * @param leaving is told the slot of an order that is about to leave its queue from behind others
      */
     public ProRata(Orders orders, long minimumLots, long topLots, IntConsumer leaving) {
+        this(orders, minimumLots, topLots, leaving, orders::remainingLots);
+    }
+
+    /** The same where orders take part with fewer lots than they show. */
+    public ProRata(Orders orders, long minimumLots, long topLots, IntConsumer leaving, Weights weights) {
+        this.weights = weights;
         this.orders = orders;
         this.minimumLots = minimumLots;
         this.topLots = topLots;
@@ -84,12 +101,14 @@ public final class ProRata {
     private void gather(OrderBook book, int first, int most, int avoidedAccountId) {
         count = 0;
         offeredLots = 0;
+        weights.restart();
         for (int slot = first;
                 slot != Orders.NONE && count < most && orders.accountId(slot) != avoidedAccountId;
                 slot = book.nextInQueue(slot)) {
             slots[count] = slot;
+            weightLots[count] = weights.next(slot);
+            offeredLots += weightLots[count];
             shares[count++] = 0;
-            offeredLots += orders.remainingLots(slot);
         }
     }
 
@@ -108,7 +127,7 @@ public final class ProRata {
     private long shareByProportion(long lots, long openLots) {
         long given = 0;
         for (int i = 0; i < count && lots >= minimumLots; i++) {
-            long share = lots * (orders.remainingLots(slots[i]) - shares[i]) / openLots;
+            long share = lots * (weightLots[i] - shares[i]) / openLots;
             given += share >= minimumLots ? take(i, share) : 0;
         }
         return given;
@@ -116,7 +135,7 @@ public final class ProRata {
 
     /** Gives an order so many lots more, or all that it has. @return how many */
     private long take(int i, long most) {
-        long lots = Math.min(most, orders.remainingLots(slots[i]) - shares[i]);
+        long lots = Math.min(most, weightLots[i] - shares[i]);
         shares[i] += lots;
         return lots;
     }

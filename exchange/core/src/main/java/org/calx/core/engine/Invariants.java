@@ -90,7 +90,7 @@ final class Invariants {
         return venue.protocol.has(ProtocolVersion.AUCTIONS)
                 && (!trades
                         || venue.trading.volatilityCalls().isCalled(id)
-                        || venue.trading.halts().isHalted(id)
+                        || venue.trading.dailyLimits().isHalted(id)
                         || venue.trading.uncrossing().isAny());
     }
 

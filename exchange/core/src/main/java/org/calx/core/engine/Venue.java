@@ -116,6 +116,9 @@ final class Venue {
         calls = new MarginCalls(accounts, clearing, events, clock::venueTimeNs);
         interest = new Interest(markets, accounts, dailySettlement, clearing, events);
         funding = new Funding(markets, products, instruments, fixings, clearing, events, logNowNs);
+        funding.pauseWhile(id -> protocol.has(ProtocolVersion.OPEN_VENUE)
+                && !trading.dailyLimits().isTrading(id));
+        trading.interruptions().setBeforeChange(funding::noteInterruption);
     }
 
     /** Whether a venue can have these limits. */
@@ -197,6 +200,9 @@ final class Venue {
         if (protocol.has(ProtocolVersion.MEMBERS_AND_DELIVERY)) {
             house.writeTo(writer);
         }
+        if (protocol.has(ProtocolVersion.OPEN_VENUE)) {
+            trading.uncrossing().writeTo(writer);
+        }
         writer.writeLong(trading.lastTradeId());
     }
 
@@ -249,6 +255,9 @@ final class Venue {
         }
         if (protocol.has(ProtocolVersion.MEMBERS_AND_DELIVERY)) {
             house.readFrom(reader);
+        }
+        if (protocol.has(ProtocolVersion.OPEN_VENUE)) {
+            trading.uncrossing().readFrom(reader);
         }
         trading.restoreLastTradeId(reader.readLong());
         trading.beginUncrossing();

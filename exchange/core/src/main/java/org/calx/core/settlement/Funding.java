@@ -1,6 +1,7 @@
 package org.calx.core.settlement;
 
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import org.calx.core.clearing.Clearing;
 import org.calx.core.event.ExchangeEvents;
@@ -33,6 +34,8 @@ public final class Funding {
     private final LongSupplier logNowNs;
     private final TreeMap<Integer, MeanMark> marks = new TreeMap<>();
     private final TreeMap<Integer, Paid> paid = new TreeMap<>();
+
+    private IntPredicate isInterrupted = _ -> false;
 
     /** Funds by these tables. */
     public Funding(
@@ -67,6 +70,16 @@ public final class Funding {
         }
     }
 
+    /** Sets how to ask whether an instrument is halted or in a call while its market trades: that time does not count. */
+    public void pauseWhile(IntPredicate interrupted) {
+        isInterrupted = interrupted;
+    }
+
+    /** Such an interruption of an instrument is about to begin or end. */
+    public void noteInterruption(int instrumentId) {
+        noteMark(instrumentId, instruments.prices().valuationMicros(instrumentId));
+    }
+
     /** A market is about to go to another phase. */
     public void notePhase(int marketId) {
         for (int instrumentId : marks.keySet()) {
@@ -78,7 +91,8 @@ public final class Funding {
 
     private void hold(int instrumentId, long priceMicros) {
         MarketPhase phase = markets.phase(marketOf(instrumentId));
-        boolean trades = phase == MarketPhase.OPEN || phase == MarketPhase.CLOSING;
+        boolean trades =
+                (phase == MarketPhase.OPEN || phase == MarketPhase.CLOSING) && !isInterrupted.test(instrumentId);
         marks.get(instrumentId).hold(priceMicros, trades, logNowNs.getAsLong());
     }
 

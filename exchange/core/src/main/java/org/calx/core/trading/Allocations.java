@@ -21,13 +21,15 @@ public final class Allocations {
     private final OrderTable table;
     private final ExchangeEvents events;
     private final TopOrders tops;
+    private final ExecutableLots executable;
 
     /** By product; null where the oldest order is the first. */
     private final MatchingRules[] rules = new MatchingRules[Products.CAPACITY + 1];
 
     private final ProRata[] shares = new ProRata[Products.CAPACITY + 1];
 
-    Allocations(TradingTables tables) {
+    Allocations(TradingTables tables, ExecutableLots executable) {
+        this.executable = executable;
         products = tables.products();
         instruments = tables.instruments();
         table = tables.orders();
@@ -73,7 +75,8 @@ public final class Allocations {
         boolean isShared = checked.algorithm() == MatchingAlgorithm.PRO_RATA;
         rules[id] = isShared ? checked : null;
         shares[id] = isShared
-                ? new ProRata(table.orders(), checked.minimumLots(), checked.topLots(), table.cursor()::leaving)
+                ? new ProRata(
+                        table.orders(), checked.minimumLots(), checked.topLots(), table.cursor()::leaving, executable)
                 : null;
     }
 
@@ -81,6 +84,7 @@ public final class Allocations {
     void trade(Fills fills, long limitTicks, int mostFills, int avoidedAccountId) {
         int instrumentId = table.orders().instrumentId(fills.slot);
         int side = table.orders().side(fills.slot);
+        executable.begin(fills.slot);
         shares[instruments.productId(instrumentId)].match(
                 table.book(instrumentId),
                 side,

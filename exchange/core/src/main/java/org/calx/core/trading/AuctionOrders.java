@@ -31,13 +31,15 @@ public final class AuctionOrders extends RareAttribute {
     private final Markets markets;
     private final OrderTriggers waiting;
     private final VolatilityCalls calls;
+    private final DailyLimits limits;
     private final ExchangeEvents events;
     private final boolean[] isClosing = new boolean[Markets.CAPACITY + 1];
 
     /** False if a look has found nothing to do since phases have last changed, or calls of single instruments. */
     private boolean mayBeDue = true;
 
-    AuctionOrders(TradingTables tables, OrderTriggers waiting, VolatilityCalls calls) {
+    AuctionOrders(TradingTables tables, OrderTriggers waiting, VolatilityCalls calls, DailyLimits limits) {
+        this.limits = limits;
         this.calls = calls;
         calls.whenChanged(() -> mayBeDue = true);
         this.tables = tables;
@@ -118,6 +120,11 @@ public final class AuctionOrders extends RareAttribute {
         }
     }
 
+    /** A halt has ended: the auction that it had put off is held now. */
+    void lookAnew() {
+        mayBeDue = true;
+    }
+
     /** Whether orders are to come into books, or to leave those that have traded. */
     boolean isDue() {
         mayBeDue = mayBeDue && terms.areAny() && next() != Orders.NONE;
@@ -166,7 +173,9 @@ public final class AuctionOrders extends RareAttribute {
     }
 
     private int nextLeft(int instrumentId) {
-        return inBooks.areIn(instrumentId) && !table.book(instrumentId).isCrossed()
+        return inBooks.areIn(instrumentId)
+                        && !table.book(instrumentId).isCrossed()
+                        && !(tables.isOpenVenue() && limits.isHalted(instrumentId))
                 ? orders.slotOf(inBooks.first(instrumentId))
                 : Orders.NONE;
     }

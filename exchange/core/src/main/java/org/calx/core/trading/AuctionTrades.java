@@ -18,10 +18,15 @@ final class AuctionTrades {
         orders = table.orders();
     }
 
+    /** Whether self-trade prevention keeps the two from trading. */
+    boolean areKeptApart(int slot, int otherSlot) {
+        return selfMatches.areKeptApart(slot, otherSlot);
+    }
+
     /** Trades as many lots as both of them have; both are the first of their sides. */
     void trade(int aggressorSlot, int restingSlot, long priceTicks) {
         fills.begin(aggressorSlot);
-        if (selfMatches.preventInAuction(aggressorSlot, restingSlot)) {
+        if (selfMatches.preventInAuction(aggressorSlot, restingSlot, Long.MAX_VALUE)) {
             return;
         }
         long shownLots = orders.remainingLots(aggressorSlot);

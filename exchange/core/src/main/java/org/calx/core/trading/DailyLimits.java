@@ -36,6 +36,7 @@ public final class DailyLimits {
     private final ExchangeEvents events;
     private final VolatilityCalls calls;
     private final Halts halts;
+    private final Interruptions interruptions;
     private final LongUnaryOperator venueTimeNs;
     private final int[] stages;
     private final long[] untilNs;
@@ -57,7 +58,13 @@ public final class DailyLimits {
     private boolean areNew;
 
     /** @param venueTimeNs the venue time at a log time */
-    DailyLimits(TradingTables tables, VolatilityCalls calls, Halts halts, LongUnaryOperator venueTimeNs) {
+    DailyLimits(
+            TradingTables tables,
+            VolatilityCalls calls,
+            Halts halts,
+            Interruptions interruptions,
+            LongUnaryOperator venueTimeNs) {
+        this.interruptions = interruptions;
         this.calls = calls;
         this.halts = halts;
         this.tables = tables;
@@ -91,6 +98,14 @@ public final class DailyLimits {
                 || spreads.isSpread(instrumentId)
                         && (isHaltedItself(spreads.firstLeg(instrumentId))
                                 || isHaltedItself(spreads.secondLeg(instrumentId)));
+    }
+
+    /** Whether orders of the instrument trade now: its market is open, and it is neither halted nor in a call of its own. */
+    public boolean isTrading(int instrumentId) {
+        MarketPhase phase = markets.phase(tables.marketOf(instrumentId));
+        return (phase == MarketPhase.OPEN || phase == MarketPhase.CLOSING)
+                && !calls.isCalled(instrumentId)
+                && !isHalted(instrumentId);
     }
 
     private boolean isHaltedItself(int instrumentId) {
@@ -159,6 +174,17 @@ public final class DailyLimits {
     }
 
     private void enter(int instrumentId, int stage) {
+        boolean wasHalted = stages[instrumentId] == HALTED;
+        if (wasHalted || stage == HALTED) {
+            interruptions.willChange(instrumentId);
+        }
+        setStage(instrumentId, stage);
+        if (wasHalted) {
+            interruptions.hasEnded(instrumentId);
+        }
+    }
+
+    private void setStage(int instrumentId, int stage) {
         watched += (stage == FIRST ? 1 : 0) - (stages[instrumentId] == FIRST ? 1 : 0);
         halted += (stage == HALTED ? 1 : 0) - (stages[instrumentId] == HALTED ? 1 : 0);
         hasReopened |= stages[instrumentId] == HALTED && stage != HALTED;
@@ -247,7 +273,8 @@ public final class DailyLimits {
         MarketPhase phase = markets.phase(tables.marketOf(instrumentId));
         boolean trades = (phase == MarketPhase.OPEN || phase == MarketPhase.CLOSING)
                 && !tables.orders().isTradingOut(instrumentId)
-                && !calls.isCalled(instrumentId);
+                && !calls.isCalled(instrumentId)
+                && !waitsForOperator(instrumentId);
         return trades
                 && (book.bestBidTicks() >= instruments.highestTicks(instrumentId)
                         || book.bestAskTicks() <= instruments.lowestTicks(instrumentId));
@@ -267,7 +294,12 @@ public final class DailyLimits {
 
     private boolean isMarketThere(int instrumentId) {
         MarketPhase phase = markets.phase(tables.marketOf(instrumentId));
-        return phase != MarketPhase.CLOSED && phase != MarketPhase.HALTED;
+        return phase != MarketPhase.CLOSED && phase != MarketPhase.HALTED && !waitsForOperator(instrumentId);
+    }
+
+    /** A halt at a limit neither begins nor ends during an operator's halt, of whatever level. */
+    private boolean waitsForOperator(int instrumentId) {
+        return halts.isHalted(instrumentId) && tables.isOpenVenue();
     }
 
     /** Ends the halts whose time is over: their instruments trade on inside the wider limits. @return how many */
@@ -327,7 +359,7 @@ public final class DailyLimits {
     public void readFrom(SnapshotReader reader) {
         reader.section("dailyLimits");
         for (int id = reader.readInt(); id != 0; id = reader.readInt()) {
-            enter(id, reader.readInt());
+            setStage(id, reader.readInt());
             untilNs[id] = reader.readLong();
             instruments.limitPrices(id, reader.readLong(), reader.readLong());
             lockedSides[id] = reader.readInt();

@@ -19,11 +19,11 @@ final class Fills implements BookListener {
     private final TradingTables tables;
     private final OrderTable table;
     private final Orders orders;
-    private final OrderRemoval removal;
+
     private final TouchedOrders touched;
-    private final RareAttributes attributes;
+
     private final OrderQualifiers qualifiers;
-    private final FillEffects effects;
+    private final PostFill postFill;
     private final Clearing clearing;
     private final ExchangeEvents events;
     private final Markets markets;
@@ -52,21 +52,19 @@ final class Fills implements BookListener {
 
     Fills(
             TradingTables tables,
-            OrderRemoval removal,
             TouchedOrders touched,
-            RareAttributes attributes,
             OrderQualifiers qualifiers,
-            FillEffects effects,
+            PostFill postFill,
             SpreadTrades spreadTrades,
             TradeNumbers numbers,
             VolatilityCalls calls) {
         this.calls = calls;
         this.tables = tables;
-        this.removal = removal;
+
         this.touched = touched;
-        this.attributes = attributes;
+
         this.qualifiers = qualifiers;
-        this.effects = effects;
+        this.postFill = postFill;
         this.spreadTrades = spreadTrades;
         this.numbers = numbers;
         table = tables.orders();
@@ -120,12 +118,12 @@ final class Fills implements BookListener {
 
     /** Both orders of {@link #makeInAuction} rest again or are done. */
     void endInAuction() {
-        effects.endInAuction();
+        postFill.protect();
     }
 
-    /** Cancels what is linked with it, once it has traded. */
+    /** It has made its last fill in its book. */
     void endLinked() {
-        effects.endLinked();
+        postFill.endDeferred();
     }
 
     @Override
@@ -139,11 +137,12 @@ final class Fills implements BookListener {
         boolean isAuction = auctionTicks != NO_PRICE;
         long priceTicks = isAuction ? auctionTicks : restingTicks;
         long restingRemainingLots = shownRemainingLots;
-        boolean hasEffects = attributes.areAny();
+        boolean hasEffects = postFill.begin(isAuction ? PostFill.Path.AUCTION : PostFill.Path.DIRECT);
         if (hasEffects) {
             restingRemainingLots += table.hiddenLots(restingSlot);
-            long restingBefore = restingRemainingLots + quantityLots;
-            effects.note(slot, remainingLots, restingSlot, restingBefore, quantityLots, priceTicks, isAuction);
+            postFill.noteOrder(slot, remainingLots, quantityLots);
+            postFill.noteOrder(restingSlot, restingRemainingLots + quantityLots, quantityLots);
+            postFill.notePrice(instrumentId, priceTicks);
         }
         remainingLots -= quantityLots;
         count++;
@@ -162,11 +161,12 @@ final class Fills implements BookListener {
         }
         touched.add(restingAccountId, instrumentId);
         leaveQueue(restingSlot, shownRemainingLots, restingRemainingLots);
-        if (hasEffects && effects.carryOut(slot, restingAccountId)) {
-            endWithQuotes();
-            return false;
+        if (hasEffects) {
+            postFill.endOrders(instrumentId);
+            // An auction's aggressor rests again first: see endInAuction.
+            remainingLots = isAuction ? remainingLots : postFill.protect(slot, remainingLots);
         }
-        return true;
+        return remainingLots != OrderRemoval.ENDED;
     }
 
     private void trade(
@@ -216,13 +216,6 @@ final class Fills implements BookListener {
         } else if (shownLots == 0) {
             table.restNextPortion(restingSlot, leftLots);
             qualifiers.tellShown(restingSlot);
-        }
-    }
-
-    private void endWithQuotes() {
-        if (remainingLots != 0) {
-            removal.cancelIncoming(slot, remainingLots, effects.frozenFor(slot));
-            remainingLots = OrderRemoval.ENDED;
         }
     }
 }

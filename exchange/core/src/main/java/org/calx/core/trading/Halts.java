@@ -2,6 +2,7 @@ package org.calx.core.trading;
 
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntConsumer;
 import org.calx.core.event.ExchangeEvents;
 import org.calx.core.reference.Instruments;
 import org.calx.core.snapshot.SnapshotReader;
@@ -17,6 +18,7 @@ public final class Halts {
 
     private final Instruments instruments;
     private final ExchangeEvents events;
+    private final Interruptions interruptions;
     private final TreeMap<Long, Halt> halts = new TreeMap<>();
 
     /** Whether each instrument is halted, itself or with its product: what orders ask. */
@@ -27,7 +29,8 @@ public final class Halts {
 
     private record Halt(HaltSubject subject, int id, long sinceNs, String reason) {}
 
-    Halts(TradingTables tables) {
+    Halts(TradingTables tables, Interruptions interruptions) {
+        this.interruptions = interruptions;
         instruments = tables.instruments();
         events = tables.events();
         halted = new boolean[tables.limits().maxInstruments() + 1];
@@ -51,6 +54,7 @@ public final class Halts {
     /** Halts a product or an instrument that exists, or notes why a market is halted, and tells it. @param sinceNs log time */
     public void set(HaltSubject subject, int id, long sinceNs, String reason) {
         Halt halt = new Halt(subject, id, sinceNs, reason);
+        forEachInstrument(subject, id, interruptions::willChange);
         halts.put(key(subject, id), halt);
         change();
         tell(halt);
@@ -58,12 +62,26 @@ public final class Halts {
 
     /** Lifts the halt, and tells it. @return whether there was one */
     public boolean lift(HaltSubject subject, int id) {
-        if (halts.isEmpty() || halts.remove(key(subject, id)) == null) {
+        if (halts.isEmpty() || !halts.containsKey(key(subject, id))) {
             return false;
         }
+        forEachInstrument(subject, id, interruptions::willChange);
+        halts.remove(key(subject, id));
         change();
         events.haltSet(subject, id, false, 0, "");
+        forEachInstrument(subject, id, interruptions::hasEnded);
         return true;
+    }
+
+    /** Of a market none: its halt is a phase. */
+    private void forEachInstrument(HaltSubject subject, int subjectId, IntConsumer action) {
+        for (int id = 1; id <= instruments.highestId(); id++) {
+            boolean isOfProduct =
+                    subject == HaltSubject.PRODUCT && instruments.exists(id) && instruments.productId(id) == subjectId;
+            if (isOfProduct || subject == HaltSubject.INSTRUMENT && id == subjectId) {
+                action.accept(id);
+            }
+        }
     }
 
     private static long key(HaltSubject subject, int id) {

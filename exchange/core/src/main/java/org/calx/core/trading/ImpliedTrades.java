@@ -5,7 +5,6 @@ import org.calx.core.book.BookSide;
 import org.calx.core.book.Orders;
 import org.calx.core.event.ExchangeEvents;
 import org.calx.core.reference.Spreads;
-import org.calx.model.CancelReason;
 import org.calx.model.Side;
 
 /**
@@ -22,52 +21,42 @@ final class ImpliedTrades {
     /** The one order that is filled is known before. */
     private static final BookListener SILENT = (slot, orderId, accountId, priceTicks, lots, leftLots) -> true;
 
+    private final TradingTables tables;
     private final OrderTable table;
     private final Orders orders;
     private final Spreads spreads;
     private final ExchangeEvents events;
     private final SpreadTrades trades;
     private final SelfMatches selfMatches;
-    private final OrderRemoval removal;
     private final TouchedOrders touched;
-    private final RareAttributes attributes;
     private final OrderQualifiers qualifiers;
-    private final PositionCuts cuts;
-    private final QuoteGroups quoteGroups;
     private final VolatilityCalls calls;
-    private final QuoteProtection protection;
+    private final PostFill postFill;
 
     /** Of the spread, its first and its second leg. */
     private final int[] instrumentIds = new int[ORDERS];
 
     private final int[] slots = new int[ORDERS];
-    private final int[] accountIds = new int[ORDERS];
+
     private final long[] leftLots = new long[ORDERS];
-    private final int[] ended = new int[ORDERS];
+
     private int incoming;
 
     ImpliedTrades(
             TradingTables tables,
             SpreadTrades trades,
             SelfMatches selfMatches,
-            OrderRemoval removal,
             TouchedOrders touched,
-            RareAttributes attributes,
             OrderQualifiers qualifiers,
-            PositionCuts cuts,
-            QuoteGroups quoteGroups,
-            QuoteProtection protection,
+            PostFill postFill,
             VolatilityCalls calls) {
-        this.protection = protection;
+        this.tables = tables;
+        this.postFill = postFill;
         this.calls = calls;
         this.trades = trades;
         this.selfMatches = selfMatches;
-        this.removal = removal;
         this.touched = touched;
-        this.attributes = attributes;
         this.qualifiers = qualifiers;
-        this.cuts = cuts;
-        this.quoteGroups = quoteGroups;
         table = tables.orders();
         orders = table.orders();
         spreads = tables.instruments().spreads();
@@ -88,19 +77,21 @@ final class ImpliedTrades {
         if (selfMatches.areAvoidedBy(slot)) {
             for (int i = SPREAD; i < ORDERS; i++) {
                 if (i != incoming && selfMatches.areOfOneAccount(slot, slots[i])) {
-                    return selfMatches.prevent(slot, lots, slots[i]);
+                    return selfMatches.prevent(slot, lots, slots[i], restingLots());
                 }
             }
         }
-        return fill(Math.min(lots, restingLots()), lots, priceTicks);
+        fill(Math.min(lots, restingLots()), lots, priceTicks);
+        return postFill.protect(slot, leftLots[incoming]);
     }
 
     /** Trades the first orders of a spread and its legs, which all rest and have met since a call. */
     void uncross(int spreadId, Side side) {
         gather(spreadId, side, NOBODY);
-        if (!selfMatches.preventInAuction(slots[SPREAD], slots[FIRST])
-                && !selfMatches.preventInAuction(slots[SPREAD], slots[SECOND])) {
+        if (!selfMatches.preventInAuction(slots[SPREAD], slots[FIRST], restingLots())
+                && !selfMatches.preventInAuction(slots[SPREAD], slots[SECOND], restingLots())) {
             fill(restingLots(), 0, 0);
+            postFill.protect();
         }
     }
 
@@ -129,10 +120,9 @@ final class ImpliedTrades {
         return lots;
     }
 
-    private long fill(long lots, long incomingLots, long impliedTicks) {
+    private void fill(long lots, long incomingLots, long impliedTicks) {
         for (int i = SPREAD; i < ORDERS; i++) {
-            accountIds[i] = orders.accountId(slots[i]);
-            touched.add(accountIds[i], instrumentIds[i]);
+            touched.add(orders.accountId(slots[i]), instrumentIds[i]);
             leftLots[i] = (i == incoming ? incomingLots : table.remainingLots(slots[i])) - lots;
             if (i != incoming) {
                 int side = orders.side(slots[i]);
@@ -142,24 +132,23 @@ final class ImpliedTrades {
         }
         long firstTicks = incoming == FIRST ? impliedTicks : orders.priceTicks(slots[FIRST]);
         long secondTicks = incoming == SECOND ? impliedTicks : orders.priceTicks(slots[SECOND]);
-        if (attributes.areAny()) {
-            fillAttributes(lots, firstTicks, secondTicks);
+        boolean hasEffects = postFill.begin(incoming == NOBODY ? PostFill.Path.SPREAD_UNCROSS : PostFill.Path.IMPLIED);
+        if (hasEffects) {
+            noteFill(lots, firstTicks, secondTicks);
         }
         tellSpread(firstTicks - secondTicks, lots);
         trades.part(instrumentIds[SPREAD], table.sideOf(slots[SPREAD]), slots[SPREAD], lots);
         leg(FIRST, firstTicks, lots);
         leg(SECOND, secondTicks, lots);
         leaveQueues();
-        if (attributes.areAny()) {
-            endAttributes();
-            return protectQuotes();
+        if (hasEffects) {
+            postFill.endOrders(instrumentIds[SPREAD]);
         }
-        return incoming == NOBODY ? 0 : leftLots[incoming];
     }
 
     private void tellSpread(long priceTicks, long lots) {
         events.spreadOrderFilled(
-                accountIds[SPREAD],
+                orders.accountId(slots[SPREAD]),
                 orders.orderId(slots[SPREAD]),
                 instrumentIds[SPREAD],
                 priceTicks,
@@ -187,17 +176,15 @@ final class ImpliedTrades {
                 aggressor == incoming);
     }
 
-    private void fillAttributes(long lots, long firstTicks, long secondTicks) {
-        protection.begin();
+    private void noteFill(long lots, long firstTicks, long secondTicks) {
         for (int i = SPREAD; i < ORDERS; i++) {
-            protection.note(slots[i], instrumentIds[i], lots, incoming != NOBODY);
+            postFill.noteOrder(slots[i], leftLots[i] + lots, lots);
         }
-        for (int i = SPREAD; i < ORDERS; i++) {
-            ended[i] = attributes.fill(slots[i], leftLots[i] + lots, lots);
-            attributes.noteFill(slots[i], lots);
+        postFill.notePrice(instrumentIds[FIRST], firstTicks);
+        postFill.notePrice(instrumentIds[SECOND], secondTicks);
+        if (tables.isOpenVenue()) {
+            postFill.notePrice(instrumentIds[SPREAD], firstTicks - secondTicks);
         }
-        attributes.trade(instrumentIds[FIRST], firstTicks);
-        attributes.trade(instrumentIds[SECOND], secondTicks);
     }
 
     private void leaveQueues() {
@@ -212,26 +199,5 @@ final class ImpliedTrades {
                 qualifiers.tellShown(slots[i]);
             }
         }
-    }
-
-    private void endAttributes() {
-        for (int i = SPREAD; i < ORDERS; i++) {
-            if (ended[i] != Orders.NONE) {
-                removal.cancelResting(ended[i], CancelReason.LINKED_ORDER_FILLED);
-            }
-        }
-        for (int i = SPREAD; i < ORDERS; i++) {
-            cuts.cut(accountIds[i], instrumentIds[SPREAD], removal);
-        }
-    }
-
-    private long protectQuotes() {
-        boolean isFrozen = protection.protect();
-        long left = incoming == NOBODY ? 0 : leftLots[incoming];
-        if (isFrozen && left != 0 && quoteGroups.isFrozen(slots[incoming])) {
-            removal.cancelIncoming(slots[incoming], left, quoteGroups.groupOf(slots[incoming]).reason);
-            return OrderRemoval.ENDED;
-        }
-        return left;
     }
 }

@@ -10,16 +10,20 @@ import org.calx.model.SelfMatch;
  * the owner does not want to meet. Matches on paper, fill by fill, and changes nothing.
  */
 final class LotsAtOnce {
+    private final TradingTables tables;
     private final OrderTable table;
     private final Orders orders;
     private final RareTerms terms;
     private final OrderQualifiers qualifiers;
     private final QuoteGroups quoteGroups;
+    private final ExecutableLots executable;
     private long leftLots;
     private long foundLots;
     private int fillsLeft;
 
-    LotsAtOnce(TradingTables tables, OrderQualifiers qualifiers, QuoteGroups quoteGroups) {
+    LotsAtOnce(TradingTables tables, OrderQualifiers qualifiers, QuoteGroups quoteGroups, ExecutableLots executable) {
+        this.tables = tables;
+        this.executable = executable;
         this.qualifiers = qualifiers;
         this.quoteGroups = quoteGroups;
         table = tables.orders();
@@ -34,7 +38,7 @@ final class LotsAtOnce {
         leftLots = remainingLots;
         foundLots = 0;
         fillsLeft = maxFills;
-        quoteGroups.beginSupposition();
+        executable.begin(slot);
         for (long ticks = book.bestTicks(side); reaches(slot, limitTicks, ticks); ticks = book.nextTicks(side, ticks)) {
             // Whoever shows his lots in portions comes again behind all others of his price.
             int portion = 0;
@@ -60,32 +64,46 @@ final class LotsAtOnce {
         for (int resting = first; resting != Orders.NONE && leftLots != 0 && fillsLeft != 0; ) {
             boolean isOwn = qualifiers.selfMatch(slot) != SelfMatch.TRADE
                     && orders.accountId(slot) == orders.accountId(resting);
-            long lots = Math.min(leftLots, lots(resting, portion));
-            if (isOwn && portion == 0) {
-                meetOwn(qualifiers.selfMatch(slot), resting);
-            } else if (!isOwn && lots != 0 && !quoteGroups.isSupposedOut(resting)) {
-                // What may only reduce a position can be gone when it is its turn, and so can what its owner has no
-                // margin for.
-                boolean isSure =
-                        terms.get(resting, RareTerms.REDUCE_ONLY) == 0 && !quoteGroups.isSupposedUnsure(resting);
-                leftLots -= isSure ? lots : 0;
-                foundLots += isSure ? lots : 0;
-                quoteGroups.suppose(resting, isSure ? lots : lots(resting, portion));
-                fillsLeft--;
-                found = true;
-            }
+            found |= isOwn ? meetOwn(qualifiers.selfMatch(slot), resting, portion) : meetOther(resting, portion);
             resting = book.nextInQueue(resting);
         }
         return found;
     }
 
-    private void meetOwn(SelfMatch choice, int resting) {
+    /** @return whether the order may come again with another portion */
+    private boolean meetOther(int resting, int portion) {
+        long offeredLots = executable.of(resting, lots(resting, portion));
+        if (offeredLots == 0) {
+            return false;
+        }
+        // An order whose owner may have run short of margin can be gone in its turn. Before protocol version 11
+        // reduce-only
+        // orders were no promise either.
+        boolean isSure = !quoteGroups.isSupposedUnsure(resting)
+                && (tables.isOpenVenue() || terms.get(resting, RareTerms.REDUCE_ONLY) == 0);
+        long lots = isSure ? Math.min(leftLots, offeredLots) : 0;
+        leftLots -= lots;
+        foundLots += lots;
+        executable.fill(resting, isSure ? lots : offeredLots);
+        quoteGroups.supposeMargin(resting);
+        fillsLeft--;
+        return true;
+    }
+
+    /** @return whether the order may come again with another portion */
+    private boolean meetOwn(SelfMatch choice, int resting, int portion) {
+        boolean isByPortion = choice == SelfMatch.DECREMENT && tables.isOpenVenue();
+        long lots = isByPortion ? lots(resting, portion) : portion == 0 ? table.remainingLots(resting) : 0;
+        if (lots == 0) {
+            return false;
+        }
         fillsLeft--;
         switch (choice) {
-            case DECREMENT -> leftLots -= Math.min(leftLots, table.remainingLots(resting));
+            case DECREMENT -> leftLots -= Math.min(leftLots, lots);
             case CANCEL_INCOMING, CANCEL_BOTH -> leftLots = 0;
             default -> {}
         }
+        return isByPortion;
     }
 
     private long lots(int resting, int portion) {

@@ -60,24 +60,12 @@ final class Matching {
         this.quoteGroups = quoteGroups;
         SpreadTrades spreadTrades = new SpreadTrades(tables, numbers);
         SelfMatches selfMatches = new SelfMatches(tables, removal, qualifiers);
-        QuoteProtection protection = new QuoteProtection(tables, quoteGroups, removal);
-        impliedTrades = new ImpliedTrades(
-                tables,
-                spreadTrades,
-                selfMatches,
-                removal,
-                touched,
-                attributes,
-                qualifiers,
-                cuts,
-                quoteGroups,
-                protection,
-                calls);
-        FillEffects effects = new FillEffects(tables, removal, attributes, cuts, quoteGroups, protection);
-        fills = new Fills(tables, removal, touched, attributes, qualifiers, effects, spreadTrades, numbers, calls);
+        PostFill postFill = new PostFill(tables, removal, attributes, cuts, quoteGroups);
+        impliedTrades = new ImpliedTrades(tables, spreadTrades, selfMatches, touched, qualifiers, postFill, calls);
+        fills = new Fills(tables, touched, qualifiers, postFill, spreadTrades, numbers, calls);
         sweep = new BookSweep(tables, fills, selfMatches, implied, impliedTrades, allocations);
         auctionTrades = new AuctionTrades(tables, fills, selfMatches, qualifiers);
-        lotsAtOnce = new LotsAtOnce(tables, qualifiers, quoteGroups);
+        lotsAtOnce = new LotsAtOnce(tables, qualifiers, quoteGroups, new ExecutableLots(tables, cuts, quoteGroups));
         table = tables.orders();
         orders = table.orders();
         events = tables.events();

@@ -167,7 +167,9 @@ final class OrderChecks {
             case CLOSED -> RejectReason.MARKET_CLOSED;
             case HALTED -> RejectReason.MARKET_HALTED;
             case OPEN, CLOSING ->
-                table.isTradingOut(instrumentId) && !calls.isCalled(instrumentId)
+                table.isTradingOut(instrumentId)
+                                && !calls.isCalled(instrumentId)
+                                && !(tables.isOpenVenue() && limits.isHalted(instrumentId))
                         ? RejectReason.INSTRUMENT_NOT_TRADING
                         : checkHalt(instrumentId);
             case AUCTION -> checkHalt(instrumentId);

@@ -60,12 +60,8 @@ public final class OrderRemoval {
 
     /** Takes lots off an order, which has more and keeps its place. */
     void reduce(int slot, long lots) {
-        long remainingLots = table.remainingLots(slot);
-        attributes.reduce(slot, remainingLots, remainingLots - lots);
-        clearing.release(
-                orders.accountId(slot), orders.instrumentId(slot), table.sideOf(slot), orders.priceTicks(slot), lots);
+        release(slot, table.remainingLots(slot), lots);
         table.reduce(slot, lots);
-        orders.setOriginalLots(slot, orders.originalLots(slot) - lots);
     }
 
     /** Takes lots off an order in its book, without its owner; one that has no more is cancelled. */
@@ -78,17 +74,48 @@ public final class OrderRemoval {
         }
     }
 
-    /** The same of an order that is not in the book. @return lots that it has left, {@link #ENDED} if none */
+    /** Takes shown lots off an iceberg that is first in its queue. If none are left, its next portion goes to the back. */
+    void cutPortion(int slot, long lots, OrderQualifiers qualifiers) {
+        long remainingLots = table.remainingLots(slot);
+        long shownLots = orders.remainingLots(slot) - lots;
+        int accountId = orders.accountId(slot);
+        int instrumentId = orders.instrumentId(slot);
+        if (shownLots == 0) {
+            table.takeFirst(slot);
+            long leftLots = cutIncoming(slot, remainingLots, lots, CancelReason.SELF_MATCH);
+            table.restNextPortion(slot, leftLots);
+            events.orderRested(
+                    orders.orderId(slot),
+                    accountId,
+                    instrumentId,
+                    table.sideOf(slot),
+                    orders.priceTicks(slot),
+                    leftLots);
+            qualifiers.tellShown(slot);
+        } else {
+            table.book(instrumentId).reduce(slot, shownLots);
+            qualifiers.tellShown(slot);
+            release(slot, remainingLots, lots);
+            tell(slot, remainingLots - lots, true);
+        }
+    }
+
+    /** Takes lots off what an order has reserved and off its quantity. */
+    private void release(int slot, long remainingLots, long lots) {
+        attributes.reduce(slot, remainingLots, remainingLots - lots);
+        clearing.release(
+                orders.accountId(slot), orders.instrumentId(slot), table.sideOf(slot), orders.priceTicks(slot), lots);
+        orders.setOriginalLots(slot, orders.originalLots(slot) - lots);
+    }
+
+    /** Like {@link #cut}, of an order that is not in the book. @return lots that it has left, {@link #ENDED} if none */
     long cutIncoming(int slot, long remainingLots, long lots, CancelReason reason) {
         long left = remainingLots - lots;
         if (left == 0) {
             cancelIncoming(slot, remainingLots, reason);
             return ENDED;
         }
-        attributes.reduce(slot, remainingLots, left);
-        clearing.release(
-                orders.accountId(slot), orders.instrumentId(slot), table.sideOf(slot), orders.priceTicks(slot), lots);
-        orders.setOriginalLots(slot, orders.originalLots(slot) - lots);
+        release(slot, remainingLots, lots);
         tell(slot, left, false);
         return left;
     }

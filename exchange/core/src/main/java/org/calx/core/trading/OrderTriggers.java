@@ -4,13 +4,10 @@ import org.calx.core.book.Orders;
 import org.calx.core.book.TriggerBook;
 import org.calx.core.clearing.Clearing;
 import org.calx.core.event.ExchangeEvents;
-import org.calx.core.reference.InstrumentPrices;
 import org.calx.core.reference.Instruments;
-import org.calx.core.reference.Markets;
 import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
 import org.calx.model.Fixing;
-import org.calx.model.MarketPhase;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.TriggerPrice;
 
@@ -38,22 +35,14 @@ public final class OrderTriggers extends RareAttribute {
     private final StopPrices stopPrices;
     private final Exits exits;
     private final Instruments instruments;
-    private final Markets markets;
+
     private final Clearing clearing;
     private final TouchedOrders touched;
     private final ExchangeEvents events;
     private final ReachedPrices reached;
     private final DailyLimits limits;
-    private final VolatilityCalls calls;
 
-    OrderTriggers(
-            TradingTables tables,
-            StopPrices stopPrices,
-            Exits exits,
-            TouchedOrders touched,
-            DailyLimits limits,
-            VolatilityCalls calls) {
-        this.calls = calls;
+    OrderTriggers(TradingTables tables, StopPrices stopPrices, Exits exits, TouchedOrders touched, DailyLimits limits) {
         this.limits = limits;
         this.tables = tables;
         this.stopPrices = stopPrices;
@@ -64,7 +53,7 @@ public final class OrderTriggers extends RareAttribute {
         terms = table.rareTerms();
         waiting = table.waiting();
         instruments = tables.instruments();
-        markets = tables.markets();
+
         clearing = tables.clearing();
         events = tables.events();
         reached = new ReachedPrices(waiting.keys());
@@ -152,17 +141,24 @@ public final class OrderTriggers extends RareAttribute {
 
     /** A market trades again: marks and fixings that came meanwhile count now. */
     public void noteOpening(int marketId) {
-        InstrumentPrices prices = instruments.prices();
         for (int id = 1; terms.areAny() && id <= instruments.highestId(); id++) {
-            if (instruments.exists(id) && tables.marketOf(id) == marketId && awaits(id)) {
-                if (prices.hasMark(id)) {
-                    noteMark(id);
-                }
-                Fixing latest = stopPrices.latestFixing(id);
-                if (latest != null) {
-                    noteMicros(id, TriggerPrice.INDEX, latest.priceMicros());
-                }
+            if (instruments.exists(id) && tables.marketOf(id) == marketId) {
+                noteResumption(id);
             }
+        }
+    }
+
+    /** The same of one instrument. */
+    void noteResumption(int instrumentId) {
+        if (!awaits(instrumentId)) {
+            return;
+        }
+        if (instruments.prices().hasMark(instrumentId)) {
+            noteMark(instrumentId);
+        }
+        Fixing latest = stopPrices.latestFixing(instrumentId);
+        if (latest != null) {
+            noteMicros(instrumentId, TriggerPrice.INDEX, latest.priceMicros());
         }
     }
 
@@ -239,11 +235,7 @@ public final class OrderTriggers extends RareAttribute {
     }
 
     private boolean isTrading(int key) {
-        int instrumentId = waiting.instrumentOf(key);
-        MarketPhase phase = markets.phase(tables.marketOf(instrumentId));
-        return (phase == MarketPhase.OPEN || phase == MarketPhase.CLOSING)
-                && !calls.isCalled(instrumentId)
-                && !limits.isHalted(instrumentId);
+        return limits.isTrading(waiting.instrumentOf(key));
     }
 
     private void trigger(int slot, Matching matching, OrderImage image) {

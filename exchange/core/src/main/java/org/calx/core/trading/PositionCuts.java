@@ -56,7 +56,8 @@ public final class PositionCuts extends RareAttribute {
         return excess > 0 ? removal.cutIncoming(slot, remainingLots, excess, CancelReason.REDUCE_ONLY) : remainingLots;
     }
 
-    private long reducibleLots(int slot) {
+    /** The same for the account, instrument and side of an order. */
+    long reducibleLots(int slot) {
         return reducibleLots(orders.accountId(slot), orders.instrumentId(slot), table.sideOf(slot));
     }
 

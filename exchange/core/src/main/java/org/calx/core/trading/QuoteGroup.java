@@ -7,6 +7,7 @@ import org.calx.core.snapshot.SnapshotWriter;
 import org.calx.model.CancelReason;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.QuoteGroupLimits;
+import org.calx.model.QuoteUsage;
 import org.calx.model.Side;
 
 /** Orders of one account that are protected together. */
@@ -51,6 +52,10 @@ final class QuoteGroup {
 
     QuoteGroupLimits limits() {
         return limits;
+    }
+
+    QuoteUsage usage(long nowNs) {
+        return traded.usage(limits, vegaLimitMicros, nowNs);
     }
 
     boolean limitsVega() {

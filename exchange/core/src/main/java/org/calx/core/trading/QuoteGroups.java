@@ -14,13 +14,15 @@ import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
 import org.calx.model.CancelReason;
 import org.calx.model.Currency;
+import org.calx.model.LotExposure;
 import org.calx.model.ProtocolVersion;
+import org.calx.model.QuoteUsage;
 import org.calx.model.RejectReason;
 import org.calx.model.Side;
 
 /**
  * The quote groups of all accounts: what their orders trade is counted fill by fill, and where a limit is reached the group's other
- * orders are cancelled before the next fill. The trades of auctions do not count.
+ * orders are cancelled before the next fill.
  */
 public final class QuoteGroups extends RareAttribute {
     /** Groups that an account may have. */
@@ -278,10 +280,24 @@ public final class QuoteGroups extends RareAttribute {
         QuoteGroup group = groupOf(slot);
         if (group != null) {
             group.suppose(logNowNs.getAsLong(), lots, deltaBps(slot, lots), vegaMicros(group, slot, lots));
-            if (!group.isSupposedUnsure() && couldRunShort(group, orders.instrumentId(slot))) {
-                group.supposeUnsure();
-            }
         }
+    }
+
+    /** After {@link #suppose}: notes whether that fill may leave the account short of margin, which ends the group. */
+    void supposeMargin(int slot) {
+        QuoteGroup group = groupOf(slot);
+        if (group != null && !group.isSupposedUnsure() && couldRunShort(group, orders.instrumentId(slot))) {
+            group.supposeUnsure();
+        }
+    }
+
+    /** What a group has traded in its present window. */
+    QuoteUsage usage(int accountId, int number) {
+        return find(accountId, number).usage(logNowNs.getAsLong());
+    }
+
+    LotExposure exposure(int instrumentId) {
+        return new LotExposure(deltas.ofLotBps(instrumentId), deltas.vegaOfLotMicros(instrumentId));
     }
 
     /** Whether a resting order, which is not out, may be gone by now all the same. */

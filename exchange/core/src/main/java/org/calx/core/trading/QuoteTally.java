@@ -3,6 +3,7 @@ package org.calx.core.trading;
 import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
 import org.calx.model.QuoteGroupLimits;
+import org.calx.model.QuoteUsage;
 
 /** What a quote group has traded in its window, which begins with the first fill and is not moved by later ones. */
 final class QuoteTally {
@@ -30,14 +31,14 @@ final class QuoteTally {
         deltaBps += filledDeltaBps;
         vegaMicros += filledVegaMicros;
         fills++;
-        return isReached(lots, limits.lots())
-                || isReached(Math.abs(deltaBps), limits.deltaBps())
-                || isReached(Math.abs(vegaMicros), vegaLimitMicros)
-                || isReached(fills, limits.fills());
+        return limits.areReachedBy(lots, deltaBps, fills, vegaMicros, vegaLimitMicros);
     }
 
-    private static boolean isReached(long value, long limit) {
-        return limit != 0 && value >= limit;
+    /** The sums that a fill at this log time would be added to. */
+    QuoteUsage usage(QuoteGroupLimits limits, long vegaLimitMicros, long nowNs) {
+        return nowNs >= endNs
+                ? QuoteUsage.none(limits, vegaLimitMicros)
+                : new QuoteUsage(limits, vegaLimitMicros, lots, deltaBps, vegaMicros, fills);
     }
 
     /** Forgets the window: the next fill begins another one. */

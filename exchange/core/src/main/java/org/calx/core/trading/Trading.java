@@ -16,6 +16,7 @@ public final class Trading {
     private final GoodTilDates dates;
     private final KillSwitches killSwitches;
     private final QuoteGroups groups;
+    private final Interruptions interruptions;
     private final Halts halts;
     private final VolatilityCalls calls;
     private final DailyLimits dailyLimits;
@@ -49,35 +50,25 @@ public final class Trading {
         touched = new TouchedOrders(tables.limits().maxInstruments());
         labels = new OrderLabels(tables);
         OrderLinks links = new OrderLinks(tables);
-        halts = new Halts(tables);
-        calls = new VolatilityCalls(tables, halts, venueTimeNs, logNowNs);
-        dailyLimits = new DailyLimits(tables, calls, halts, venueTimeNs);
+        interruptions = new Interruptions(tables, this::resume);
+        halts = new Halts(tables, interruptions);
+        calls = new VolatilityCalls(tables, halts, interruptions, venueTimeNs, logNowNs);
+        dailyLimits = new DailyLimits(tables, calls, halts, interruptions, venueTimeNs);
         halts.whenChanged(dailyLimits::noteHalts);
         StopPrices stopPrices = new StopPrices(tables);
         Exits exits = new Exits(tables, stopPrices, touched);
-        triggers = new OrderTriggers(tables, stopPrices, exits, touched, dailyLimits, calls);
+        triggers = new OrderTriggers(tables, stopPrices, exits, touched, dailyLimits);
         OrderQualifiers qualifiers = new OrderQualifiers(tables);
         cuts = new PositionCuts(tables);
         dates = new GoodTilDates(tables, venueTimeNs);
         groups = new QuoteGroups(tables, logNowNs);
         ImpliedPrices implied = new ImpliedPrices(tables, dailyLimits, calls);
         BookPrices prices = new BookPrices(tables, implied);
-        auctionOrders = new AuctionOrders(tables, triggers, calls);
+        auctionOrders = new AuctionOrders(tables, triggers, calls, dailyLimits);
         brackets = new Brackets(tables);
-        RareTerms terms = tables.orders().rareTerms();
+        RareTerms rare = tables.orders().rareTerms();
         RareAttributes attributes = new RareAttributes(
-                terms,
-                triggers,
-                labels,
-                links,
-                cuts,
-                dates,
-                groups,
-                qualifiers,
-                prices,
-                exits,
-                auctionOrders,
-                brackets);
+                rare, triggers, labels, links, cuts, dates, groups, qualifiers, prices, exits, auctionOrders, brackets);
         killSwitches = new KillSwitches(tables.limits().maxAccounts(), tables.events());
         OrderChecks checks = new OrderChecks(
                 tables, killSwitches, attributes, links, triggers, stopPrices, prices, implied, dailyLimits, calls);
@@ -86,7 +77,7 @@ public final class Trading {
         removal = new OrderRemoval(tables, touched, attributes);
         massCancels = new MassCancels(tables, removal);
         image = new OrderImage(tables, attributes);
-        allocations = new Allocations(tables);
+        allocations = new Allocations(tables, new ExecutableLots(tables, cuts, groups));
         matching = new Matching(
                 tables, checks, removal, touched, attributes, qualifiers, cuts, groups, implied, calls, allocations);
         quotes = new Quotes(tables, groups, removal);
@@ -94,7 +85,8 @@ public final class Trading {
         blocks = new Blocks(tables, killSwitches, checks, removal, cuts, touched, matching, logNowNs);
         quoteRequests = new QuoteRequests(tables, killSwitches, checks, rates, logNowNs);
         SpreadUncrossing spreads = new SpreadUncrossing(tables, implied, matching.impliedTrades(), dailyLimits);
-        uncrossing = new Uncrossing(tables, matching, auctionOrders, removal, image, spreads, calls, halts);
+        uncrossing =
+                new Uncrossing(tables, matching, auctionOrders, removal, image, spreads, calls, halts, dailyLimits);
         amendments =
                 new Amendments(tables, checks, refusals, rates, removal, matching, image, touched, attributes, prices);
         bracketExits = new BracketExits(
@@ -146,6 +138,21 @@ public final class Trading {
     /** In which products the orders at a price share what comes in. */
     public Allocations allocations() {
         return allocations;
+    }
+
+    /** Who hears of halts and volatility auctions of single instruments. */
+    public Interruptions interruptions() {
+        return interruptions;
+    }
+
+    /** An interruption of the instrument has ended: it goes on as it would when its market opens. */
+    private void resume(int instrumentId) {
+        if (dailyLimits.isTrading(instrumentId)) {
+            triggers.noteResumption(instrumentId);
+        }
+        dailyLimits.lookAnew();
+        auctionOrders.lookAnew();
+        uncrossing.noteResumption(instrumentId);
     }
 
     /** What operators have halted. */
@@ -241,6 +248,7 @@ public final class Trading {
             dailyLimits.look(touched, logNowNs);
         }
         calls.look();
+        uncrossing.dropHalted();
     }
 
     /** The orders that take part in an auction alone. */

@@ -10,6 +10,7 @@ import org.calx.core.reference.Products;
 import org.calx.core.reference.Spreads;
 import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
+import org.calx.model.AuctionPrice;
 import org.calx.model.InstrumentKind;
 import org.calx.model.MarketGuards;
 import org.calx.model.MarketPhase;
@@ -37,6 +38,7 @@ public final class VolatilityCalls {
     private final Products products;
     private final Markets markets;
     private final Halts halts;
+    private final Interruptions interruptions;
     private final ExchangeEvents events;
     private final LongUnaryOperator venueTimeNs;
     private final LongSupplier logNowNs;
@@ -58,7 +60,13 @@ public final class VolatilityCalls {
      * @param venueTimeNs the venue time at a log time
      * @param logNowNs the log time of the command at hand
      */
-    VolatilityCalls(TradingTables tables, Halts halts, LongUnaryOperator venueTimeNs, LongSupplier logNowNs) {
+    VolatilityCalls(
+            TradingTables tables,
+            Halts halts,
+            Interruptions interruptions,
+            LongUnaryOperator venueTimeNs,
+            LongSupplier logNowNs) {
+        this.interruptions = interruptions;
         this.halts = halts;
         this.tables = tables;
         this.venueTimeNs = venueTimeNs;
@@ -192,6 +200,7 @@ public final class VolatilityCalls {
 
     /** From now on orders are collected. */
     void begin(int instrumentId) {
+        interruptions.willChange(instrumentId);
         count(1);
         isExtended[instrumentId] = false;
         lay(instrumentId);
@@ -210,6 +219,7 @@ public final class VolatilityCalls {
     }
 
     private void end(int instrumentId) {
+        interruptions.willChange(instrumentId);
         count(-1);
         untilNs[instrumentId] = 0;
         isExtended[instrumentId] = false;
@@ -241,14 +251,16 @@ public final class VolatilityCalls {
             if (untilNs[id] == 0 || untilNs[id] > venueNs || !isTrading(id)) {
                 continue;
             }
-            boolean isCrossed = tables.orders().book(id).isCrossed();
-            if (isCrossed && !isExtended[id] && isGuarded(id) && isBeyond(id, uncrossing.priceTicks(id), EXTENDING)) {
+            AuctionPrice price = tables.orders().book(id).isCrossed() ? uncrossing.price(id) : AuctionPrice.NONE;
+            boolean trades = price.volumeLots() != 0;
+            if (trades && !isExtended[id] && isGuarded(id) && isBeyond(id, price.priceTicks(), EXTENDING)) {
                 isExtended[id] = true;
                 lay(id);
             } else {
                 end(id);
-                lastTicks[id] = isCrossed ? lastTicks[id] : ANYWHERE;
+                lastTicks[id] = trades ? lastTicks[id] : ANYWHERE;
                 uncrossing.beginInstrument(id);
+                interruptions.hasEnded(id);
             }
             done++;
         }

@@ -12,6 +12,7 @@ import org.calx.model.Decimals;
 import org.calx.model.Side;
 import org.calx.view.BusinessDayTrades;
 import org.calx.view.DayStats;
+import org.calx.view.ExecutableOrders;
 import org.calx.view.ImpliedQuote;
 import org.calx.view.InstrumentView;
 import org.calx.view.OptionFigures;
@@ -42,9 +43,9 @@ public final class TickerShape {
         addPrices(json, instrument);
         addBest(json, instrument);
         addLimits(json, instrument, mirror.estimatedLogNs());
-        addImplied(json, instrument);
+        addImplied(json, instrument, logNowNs);
         addDailyLimits(json, instrument);
-        addAuction(json, instrument);
+        addAuction(json, instrument, mirror);
         addFigures(json, instrument);
         FundingShape.add(json, instrument);
         DayStats day = instrument.dayStats(logNowNs);
@@ -134,10 +135,10 @@ public final class TickerShape {
     }
 
     /** What orders in spreads and other legs offer together; nothing where there can be no such offer. */
-    private static void addImplied(ObjectNode json, InstrumentView instrument) {
+    private static void addImplied(ObjectNode json, InstrumentView instrument, long nowNs) {
         if (!instrument.legs().isEmpty() || !instrument.spreads().isEmpty()) {
-            ImpliedQuote bid = ImpliedQuote.best(instrument, Side.BUY);
-            ImpliedQuote ask = ImpliedQuote.best(instrument, Side.SELL);
+            ImpliedQuote bid = ImpliedQuote.best(instrument, Side.BUY, nowNs);
+            ImpliedQuote ask = ImpliedQuote.best(instrument, Side.SELL, nowNs);
             json.put("implied_bid_price", bid == null ? null : Prices.price(instrument, bid.priceTicks()))
                     .put("implied_bid_amount", bid == null ? 0 : bid.lots())
                     .put("implied_ask_price", ask == null ? null : Prices.price(instrument, ask.priceTicks()))
@@ -146,9 +147,8 @@ public final class TickerShape {
     }
 
     /** What the auction would find now; null where there is no call, or nobody meets anybody. */
-    private static void addAuction(ObjectNode json, InstrumentView instrument) {
-        long referenceTicks = Math.floorDiv(instrument.settlementMicros(), instrument.product.spec.tickMicros());
-        AuctionPrice found = instrument.isCall() ? instrument.book.auction(referenceTicks) : AuctionPrice.NONE;
+    private static void addAuction(ObjectNode json, InstrumentView instrument, VenueMirror mirror) {
+        AuctionPrice found = instrument.isCall() ? ExecutableOrders.auction(instrument, mirror) : AuctionPrice.NONE;
         VolatilityCallSet call = instrument.volatilityCall();
         if (call == null) {
             json.putNull("volatility_auction");

@@ -116,7 +116,7 @@ public final class MakerDuties {
     }
 
     private static boolean isOwed(InstrumentView instrument) {
-        return !instrument.isHalted() && instrument.volatilityCall() == null && !instrument.isExpired();
+        return !instrument.isInterrupted() && !instrument.isExpired();
     }
 
     private void changePhase(TradingClock clock) {

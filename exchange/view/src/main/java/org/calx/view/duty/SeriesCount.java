@@ -80,6 +80,9 @@ public class SeriesCount {
 
     /** Takes in whether the quotes are there from now on, and whether they are owed. */
     protected void set(boolean owed, boolean quoted, boolean hasTraded, long logNs) {
+        if (isOwed && !owed) {
+            stop();
+        }
         isOwed = owed;
         if (quoted == isQuoted) {
             return;

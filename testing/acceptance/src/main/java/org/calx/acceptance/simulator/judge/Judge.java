@@ -38,6 +38,7 @@ public final class Judge implements Observer {
     private final Tally tally;
     private final ModelVenue model = new ModelVenue();
     private final Replies replies;
+    private final TradingProperties properties = new TradingProperties();
     private final List<LogEntry> entries = new ArrayList<>();
     private final List<ExchangeEvent> stream = new ArrayList<>();
     private final Map<Long, Long> digests = new HashMap<>();
@@ -101,7 +102,12 @@ public final class Judge implements Observer {
         if (memberId == first) {
             first = -1;
             rememberChecksum(at, checksum);
-            judge(index, entries.get(at));
+            Request request = judge(index, entries.get(at));
+            properties.check(
+                    request,
+                    told,
+                    model.nowNs(),
+                    exchange.nextTimerNs() > entries.get(at).timestampNs());
         } else if (eventChecksums[at] != checksum) {
             throw new Defect("members disagree: member " + memberId + " makes other events of entry " + index);
         }
@@ -117,10 +123,11 @@ public final class Judge implements Observer {
         eventChecksums[at] = checksum;
     }
 
-    private void judge(long index, LogEntry entry) {
+    /** @return the entry's command, null for an entry of the log's own */
+    private Request judge(long index, LogEntry entry) {
         if (entry.isNewLeader() || entry.isTimer()) {
             replies.judgeOwn(index, entry, told);
-            return;
+            return null;
         }
         view.wrap(entry.payload());
         envelope.wrap(view, MessageHeaderDecoder.ENCODED_LENGTH);
@@ -132,6 +139,7 @@ public final class Judge implements Observer {
         tally.add(Count.EVENTS, told.size());
         replies.judge(
                 index, request, envelope.senderId(), envelope.epoch(), envelope.sequence(), entry.timestampNs(), told);
+        return request;
     }
 
     @Override

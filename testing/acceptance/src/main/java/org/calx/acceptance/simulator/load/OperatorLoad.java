@@ -11,6 +11,7 @@ import org.calx.acceptance.simulator.world.SimulatedClock;
 import org.calx.api.client.CommandOutcome;
 import org.calx.model.Currency;
 import org.calx.model.FixingStatus;
+import org.calx.model.HaltSubject;
 import org.calx.model.InstrumentSpec;
 import org.calx.model.MarketPhase;
 import org.calx.model.ProtocolVersion;
@@ -253,7 +254,7 @@ public final class OperatorLoad implements Load {
             case 8 -> rules.riskRules(spec.productId());
             case 9 -> rules.parameters(spec.productId());
             case 10 -> new Request.Settle(spec.instrumentId(), today);
-            case 11 -> halt();
+            case 11 -> fees.hasBegun() && chance.perMille(500) ? haltAlone(spec) : halt();
             case 12 -> SessionLoad.keeping(chance);
             case 13 -> rules.policy(spec.productId());
             case 14, 22, 23, 24 -> rules.guards(spec.productId());
@@ -292,6 +293,15 @@ public final class OperatorLoad implements Load {
         }
         round(marks.riskArray(spec));
         return new Request.SetRiskArray(spec.instrumentId(), usual.version(), losses);
+    }
+
+    /** An instrument or its product is halted, and gets a mark before it goes on. */
+    private Request haltAlone(InstrumentSpec spec) {
+        HaltSubject subject = chance.perMille(700) ? HaltSubject.INSTRUMENT : HaltSubject.PRODUCT;
+        int id = subject == HaltSubject.INSTRUMENT ? spec.instrumentId() : spec.productId();
+        round(marks.mark(spec));
+        round(new Request.SetHalt(subject, id, false));
+        return new Request.SetHalt(subject, id, true);
     }
 
     private Request halt() {

@@ -12,6 +12,7 @@ import org.calx.model.Digest;
 import org.calx.model.ErrorTrade;
 import org.calx.model.FeeTier;
 import org.calx.model.Fixing;
+import org.calx.model.HaltSubject;
 import org.calx.model.InstrumentSpec;
 import org.calx.model.MakerDuty;
 import org.calx.model.MarginPolicy;
@@ -165,6 +166,8 @@ public sealed interface Request {
 
     record SetPhase(int marketId, int businessDay, MarketPhase phase) implements Request {}
 
+    record SetHalt(HaltSubject subject, int id, boolean halted) implements Request {}
+
     record Settle(int instrumentId, int businessDay) implements Request {}
 
     record PayFunding(int instrumentId, int businessDay) implements Request {}
@@ -185,7 +188,11 @@ public sealed interface Request {
         }
     }
 
-    record ConfirmBlock(int accountId, long blockId, BlockTerms terms, String nonce) implements Request {}
+    record ConfirmBlock(int accountId, long blockId, BlockTerms terms, String nonce) implements Request {
+        private CompletableFuture<CommandOutcome> confirm(ExchangeClient client) {
+            return client.confirmBlock(accountId, blockId, terms, ShortText.high(nonce), ShortText.low(nonce));
+        }
+    }
 
     record WithdrawBlock(int accountId, long blockId) implements Request {}
 
@@ -346,6 +353,7 @@ public sealed interface Request {
             case SetRiskArray r -> client.setRiskArray(r.instrumentId, r.version, r.lossMicrosPerLot);
             case PublishFixing r -> client.publishFixing(r.fixing);
             case SetPhase r -> client.setMarketPhase(r.marketId, r.businessDay, r.phase);
+            case SetHalt r -> client.setHalt(r.subject, r.id, r.halted, "");
             case Settle r -> client.settleInstrument(r.instrumentId, r.businessDay);
             case PayFunding r -> client.payFunding(r.instrumentId, r.businessDay);
             case Expire r -> client.expireInstrument(r.instrumentId, r.businessDay);
@@ -354,8 +362,7 @@ public sealed interface Request {
             case Cancel r -> client.cancelOrder(r.accountId, r.orderId);
             case MassCancel r -> client.massCancel(r.accountId, r.instrumentId);
             case ProposeBlock r -> r.propose(client);
-            case ConfirmBlock r ->
-                client.confirmBlock(r.accountId, r.blockId, r.terms, ShortText.high(r.nonce), ShortText.low(r.nonce));
+            case ConfirmBlock r -> r.confirm(client);
             case WithdrawBlock r -> client.withdrawBlock(r.accountId, r.blockId);
             case BustTrade r -> client.bustTrade(r.trade);
             case AdjustTrade r -> client.adjustTrade(r.trade, r.newPriceTicks);

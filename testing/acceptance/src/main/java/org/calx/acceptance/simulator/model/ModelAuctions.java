@@ -2,9 +2,7 @@ package org.calx.acceptance.simulator.model;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.calx.model.MarketPhase;
-import org.calx.model.OrderType;
 import org.calx.model.Side;
 
 /** How calls end, as {@code docs/rulebook/auctions.md} has it. */
@@ -15,6 +13,11 @@ final class ModelAuctions {
     private final ModelState state;
     private final List<ModelInstrument> crossed = new ArrayList<>();
     private final ModelCallOrders orders;
+
+    /** The book that has begun to trade, and its price. */
+    private ModelInstrument priced;
+
+    private long priceTicks;
 
     ModelAuctions(ModelState state) {
         this.state = state;
@@ -52,7 +55,23 @@ final class ModelAuctions {
 
     /** Whether anything is still to trade; no order in a spread ever rests that would trade with its legs. */
     boolean isAny() {
+        look();
         return !crossed.isEmpty() || orders.isAny() || crossedSpread() != null;
+    }
+
+    /** From protocol version 11 on every crossed book that may trade does, the one that has begun first. */
+    void look() {
+        if (state.isOpenVenue) {
+            crossed.clear();
+            state.instruments.values().stream()
+                    .filter(instrument -> instrument.isTrading() && isCrossed(instrument))
+                    .forEach(crossed::add);
+            if (crossed.remove(priced)) {
+                crossed.addFirst(priced);
+            } else {
+                priced = null;
+            }
+        }
     }
 
     private ModelInstrument crossedSpread() {
@@ -70,6 +89,7 @@ final class ModelAuctions {
         return ticks != null
                 && implied != null
                 && !isTradingOut(spread)
+                && !spread.isHalted()
                 && ModelInstrument.reaches(side, ticks, implied.ticks());
     }
 
@@ -81,20 +101,33 @@ final class ModelAuctions {
 
     int step(ModelMatching matching) {
         int trades = 0;
+        look();
         crossed.removeIf(instrument -> !isCrossed(instrument));
         while (!crossed.isEmpty() && trades < MOST_AT_ONCE) {
             ModelInstrument instrument = crossed.getFirst();
-            long price = priceTicks(instrument);
-            while (trades < MOST_AT_ONCE
-                    && lots(instrument, Side.BUY, price) > 0
-                    && lots(instrument, Side.SELL, price) > 0) {
-                matching.uncross(instrument.bids.getFirst(), instrument.asks.getFirst(), price);
+            priced = state.isOpenVenue ? priced : null;
+            while (trades < MOST_AT_ONCE && isCrossed(instrument)) {
+                trade(instrument, matching);
                 trades++;
             }
             crossed.removeIf(other -> !isCrossed(other));
+            priced = isCrossed(instrument) && state.isOpenVenue ? priced : null;
         }
         trades += trades < MOST_AT_ONCE ? orders.step(MOST_AT_ONCE - trades, matching) : 0;
         return trades < MOST_AT_ONCE ? trades + uncrossSpreads(matching) : trades;
+    }
+
+    /** The first two orders trade at the price that was found for the book, or at a new one if they do not meet there. */
+    private void trade(ModelInstrument instrument, ModelMatching matching) {
+        ModelOrder bid = instrument.bids.getFirst();
+        ModelOrder ask = instrument.asks.getFirst();
+        boolean isPrevented = ModelSelfTrades.isPrevented(bid, ask) || ModelSelfTrades.isPrevented(ask, bid);
+        boolean hasPrice = priced == instrument && bid.priceTicks >= priceTicks && ask.priceTicks <= priceTicks;
+        if (!hasPrice && !(isPrevented && state.isOpenVenue)) {
+            priced = instrument;
+            priceTicks = ModelAuctionPrice.of(state, instrument);
+        }
+        matching.uncross(bid, ask, priceTicks);
     }
 
     /** Orders in spreads trade when those of the call have. @return how many times */
@@ -107,61 +140,6 @@ final class ModelAuctions {
             spread = crossedSpread();
         }
         return trades;
-    }
-
-    /** By the rules one after another: each leaves those prices that are best by it. */
-    static long priceTicks(ModelInstrument instrument) {
-        List<Long> prices = Stream.concat(instrument.bids.stream(), instrument.asks.stream())
-                .filter(order -> order.type == OrderType.LIMIT)
-                .map(order -> order.priceTicks)
-                .filter(at -> volume(instrument, at) > 0)
-                .distinct()
-                .sorted()
-                .toList();
-        long reference = Math.floorDiv(instrument.settlementMicros, instrument.product.spec.tickMicros());
-        if (prices.isEmpty()) {
-            // Orders of the market meet each other alone.
-            return Math.clamp(reference, instrument.asks.getFirst().priceTicks, instrument.bids.getFirst().priceTicks);
-        }
-        long volume =
-                prices.stream().mapToLong(at -> volume(instrument, at)).max().orElseThrow();
-        List<Long> most =
-                prices.stream().filter(at -> volume(instrument, at) == volume).toList();
-        long surplus = most.stream()
-                .mapToLong(at -> Math.abs(surplus(instrument, at)))
-                .min()
-                .orElseThrow();
-        List<Long> least = most.stream()
-                .filter(at -> Math.abs(surplus(instrument, at)) == surplus)
-                .toList();
-        if (least.stream().allMatch(at -> surplus(instrument, at) > 0)) {
-            return least.getLast();
-        }
-        if (least.stream().allMatch(at -> surplus(instrument, at) < 0)) {
-            return least.getFirst();
-        }
-        long nearest =
-                least.stream().mapToLong(at -> Math.abs(at - reference)).min().orElseThrow();
-        return least.stream()
-                .filter(at -> Math.abs(at - reference) == nearest)
-                .toList()
-                .getLast();
-    }
-
-    private static long volume(ModelInstrument instrument, long price) {
-        return Math.min(lots(instrument, Side.BUY, price), lots(instrument, Side.SELL, price));
-    }
-
-    private static long surplus(ModelInstrument instrument, long price) {
-        return lots(instrument, Side.BUY, price) - lots(instrument, Side.SELL, price);
-    }
-
-    /** What a side trades at a price. */
-    private static long lots(ModelInstrument instrument, Side side, long price) {
-        return instrument.side(side).stream()
-                .filter(order -> ModelInstrument.reaches(side, order.priceTicks, price))
-                .mapToLong(order -> order.remainingLots)
-                .sum();
     }
 
     /** Whether orders of an instrument trade at once. */

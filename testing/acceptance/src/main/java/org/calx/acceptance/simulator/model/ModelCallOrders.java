@@ -91,8 +91,10 @@ final class ModelCallOrders {
                 .filter(order -> order.auctionOnly != AuctionOnly.NONE);
     }
 
-    private static Optional<ModelOrder> next(ModelInstrument instrument) {
-        if (areLeft(instrument) && !ModelAuctions.isCrossed(instrument)) {
+    private Optional<ModelOrder> next(ModelInstrument instrument) {
+        if (areLeft(instrument)
+                && !ModelAuctions.isCrossed(instrument)
+                && !(state.isOpenVenue && instrument.isHalted())) {
             return resting(instrument).min(Comparator.comparingLong(order -> order.orderId));
         }
         return nextOf(instrument, Side.SELL).or(() -> nextOf(instrument, Side.BUY));

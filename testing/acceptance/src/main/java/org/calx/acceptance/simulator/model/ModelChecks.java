@@ -127,7 +127,7 @@ final class ModelChecks {
         }
         boolean isTradingOut = !ModelAuctions.isCall(instrument)
                 && (ModelAuctions.isCrossed(instrument) || ModelCallOrders.areLeft(instrument));
-        if (isTradingOut) {
+        if (isTradingOut && !(state.isOpenVenue && instrument.isHalted())) {
             return RejectReason.INSTRUMENT_NOT_TRADING;
         }
         return instrument.isHalted() ? RejectReason.INSTRUMENT_HALTED : RejectReason.NONE;

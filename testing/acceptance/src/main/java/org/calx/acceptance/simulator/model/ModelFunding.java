@@ -36,7 +36,7 @@ final class ModelFunding {
             return;
         }
         MarketPhase phase = instrument.product.market.phase;
-        if (phase == MarketPhase.OPEN || phase == MarketPhase.CLOSING) {
+        if (state.isOpenVenue ? instrument.isTrading() : phase == MarketPhase.OPEN || phase == MarketPhase.CLOSING) {
             long ns = state.nowNs - instrument.held.sinceNs;
             instrument.held.priceTimes.add(
                     BigDecimal.valueOf(instrument.valuationMicros).multiply(BigDecimal.valueOf(ns)));

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.calx.model.InstrumentSpec;
+import org.calx.model.MarketPhase;
 import org.calx.model.Months;
 import org.calx.model.OptionType;
 import org.calx.model.Rating;
@@ -46,6 +47,7 @@ final class ModelInstrument {
     boolean isForward;
 
     boolean expired;
+    boolean isHaltedAlone;
     long valuationMicros;
     boolean marked;
     long markMicros;
@@ -176,15 +178,28 @@ final class ModelInstrument {
         return ratedArrays[rating.ordinal()];
     }
 
-    /** Whether its price has reached a limit, and the halt there is not over; a spread is halted with each of its legs, also in their own calls. */
+    /** Whether an operator or a daily limit halts it; a spread is halted with each of its legs, also in their own calls. */
     boolean isHalted() {
         if (isSpread()) {
-            return first.isHalted()
+            return isHaltedByOperator()
+                    || first.isHalted()
                     || second.isHalted()
                     || ModelVolatility.isCalled(first)
                     || ModelVolatility.isCalled(second);
         }
-        return limits != null && limits.haltedUntilNs != 0;
+        return isHaltedByOperator() || limits != null && limits.haltedUntilNs != 0;
+    }
+
+    boolean isHaltedByOperator() {
+        return isHaltedAlone || product.isHalted;
+    }
+
+    /** Whether its market is open, and nothing interrupts it. */
+    boolean isTrading() {
+        MarketPhase phase = product.market.phase;
+        return (phase == MarketPhase.OPEN || phase == MarketPhase.CLOSING)
+                && !isHalted()
+                && !ModelVolatility.isCalled(this);
     }
 
     /** Whether an order may have the price at all; the highest of all is never asked for, nor the lowest of a spread. */

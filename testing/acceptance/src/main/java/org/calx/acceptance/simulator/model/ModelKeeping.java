@@ -53,6 +53,7 @@ final class ModelKeeping {
                 || request instanceof Request.BidForPortfolio
                 || request instanceof Request.BustTrade
                 || request instanceof Request.AdjustTrade
+                || request instanceof Request.SetHalt
                 || request instanceof Request.SetBlockRules;
         boolean isSpread = request instanceof Request.ListInstrument listing
                 && listing.spec().spread() != null;

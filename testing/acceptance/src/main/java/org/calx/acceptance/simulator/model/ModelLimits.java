@@ -12,9 +12,11 @@ import org.calx.model.Side;
 /** How far prices may go in a day, and what is halted there, as {@code docs/rulebook/price-controls.md} has it. */
 final class ModelLimits {
     private final ModelState state;
+    private final ModelHalts halts;
     private int lockedDays;
 
-    ModelLimits(ModelState state) {
+    ModelLimits(ModelState state, ModelHalts halts) {
+        this.halts = halts;
         this.state = state;
     }
 
@@ -82,7 +84,7 @@ final class ModelLimits {
             boolean isOther = guards.volatileLimitBps() != 0 && isVolatile(instrument.product);
             lay(instrument, isOther ? guards.volatileLimitBps() : guards.dailyLimitBps(), false);
         } else if (instrument.limits != null) {
-            instrument.limits = null;
+            replace(instrument, null);
             instrument.lockedBy = null;
             instrument.widenedBy = null;
             state.say(new ExchangeEvent.DailyLimitsSet(instrument.spec.instrumentId(), 0, 0, false, 0));
@@ -113,8 +115,18 @@ final class ModelLimits {
     private void lay(ModelInstrument instrument, int bps, boolean widened) {
         long tick = instrument.product.spec.tickMicros();
         int share = instrument.widenedBy == null ? bps : bps * instrument.product.policy.lockedBps() / 10_000;
-        instrument.limits = Range.around(instrument.settlementMicros, share, tick, widened);
+        replace(instrument, Range.around(instrument.settlementMicros, share, tick, widened));
         state.say(row(instrument));
+    }
+
+    /** Other limits end a halt at the present ones. */
+    private void replace(ModelInstrument instrument, Range limits) {
+        boolean wasHalted = instrument.limits != null && instrument.limits.haltedUntilNs != 0;
+        halts.willChange(instrument);
+        instrument.limits = limits;
+        if (wasHalted) {
+            halts.hasEnded(instrument);
+        }
     }
 
     static ExchangeEvent.DailyLimitsSet row(ModelInstrument instrument) {
@@ -142,6 +154,7 @@ final class ModelLimits {
                     && !ModelAuctions.isCrossed(instrument)
                     && !ModelCallOrders.areLeft(instrument)
                     && isReached(instrument)) {
+                halts.willChange(instrument);
                 instrument.limits.haltedUntilNs = state.nowNs + guards.limitHaltNs();
                 state.say(row(instrument));
             }
@@ -174,7 +187,8 @@ final class ModelLimits {
     private static boolean mayEnd(ModelInstrument instrument) {
         MarketPhase phase = instrument.product.market.phase;
         return instrument.limits != null
-                && instrument.isHalted()
+                && instrument.limits.haltedUntilNs != 0
+                && !instrument.isHaltedByOperator()
                 && phase != MarketPhase.CLOSED
                 && phase != MarketPhase.HALTED;
     }

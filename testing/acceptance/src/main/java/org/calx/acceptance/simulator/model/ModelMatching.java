@@ -1,12 +1,13 @@
 package org.calx.acceptance.simulator.model;
 
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.model.CancelReason;
 import org.calx.model.JournalKind;
 import org.calx.model.MarketPhase;
 import org.calx.model.OrderType;
-import org.calx.model.SelfMatch;
 import org.calx.model.Side;
 import org.calx.model.TimeInForce;
 
@@ -18,6 +19,7 @@ final class ModelMatching {
     private final ModelBrackets brackets;
     private final ModelVolatility volatility;
     private final ModelProtection protection;
+    private final ModelSelfTrades selfTrades;
     private final ModelSpreadTrades spreads;
     private long limitedSince = Long.MIN_VALUE;
 
@@ -32,6 +34,7 @@ final class ModelMatching {
         this.volatility = volatility;
         this.state = state;
         this.stops = stops;
+        selfTrades = new ModelSelfTrades(state, this);
         protection = new ModelProtection(state, margin, this);
         spreads = new ModelSpreadTrades(state, stops, volatility, this);
     }
@@ -44,6 +47,10 @@ final class ModelMatching {
     /** What trades do to the quote groups of their orders. */
     ModelProtection protection() {
         return protection;
+    }
+
+    ModelSelfTrades selfTrades() {
+        return selfTrades;
     }
 
     /** What trades of spreads do in their legs. */
@@ -122,7 +129,7 @@ final class ModelMatching {
     /** Trades with the book down to a price. @return in how many steps */
     private long tradeInBook(ModelOrder order, long limitTicks, long most) {
         List<ModelOrder> opposite = order.instrument.side(order.side.opposite());
-        ModelShares shares = new ModelShares(order, opposite);
+        ModelShares shares = new ModelShares(state, order, opposite);
         ModelOrder linked = null;
         long made = 0;
         for (; made < most && isLeft(order) && !opposite.isEmpty(); made++) {
@@ -130,10 +137,10 @@ final class ModelMatching {
                 break;
             }
             ModelOrder resting = shares.next(most - made);
-            if (isPrevented(order, resting)) {
-                prevent(order, resting);
+            if (ModelSelfTrades.isPrevented(order, resting)) {
+                selfTrades.prevent(order, resting, Long.MAX_VALUE);
             } else {
-                linked = order.linked == null ? linked : order.unlink();
+                linked = order.linked == null || state.isOpenVenue ? linked : order.unlink();
                 long lots = shares.lots(resting);
                 fill(order, resting, lots, resting.priceTicks, false);
                 protection.protect(order, List.of(order, resting), lots, true);
@@ -158,6 +165,10 @@ final class ModelMatching {
         order.showPortion();
         order.instrument.rest(order);
         order.instrument.noteTop(order);
+        sayRested(order);
+    }
+
+    void sayRested(ModelOrder order) {
         state.say(new ExchangeEvent.OrderRested(
                 order.orderId,
                 order.accountId,
@@ -168,7 +179,7 @@ final class ModelMatching {
         sayShown(order);
     }
 
-    private void sayShown(ModelOrder order) {
+    void sayShown(ModelOrder order) {
         if (order.displayLots != 0) {
             state.say(new ExchangeEvent.OrderShown(order.accountId, order.orderId, order.shownLots));
         }
@@ -191,49 +202,20 @@ final class ModelMatching {
 
     /** Two resting orders trade at an auction's price; the later is the aggressor. */
     void uncross(ModelOrder bid, ModelOrder ask, long priceTicks) {
-        if (isPrevented(bid, ask) || isPrevented(ask, bid)) {
+        if (ModelSelfTrades.isPrevented(bid, ask) || ModelSelfTrades.isPrevented(ask, bid)) {
             ModelOrder later = bid.orderId > ask.orderId ? bid : ask;
-            giveUpBoth(later, later == bid ? ask : bid);
+            selfTrades.giveUpBoth(later, later == bid ? ask : bid, Long.MAX_VALUE);
             return;
         }
         ModelOrder aggressor = bid.orderId > ask.orderId ? bid : ask;
-        ModelOrder linked = aggressor.unlink();
+        ModelOrder linked = state.isOpenVenue ? null : aggressor.unlink();
         long lots = Math.min(bid.shownLots, ask.shownLots);
         fill(aggressor, aggressor == bid ? ask : bid, lots, priceTicks, true);
         if (linked != null) {
             end(linked, CancelReason.LINKED_ORDER_FILLED);
         }
         takeFilled(aggressor, lots);
-        protection.protect(null, List.of(aggressor, aggressor == bid ? ask : bid), lots, false);
-    }
-
-    /** Two resting orders of one account lose what they would have traded. */
-    void giveUpBoth(ModelOrder one, ModelOrder other) {
-        long lots = Math.min(one.remainingLots, other.remainingLots);
-        giveUp(one, lots, true, CancelReason.SELF_MATCH);
-        giveUp(other, lots, true, CancelReason.SELF_MATCH);
-    }
-
-    /** Whether the incoming order's owner does not want it to trade with this one. */
-    static boolean isPrevented(ModelOrder incoming, ModelOrder resting) {
-        return incoming.selfMatch != SelfMatch.TRADE && incoming.accountId == resting.accountId;
-    }
-
-    void prevent(ModelOrder incoming, ModelOrder resting) {
-        switch (incoming.selfMatch) {
-            case CANCEL_RESTING -> end(resting, CancelReason.SELF_MATCH);
-            case CANCEL_INCOMING -> end(incoming, CancelReason.SELF_MATCH);
-            case CANCEL_BOTH -> {
-                end(resting, CancelReason.SELF_MATCH);
-                end(incoming, CancelReason.SELF_MATCH);
-            }
-            case DECREMENT -> {
-                long lots = Math.min(incoming.remainingLots, resting.remainingLots);
-                giveUp(resting, lots, true, CancelReason.SELF_MATCH);
-                giveUp(incoming, lots, false, CancelReason.SELF_MATCH);
-            }
-            case TRADE -> throw new IllegalStateException("they trade");
-        }
+        protection.protect(null, List.of(aggressor, aggressor == bid ? ask : bid), lots, state.isOpenVenue);
     }
 
     /** Takes lots off an order, which ends if it has no more. */
@@ -266,7 +248,9 @@ final class ModelMatching {
         instrument.lastTicks = priceTicks;
         brackets.fill(aggressor, lots);
         brackets.fill(resting, lots);
-        ModelOrder linked = resting.unlink();
+        List<ModelOrder> linked = Stream.of(aggressor.unlink(), resting.unlink())
+                .filter(Objects::nonNull)
+                .toList();
         aggressor.remainingLots -= lots;
         resting.remainingLots -= lots;
         state.say(new ExchangeEvent.Trade(
@@ -294,9 +278,7 @@ final class ModelMatching {
             instrument.closingTicksLots += lots * priceTicks;
         }
         takeFilled(resting, lots);
-        if (linked != null) {
-            end(linked, CancelReason.LINKED_ORDER_FILLED);
-        }
+        linked.forEach(other -> end(other, CancelReason.LINKED_ORDER_FILLED));
         cutAll(aggressor.accountId, instrument);
         cutAll(resting.accountId, instrument);
     }

@@ -3,79 +3,193 @@ package org.calx.acceptance.simulator.model;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.calx.model.SelfMatch;
+import org.calx.model.Side;
 
-/** A copy of a resting order that can be filled without consequence: books matched on paper. */
+/** Copies of resting orders that are filled without consequence, with the cuts and the protection that real fills would bring. */
 final class ModelPaper {
-    private final ModelOrder order;
-    private long remainingLots;
-    private long shownLots;
+    private static final class Copy {
+        private final ModelOrder order;
+        private long remainingLots;
+        private long shownLots;
 
-    private ModelPaper(ModelOrder order) {
-        this.order = order;
-        remainingLots = order.remainingLots;
-        shownLots = order.shownLots;
+        private Copy(ModelOrder order, long remainingLots, long shownLots) {
+            this.order = order;
+            this.remainingLots = remainingLots;
+            this.shownLots = shownLots;
+        }
     }
 
-    /** Takes lots off the portion; when it is used up the next one goes behind all others of the price. */
-    private void showNext(long lots, List<ModelPaper> queue) {
-        remainingLots -= lots;
-        shownLots -= lots;
-        if (shownLots > 0) {
-            queue.addFirst(this);
-        } else if (remainingLots > 0) {
-            shownLots = Math.min(order.displayLots, remainingLots);
-            int at = 0;
-            while (at < queue.size() && queue.get(at).order.priceTicks == order.priceTicks) {
+    private final ModelState state;
+
+    /** Both sides, each in its priority order. */
+    private final List<Copy> queue = new ArrayList<>();
+
+    private final Map<Integer, Long> boughtLots = new HashMap<>();
+    private final Map<ModelQuoteGroup, ModelQuoteGroup> groups = new HashMap<>();
+
+    private ModelPaper(ModelState state) {
+        this.state = state;
+    }
+
+    private ModelPaper add(List<ModelOrder> orders) {
+        orders.forEach(order -> queue.add(new Copy(order, order.remainingLots, order.shownLots)));
+        return this;
+    }
+
+    private Copy first(Side side) {
+        return queue.stream()
+                .filter(copy -> copy.order.side == side)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Takes lots off an order; when its portion is used up the next one goes behind all others of the price. */
+    private void take(Copy copy, long lots) {
+        copy.remainingLots -= lots;
+        copy.shownLots -= lots;
+        if (copy.shownLots <= 0) {
+            int at = queue.indexOf(copy);
+            queue.remove(at);
+            while (at < queue.size()
+                    && queue.get(at).order.side == copy.order.side
+                    && queue.get(at).order.priceTicks == copy.order.priceTicks) {
                 at++;
             }
-            queue.add(at, this);
+            copy.shownLots = Math.min(copy.order.displayLots, copy.remainingLots);
+            if (copy.remainingLots > 0) {
+                queue.add(at, copy);
+            }
         }
+    }
+
+    /** Books a fill; a group that reaches a limit loses its orders. */
+    private void fill(ModelOrder order, long lots) {
+        boughtLots.merge(order.accountId, order.side.sign() * lots, Long::sum);
+        ModelQuoteGroup group = ModelQuotes.groupOf(state, order);
+        if (group != null
+                && groups.computeIfAbsent(group, ModelQuoteGroup::copy)
+                        .isReachedBy(state.nowNs, order, lots, state.instruments)) {
+            queue.removeIf(other -> ModelQuotes.groupOf(state, other.order) == group);
+        }
+    }
+
+    private void cutToPositions() {
+        for (Copy copy : queue) {
+            ModelOrder order = copy.order;
+            if (order.reduceOnly && state.isOpenVenue) {
+                long positionLots =
+                        order.instrument.positionLots(order.accountId) + boughtLots.getOrDefault(order.accountId, 0L);
+                copy.remainingLots = Math.clamp(-order.side.sign() * positionLots, 0, copy.remainingLots);
+                copy.shownLots = Math.min(copy.shownLots, copy.remainingLots);
+            }
+        }
+        queue.removeIf(copy -> copy.remainingLots == 0);
+    }
+
+    /** A fill of a resting order with an incoming one, whose account is the other side of it. */
+    private void fillWith(ModelOrder incoming, ModelOrder resting, long lots) {
+        fill(resting, lots);
+        boughtLots.merge(incoming.accountId, incoming.side.sign() * lots, Long::sum);
+        cutToPositions();
     }
 
     /** What others would trade with an order at once up to a limit, in so many fills at most. */
     static long matchableLots(ModelState state, ModelMargin margin, ModelOrder order, long limitTicks, long most) {
-        List<ModelPaper> queue = new ArrayList<>();
-        for (ModelOrder resting : order.instrument.side(order.side.opposite())) {
-            if (ModelInstrument.reaches(order.side, limitTicks, resting.priceTicks)) {
-                queue.add(new ModelPaper(resting));
-            }
-        }
-        Map<ModelQuoteGroup, ModelQuoteGroup> groups = new HashMap<>();
+        ModelPaper paper = new ModelPaper(state).add(order.instrument.side(order.side.opposite()));
+        paper.queue.removeIf(copy -> !ModelInstrument.reaches(order.side, limitTicks, copy.order.priceTicks));
         Set<ModelQuoteGroup> unsure = new HashSet<>();
         long lots = 0;
         long left = order.remainingLots;
-        for (int step = 0; step < most && left > 0 && !queue.isEmpty(); step++) {
-            ModelPaper first = queue.removeFirst();
-            if (!ModelMatching.isPrevented(order, first.order)) {
+        for (int step = 0; step < most && left > 0 && !paper.queue.isEmpty(); step++) {
+            Copy first = paper.queue.getFirst();
+            if (!ModelSelfTrades.isPrevented(order, first.order)) {
                 ModelQuoteGroup group = ModelQuotes.groupOf(state, first.order);
-                // An order that may only reduce a position is no promise, and still a fill of all that it shows; so is
-                // a second one of a group
-                // whose account may be short of margin after the first.
-                boolean counts = !first.order.reduceOnly && !unsure.contains(group);
+                // A second order of a group whose account may be short of margin after the first is no promise, and
+                // still a fill.
+                boolean counts = (state.isOpenVenue || !first.order.reduceOnly) && !unsure.contains(group);
                 long both = counts ? Math.min(left, first.shownLots) : first.shownLots;
                 lots += counts ? both : 0;
                 left -= counts ? both : 0;
-                first.showNext(both, queue);
+                paper.take(first, both);
+                paper.fillWith(order, first.order, both);
                 if (group != null
                         && group.isCapped(first.order.instrument)
                         && margin.isShortInFull(group.accountId, first.order.instrument.product.spec.currency())) {
                     unsure.add(group);
                 }
-                if (group != null
-                        && groups.computeIfAbsent(group, ModelQuoteGroup::copy)
-                                .isReachedBy(state.nowNs, first.order, both, state.instruments)) {
-                    queue.removeIf(other -> ModelQuotes.groupOf(state, other.order) == group);
-                }
             } else if (order.selfMatch == SelfMatch.DECREMENT) {
-                left -= Math.min(left, first.remainingLots);
-            } else if (order.selfMatch != SelfMatch.CANCEL_RESTING) {
+                long both = Math.min(left, state.isOpenVenue ? first.shownLots : first.remainingLots);
+                left -= both;
+                paper.take(first, both);
+            } else if (order.selfMatch == SelfMatch.CANCEL_RESTING) {
+                paper.queue.removeFirst();
+            } else {
                 break;
             }
         }
         return lots;
+    }
+
+    /** With how many lots each of these orders shares a price: what it would still show if those before it were filled. */
+    static Map<ModelOrder, Long> weights(ModelState state, ModelOrder incoming, List<ModelOrder> sharing) {
+        Map<ModelOrder, Long> weights = new HashMap<>();
+        sharing.forEach(order -> weights.put(order, state.isOpenVenue ? 0 : order.shownLots));
+        ModelPaper paper = new ModelPaper(state).add(sharing);
+        while (state.isOpenVenue && !paper.queue.isEmpty()) {
+            Copy first = paper.queue.removeFirst();
+            weights.put(first.order, first.shownLots);
+            paper.fillWith(incoming, first.order, first.shownLots);
+        }
+        return weights;
+    }
+
+    /**
+     * The lots with which orders count in an auction.
+     *
+     * @param traded by order, what it would trade
+     * @param left by order, what could still trade of it afterwards
+     */
+    record Auction(Map<ModelOrder, Long> traded, Map<ModelOrder, Long> left) {}
+
+    /** Trades a crossed book on paper. */
+    static Auction auction(ModelState state, ModelInstrument instrument) {
+        Auction auction = new Auction(new LinkedHashMap<>(), new LinkedHashMap<>());
+        for (Side side : Side.values()) {
+            ModelPaper paper = new ModelPaper(state).add(instrument.bids).add(instrument.asks);
+            auction.traded.clear();
+            paper.uncross(auction.traded);
+            for (Copy next = paper.first(side); next != null; next = paper.first(side)) {
+                paper.queue.remove(next);
+                auction.left.put(next.order, next.remainingLots);
+                paper.fill(next.order, next.remainingLots);
+                paper.cutToPositions();
+            }
+        }
+        return auction;
+    }
+
+    private void uncross(Map<ModelOrder, Long> traded) {
+        Copy bid = first(Side.BUY);
+        Copy ask = first(Side.SELL);
+        while (bid != null && ask != null && bid.order.priceTicks >= ask.order.priceTicks) {
+            long lots = Math.min(bid.shownLots, ask.shownLots);
+            take(bid, lots);
+            take(ask, lots);
+            if (!ModelSelfTrades.isPrevented(bid.order, ask.order)
+                    && !ModelSelfTrades.isPrevented(ask.order, bid.order)) {
+                for (ModelOrder order : List.of(bid.order, ask.order)) {
+                    traded.merge(order, lots, Long::sum);
+                    fill(order, lots);
+                }
+                cutToPositions();
+            }
+            bid = first(Side.BUY);
+            ask = first(Side.SELL);
+        }
     }
 }

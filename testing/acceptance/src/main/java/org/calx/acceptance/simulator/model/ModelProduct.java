@@ -22,6 +22,7 @@ import org.calx.model.RiskRules;
 final class ModelProduct {
     final ProductSpec spec;
     final ModelMarket market;
+    boolean isHalted;
     final List<ModelInstrument> live = new ArrayList<>();
     final Map<Integer, Fixing> fixings = new TreeMap<>();
     final Map<Integer, FeeTier> feeTiers = new TreeMap<>();

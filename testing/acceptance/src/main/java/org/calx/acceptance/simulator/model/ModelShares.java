@@ -3,6 +3,7 @@ package org.calx.acceptance.simulator.model;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
 import org.calx.model.MatchingAlgorithm;
 import org.calx.model.MatchingRules;
@@ -12,12 +13,16 @@ import org.calx.model.SelfMatch;
 final class ModelShares {
     private static final int MOST = 256;
 
+    private final ModelState state;
     private final ModelOrder incoming;
     private final List<ModelOrder> opposite;
     private final boolean isByTime;
     private final SequencedMap<ModelOrder, Long> shares = new LinkedHashMap<>();
 
-    ModelShares(ModelOrder incoming, List<ModelOrder> opposite) {
+    private Map<ModelOrder, Long> weights;
+
+    ModelShares(ModelState state, ModelOrder incoming, List<ModelOrder> opposite) {
+        this.state = state;
         this.incoming = incoming;
         this.opposite = opposite;
         isByTime = incoming.instrument.product.matching.algorithm() == MatchingAlgorithm.PRICE_TIME
@@ -54,7 +59,8 @@ final class ModelShares {
             sharing.add(order);
             shares.put(order, 0L);
         }
-        long shownLots = sharing.stream().mapToLong(order -> order.shownLots).sum();
+        weights = ModelPaper.weights(state, incoming, sharing);
+        long shownLots = sharing.stream().mapToLong(weights::get).sum();
         long left = incoming.remainingLots;
         if (left < shownLots) {
             MatchingRules rules = incoming.instrument.product.matching;
@@ -65,7 +71,7 @@ final class ModelShares {
             long shared = left;
             long open = shownLots - shares.get(first);
             for (ModelOrder order : sharing) {
-                long part = shared * (order.shownLots - shares.get(order)) / open;
+                long part = shared * (weights.get(order) - shares.get(order)) / open;
                 left -= part < rules.minimumLots() ? 0 : give(order, part);
             }
         }
@@ -76,7 +82,7 @@ final class ModelShares {
     }
 
     private long give(ModelOrder order, long most) {
-        long lots = Math.min(most, order.shownLots - shares.get(order));
+        long lots = Math.min(most, weights.get(order) - shares.get(order));
         shares.merge(order, lots, Long::sum);
         return lots;
     }

@@ -54,7 +54,7 @@ final class ModelSpreadTrades {
         for (ModelOrder other : three) {
             boolean isOwn = other != incoming && other.accountId == incoming.accountId;
             if (isOwn && incoming.selfMatch != SelfMatch.TRADE) {
-                matching.prevent(incoming, other);
+                matching.selfTrades().prevent(incoming, other, commonLots(three, incoming));
                 return;
             }
         }
@@ -66,13 +66,14 @@ final class ModelSpreadTrades {
     void uncross(ModelInstrument spread, Side spreadSide) {
         List<ModelOrder> three = three(spread, spreadSide, null);
         for (ModelOrder leg : three.subList(1, 3)) {
-            if (ModelMatching.isPrevented(three.getFirst(), leg) || ModelMatching.isPrevented(leg, three.getFirst())) {
-                matching.giveUpBoth(three.getFirst(), leg);
+            if (ModelSelfTrades.isPrevented(three.getFirst(), leg)
+                    || ModelSelfTrades.isPrevented(leg, three.getFirst())) {
+                matching.selfTrades().giveUpBoth(three.getFirst(), leg, commonLots(three, null));
                 return;
             }
         }
         long lots = trade(spread, three, null, 0);
-        matching.protection().protect(null, three, lots, false);
+        matching.protection().protect(null, three, lots, state.isOpenVenue);
     }
 
     /** The order in the spread, in its first and in its second leg. */
@@ -88,10 +89,7 @@ final class ModelSpreadTrades {
 
     /** As many lots as all have, those that rested at their own prices. @return how many */
     private long trade(ModelInstrument spread, List<ModelOrder> three, ModelOrder incoming, long incomingTicks) {
-        long lots = three.stream()
-                .mapToLong(order -> order == incoming ? order.remainingLots : order.shownLots)
-                .min()
-                .orElseThrow();
+        long lots = commonLots(three, incoming);
         ModelOrder ofSpread = three.get(0);
         ModelOrder ofFirst = three.get(1);
         ModelOrder ofSecond = three.get(2);
@@ -108,6 +106,9 @@ final class ModelSpreadTrades {
         }
         note(spread.first, firstTicks);
         note(spread.second, secondTicks);
+        if (state.isOpenVenue) {
+            stops.noteTrade(spread, firstTicks - secondTicks);
+        }
         state.say(new ExchangeEvent.SpreadOrderFilled(
                 ofSpread.accountId,
                 ofSpread.orderId,
@@ -124,6 +125,13 @@ final class ModelSpreadTrades {
             matching.cutAll(order.accountId, spread);
         }
         return lots;
+    }
+
+    private static long commonLots(List<ModelOrder> three, ModelOrder incoming) {
+        return three.stream()
+                .mapToLong(order -> order == incoming ? order.remainingLots : order.shownLots)
+                .min()
+                .orElseThrow();
     }
 
     private void note(ModelInstrument leg, long priceTicks) {

@@ -8,7 +8,6 @@ import java.util.Map;
 import org.calx.api.client.OrderRequest;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.model.Fixing;
-import org.calx.model.MarketPhase;
 import org.calx.model.OrderType;
 import org.calx.model.ProductParameters;
 import org.calx.model.ShortText;
@@ -171,14 +170,18 @@ final class ModelStops {
     void noteOpening(int marketId) {
         for (ModelInstrument instrument : state.instruments.values()) {
             if (instrument.product.market.spec.marketId() == marketId) {
-                if (instrument.marked) {
-                    noteMark(instrument);
-                }
-                if (latest(instrument) != null) {
-                    noteMicros(
-                            instrument, TriggerPrice.INDEX, latest(instrument).priceMicros());
-                }
+                noteResumption(instrument);
             }
+        }
+    }
+
+    /** The same of one instrument. */
+    void noteResumption(ModelInstrument instrument) {
+        if (instrument.marked) {
+            noteMark(instrument);
+        }
+        if (latest(instrument) != null) {
+            noteMicros(instrument, TriggerPrice.INDEX, latest(instrument).priceMicros());
         }
     }
 
@@ -214,10 +217,7 @@ final class ModelStops {
             Map.Entry<Kind, Range> next = reached.entrySet().iterator().next();
             Kind kind = next.getKey();
             Range range = next.getValue();
-            MarketPhase phase = kind.instrument.product.market.phase;
-            boolean trades = (phase == MarketPhase.OPEN || phase == MarketPhase.CLOSING)
-                    && !kind.instrument.isHalted()
-                    && !ModelVolatility.isCalled(kind.instrument);
+            boolean trades = kind.instrument.isTrading();
             ModelOrder order = trades ? first(kind, range.lowest, range.highest) : null;
             order = order == null && trades ? exit(kind, range.lowest, range.highest) : order;
             if (order != null) {

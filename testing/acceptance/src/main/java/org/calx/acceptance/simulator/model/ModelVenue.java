@@ -18,7 +18,9 @@ public final class ModelVenue {
     private final ModelChecks checks = new ModelChecks(state, margin, brackets);
     private final ModelStops stops = new ModelStops(state);
     private final ModelAuctions auctions = new ModelAuctions(state);
-    private final ModelVolatility volatility = new ModelVolatility(state);
+    private final ModelFunding funding = new ModelFunding(state);
+    private final ModelHalts halts = new ModelHalts(state, stops, funding);
+    private final ModelVolatility volatility = new ModelVolatility(state, halts);
     private final ModelMatching matching = new ModelMatching(state, margin, stops, brackets, volatility);
     private final ModelTrading trading = new ModelTrading(
             state, checks, new ModelRefusals(state, checks, margin), stops, auctions, matching, brackets);
@@ -37,8 +39,8 @@ public final class ModelVenue {
     private final ModelProposals proposals = new ModelProposals(state);
     private final ModelKeeping keeping = new ModelKeeping(state);
     private final ModelClock clock = new ModelClock(keeping);
-    private final ModelLimits limits = new ModelLimits(state);
-    private final ModelFunding funding = new ModelFunding(state);
+    private final ModelLimits limits = new ModelLimits(state, halts);
+
     private final ModelOperator operator = new ModelOperator(state, margin, limits, funding);
     private final ModelHouse house = new ModelHouse(state, margin, matching, operator, portfolios);
     private final ModelDefaults defaults = new ModelDefaults(state, margin, portfolios, house);
@@ -99,12 +101,18 @@ public final class ModelVenue {
                     + portfolios.step()
                     + margin.collateral().step()
                     + trading.goOn();
-            limits.look();
-            volatility.look();
+            lookAtPrices();
             accountsCounted = Math.clamp((long) toldSteps - steps, 0, state.accounts.size());
             state.say(steps + accountsCounted == 0 ? null : new ExchangeEvent.TimerFired(steps + accountsCounted));
         }
         return state.said;
+    }
+
+    /** Halts and calls begin where prices have gone too far. */
+    private void lookAtPrices() {
+        limits.look();
+        volatility.look();
+        auctions.look();
     }
 
     /** How many accounts the last step of the timer has revalued. */
@@ -166,8 +174,7 @@ public final class ModelVenue {
                 : carryOut(request, sender.senderId, epoch, newOrderIds);
         if (!answer.repeated()) {
             trading.endCommand();
-            limits.look();
-            volatility.look();
+            lookAtPrices();
         }
         return answer;
     }
@@ -316,6 +323,7 @@ public final class ModelVenue {
                 }
                 yield reason;
             }
+            case Request.SetHalt r -> halts.set(r, auctions, matching);
             case Request.Settle r -> day.settle(r.instrumentId(), r.businessDay());
             case Request.PayFunding r -> day.fund(r.instrumentId(), r.businessDay());
             case Request.Expire r -> day.expire(r.instrumentId(), r.businessDay());

@@ -20,11 +20,13 @@ final class ModelVolatility {
     }
 
     private final ModelState state;
+    private final ModelHalts halts;
 
     /** Legs that trades with orders in spreads have taken too far in the command at hand. */
     private final List<ModelInstrument> passed = new ArrayList<>();
 
-    ModelVolatility(ModelState state) {
+    ModelVolatility(ModelState state, ModelHalts halts) {
+        this.halts = halts;
         this.state = state;
     }
 
@@ -98,6 +100,7 @@ final class ModelVolatility {
     }
 
     void begin(ModelInstrument instrument) {
+        halts.willChange(instrument);
         instrument.call.extended = false;
         lay(instrument);
     }
@@ -113,6 +116,7 @@ final class ModelVolatility {
     }
 
     private void end(ModelInstrument instrument) {
+        halts.willChange(instrument);
         instrument.call.untilNs = 0;
         instrument.call.extended = false;
         state.say(row(instrument));
@@ -124,7 +128,7 @@ final class ModelVolatility {
 
     private static boolean isTrading(ModelInstrument instrument) {
         MarketPhase phase = instrument.product.market.phase;
-        return phase == MarketPhase.OPEN || phase == MarketPhase.CLOSING;
+        return (phase == MarketPhase.OPEN || phase == MarketPhase.CLOSING) && !instrument.isHaltedByOperator();
     }
 
     /** The time at which the next call ends. */
@@ -141,16 +145,16 @@ final class ModelVolatility {
         int done = 0;
         for (ModelInstrument instrument : state.instruments.values()) {
             if (mayEnd(instrument) && instrument.call.untilNs <= state.nowNs) {
-                boolean isFar = isGuarded(instrument)
-                        && ModelAuctions.isCrossed(instrument)
-                        && isBeyond(instrument, ModelAuctions.priceTicks(instrument), 2);
+                Long priceTicks = ModelAuctionPrice.of(state, instrument);
+                boolean isFar = isGuarded(instrument) && priceTicks != null && isBeyond(instrument, priceTicks, 2);
                 if (isFar && !instrument.call.extended) {
                     instrument.call.extended = true;
                     lay(instrument);
                 } else {
                     end(instrument);
-                    instrument.call.isUntraded |= !ModelAuctions.isCrossed(instrument);
+                    instrument.call.isUntraded |= priceTicks == null;
                     auctions.begin(instrument);
+                    halts.hasEnded(instrument);
                 }
                 done++;
             }
