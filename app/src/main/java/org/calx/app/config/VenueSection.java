@@ -1,21 +1,27 @@
 package org.calx.app.config;
 
+import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.calx.maker.deribit.DeribitVenue;
 import org.calx.maker.fix.FixDoor;
+import org.calx.maker.port.OrderPolicy;
 import org.calx.maker.port.PortDoor;
+import org.calx.maker.port.RateLimit;
 
 /** Reads {@code venue} of a market maker's file: a venue elsewhere, by its type. */
 final class VenueSection {
-    private static final Set<String> DERIBIT_KEYS = Set.of("url", "key", "secret");
+    private static final Set<String> DERIBIT_KEYS = Set.of("url", "key", "secret", "cancel", "rate-limit");
     private static final Set<String> FIX_KEYS = Set.of(
             "version",
             "address",
@@ -29,13 +35,19 @@ final class VenueSection {
             "heartbeat",
             "positions",
             "folder",
-            "reset");
+            "reset",
+            "cancel",
+            "rate-limit",
+            "ticks",
+            "position-types");
     private static final String EMERGENCY = "emergency";
 
     /** Who logs on, and what his session remembers, is not taken over from the maker. */
     private static final Set<String> NEVER_SHARED = Set.of("key", "secret", "sender", "user", "password", "folder");
 
     private static final Duration USUAL_HEARTBEAT = Duration.ofSeconds(10);
+
+    private static final int MAX_RATE = 1_000_000;
 
     private final ConfigFile config;
     private final String place;
@@ -94,7 +106,7 @@ final class VenueSection {
         if (!url.matches("wss?://[A-Za-z0-9.:\\[\\]-]+(/[A-Za-z0-9./_-]*)?")) {
             throw wrong("url", "must be a WebSocket's address, such as wss://HOST/ws/api/v2");
         }
-        return new DeribitVenue.Access(URI.create(url), text("key"), text("secret"));
+        return new DeribitVenue.Access(URI.create(url), text("key"), text("secret"), policy());
     }
 
     private PortDoor fix() {
@@ -123,7 +135,54 @@ final class VenueSection {
                 (int) config.duration(key("heartbeat"), Duration.ofSeconds(1), Duration.ofMinutes(5), USUAL_HEARTBEAT)
                         .toSeconds(),
                 config.yes(key("positions"), true),
-                sequence(who));
+                sequence(who),
+                policy(),
+                new FixDoor.Dialect(ticks(), positionTypes()));
+    }
+
+    private OrderPolicy policy() {
+        String cancel = config.text(key("cancel"), "own");
+        if (!Set.of("own", "all").contains(cancel)) {
+            throw wrong(
+                    "cancel", "must be own (the maker's orders) or all (every order of the account), not " + cancel);
+        }
+        return new OrderPolicy("all".equals(cancel), rateLimit());
+    }
+
+    private Optional<RateLimit> rateLimit() {
+        String limit = key("rate-limit");
+        if (!config.has(limit)) {
+            return Optional.empty();
+        }
+        config.refuseUnknown(limit, Set.of("per-second", "burst"));
+        int perSecond = config.whole(limit + ".per-second", 1, MAX_RATE);
+        return Optional.of(new RateLimit(perSecond, config.whole(limit + ".burst", 1, MAX_RATE, perSecond)));
+    }
+
+    private Map<String, BigDecimal> ticks() {
+        Map<String, BigDecimal> ticks = new HashMap<>();
+        if (config.has(key("ticks"))) {
+            for (String product : config.names(key("ticks"))) {
+                String at = key("ticks") + ".\"" + product + "\"";
+                String tick = config.text(at);
+                if (!tick.matches("[0-9]{1,9}(\\.[0-9]{1,6})?") || new BigDecimal(tick).signum() == 0) {
+                    throw config.wrong(
+                            at, "must be a price above 0 with at most six decimals, such as 0.01, not " + tick);
+                }
+                ticks.put(product, new BigDecimal(tick));
+            }
+        }
+        return ticks;
+    }
+
+    private List<String> positionTypes() {
+        List<String> types = config.has(key("position-types")) ? config.texts(key("position-types")) : List.of();
+        if (!types.stream().allMatch(type -> type.matches("[A-Z0-9]{2,4}"))
+                || Set.copyOf(types).size() < types.size()) {
+            throw wrong(
+                    "position-types", "must be different values of PosType (703), such as [SOD, TOT], not " + types);
+        }
+        return types;
     }
 
     private FixDoor.Version version() {

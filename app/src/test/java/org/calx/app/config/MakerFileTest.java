@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,8 @@ import org.calx.maker.Rule;
 import org.calx.maker.Tactics;
 import org.calx.maker.deribit.DeribitVenue;
 import org.calx.maker.fix.FixDoor;
+import org.calx.maker.port.OrderPolicy;
+import org.calx.maker.port.RateLimit;
 import org.calx.maker.port.WireRecorder;
 import org.calx.model.MakerDuty;
 import org.calx.model.QuoteGroupLimits;
@@ -166,6 +169,35 @@ class MakerFileTest {
         assertThatExceptionOfType(UserError.class)
                 .isThrownBy(() -> MakerFile.read(path))
                 .withMessageContaining("venue.reset must be never, logon, or a time of the day in UTC");
+    }
+
+    private static final String FIX = "ops = \"127.0.0.1:9300\"\nrecordings = seen\nproducts = [H100]\n"
+            + "venue { type = fix, version = 4.4, address = \"127.0.0.1:9876\", sender = ME, target = IT }\n";
+
+    @Test
+    void aVenuesPolicyAndDialectAreRead() throws IOException {
+        String text = FIX
+                + "venue { cancel = all, rate-limit.per-second = 50, ticks { H100 = 0.005, \"H100.EU\" = 1 }, position-types = [SOD, TOT] }";
+        FixDoor door = (FixDoor) MakerFile.read(Files.writeString(folder.resolve("fix.conf"), text))
+                .elsewhere()
+                .orElseThrow();
+        assertThat(door.policy()).isEqualTo(new OrderPolicy(true, Optional.of(new RateLimit(50, 50))));
+        assertThat(door.dialect())
+                .isEqualTo(new FixDoor.Dialect(
+                        Map.of("H100", new BigDecimal("0.005"), "H100.EU", BigDecimal.ONE), List.of("SOD", "TOT")));
+    }
+
+    @Test
+    void aWrongPolicyOrDialectNamesItsKey() {
+        Map.of(
+                        "venue.cancel = some", "venue.cancel must be own",
+                        "venue.rate-limit.burst = 5", "venue.rate-limit.per-second is missing",
+                        "venue.ticks.H100 = 0", "must be a price above 0",
+                        "venue.position-types = [SOD, SOD]", "venue.position-types must be different values",
+                        "futures.on = true, venue.duties.H100 { lots = 1 }", "venue.duties applies to options only")
+                .forEach((wrong, message) -> assertThatExceptionOfType(UserError.class)
+                        .isThrownBy(() -> MakerFile.read(Files.writeString(folder.resolve("fix.conf"), FIX + wrong)))
+                        .withMessageContaining(message));
     }
 
     @Test

@@ -48,10 +48,7 @@ public final class ListedMonths {
 
     private Month month(long nowMs, ListedInstrument future, Collection<? extends ListedInstrument> listed) {
         List<? extends ListedInstrument> on = listed.stream()
-                .filter(each -> each.isOption()
-                        && each.expiryMs() == future.expiryMs()
-                        && each.product().equals(future.product())
-                        && each.tickMicros() == future.tickMicros())
+                .filter(each -> each.isOption() && isOn(each, future))
                 .sorted(Comparator.comparing(ListedInstrument::id))
                 .toList();
         return new Month(
@@ -72,8 +69,8 @@ public final class ListedMonths {
     }
 
     private Option option(ListedInstrument option) {
-        Quote bid = orders.quoted(option.id(), Side.BUY);
-        Quote ask = orders.quoted(option.id(), Side.SELL);
+        Quote bid = quote(option, Side.BUY);
+        Quote ask = quote(option, Side.SELL);
         return new Option(
                 option.id(),
                 option.isCall(),
@@ -84,6 +81,41 @@ public final class ListedMonths {
                 option.holding(),
                 bid,
                 ask);
+    }
+
+    /** An option that is halted, or has no market data, gets no new quote; one that rests can still be cancelled. */
+    private Quote quote(ListedInstrument option, Side side) {
+        Quote own = orders.quoted(option.id(), side);
+        return option.isOpen() || own.isWorking() ? own : new Quote(0, 0, 0, true);
+    }
+
+    /** Reports each product of which nothing is listed, and options that cannot be quoted because they have no future. */
+    public void check(Collection<? extends ListedInstrument> listed, Notices notices) {
+        for (String product : products) {
+            List<? extends ListedInstrument> own = listed.stream()
+                    .filter(each -> each.product().equals(product))
+                    .toList();
+            List<? extends ListedInstrument> futures =
+                    own.stream().filter(each -> !each.isOption()).toList();
+            List<String> orphans = own.stream()
+                    .filter(each -> each.isOption() && futures.stream().noneMatch(future -> isOn(each, future)))
+                    .map(ListedInstrument::symbol)
+                    .toList();
+            String problem =
+                    own.isEmpty() ? product + ": the venue lists no future or option that the maker can trade" : "";
+            notices.state(
+                    "listed " + product,
+                    orphans.isEmpty()
+                            ? problem
+                            : product + ": " + orphans.size() + " options, such as " + orphans.getFirst()
+                                    + ", are not quoted: no future has their expiry and tick");
+        }
+    }
+
+    private static boolean isOn(ListedInstrument option, ListedInstrument future) {
+        return option.expiryMs() == future.expiryMs()
+                && option.product().equals(future.product())
+                && option.tickMicros() == future.tickMicros();
     }
 
     /** None where all that stands at the best is an own order. */

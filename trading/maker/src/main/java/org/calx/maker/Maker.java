@@ -10,6 +10,9 @@ import org.calx.model.Side;
  * quotes of its options, and it looks at once when their protection freezes them or lets them go, or when somebody asks for prices that it owes. It begins by cancelling what an earlier life has left in the market. One thread at a time.
  */
 public final class Maker {
+    /** Marks take a moment to arrive after the start. */
+    private static final long EXPLAIN_IDLE_AFTER_NS = 10_000_000_000L;
+
     private final Venue venue;
     private final Pace pace;
     private final Strategy strategy;
@@ -23,6 +26,8 @@ public final class Maker {
     private Consumer<Desk> viewer;
     private List<Month> months = List.of();
     private long[] seenTicks = {};
+    private boolean hasExplainedIdle;
+    private long activeNs;
     private long nextNs;
     private long nextTickNs;
 
@@ -80,6 +85,7 @@ public final class Maker {
         if (!hasBegun) {
             hasBegun = venue.begin(nowNs);
             nextNs = nowNs;
+            activeNs = nowNs;
         }
         if (!hasBegun) {
             return 0;
@@ -115,8 +121,11 @@ public final class Maker {
             seenTicks[2 * i + 1] = months.get(i).askTicks();
         }
         if (months.isEmpty()) {
+            explainIdle(nowNs);
             return 0;
         }
+        activeNs = nowNs;
+        hasExplainedIdle = false;
         if (!hasLooked) {
             hasLooked = true;
             log.addProtection(venue.protection().limits());
@@ -150,6 +159,17 @@ public final class Maker {
             viewer = null;
         }
         return 1;
+    }
+
+    private void explainIdle(long nowNs) {
+        if (!hasExplainedIdle && nowNs - activeNs >= EXPLAIN_IDLE_AFTER_NS) {
+            hasExplainedIdle = true;
+            String missing = settings.tactics().futures().isOn()
+                    ? "a mark"
+                    : "a mark and options; futures.on = true quotes futures alone";
+            told.accept(new Decision.Notice(
+                    "nothing to quote: no future of " + String.join(", ", settings.products()) + " has " + missing));
+        }
     }
 
     private boolean hasMoved() {

@@ -4,12 +4,9 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.ToDoubleFunction;
-import org.projectnessie.cel.checker.Decls;
-import org.projectnessie.cel.tools.Script;
-import org.projectnessie.cel.tools.ScriptException;
-import org.projectnessie.cel.tools.ScriptHost;
 
 /** A Greek by the user's formula for one lot, in the Common Expression Language. What cannot be computed is NaN, which breaks its limit. */
 public final class OwnGreek implements Sensitivity {
@@ -20,7 +17,7 @@ public final class OwnGreek implements Sensitivity {
     private static final double LEAST_YEARS = 1 / Greek.DAYS_A_YEAR / 24;
 
     private final String text;
-    private final Script formula;
+    private final Formula formula;
 
     /** @throws WrongParameter if the name is taken or the formula is wrong; the message has the place in it */
     OwnGreek(String name, String text) {
@@ -31,23 +28,17 @@ public final class OwnGreek implements Sensitivity {
                         .anyMatch(kind -> kind.word().equals(name))) {
             throw new WrongParameter(key, "must have a name in small letters that no limit has");
         }
-        Map<String, Object> ones = new TreeMap<>();
-        TERMS.forEach(term -> ones.put(term, 1.0));
-        Arrays.stream(Greek.values()).forEach(greek -> ones.put(greek.word(), 1.0));
+        Set<String> names = new TreeSet<>(TERMS);
+        Arrays.stream(Greek.values()).forEach(greek -> names.add(greek.word()));
         if (text.isBlank()) {
             throw new WrongParameter(key, "must have a formula");
         }
-        ScriptHost.ScriptBuilder builder = ScriptHost.newBuilder().build().buildScript(text);
-        ones.keySet().forEach(term -> builder.withDeclarations(Decls.newVar(term, Decls.Double)));
-        Object tried;
         try {
-            formula = builder.build();
-            tried = formula.execute(Object.class, ones);
-        } catch (ScriptException | RuntimeException e) {
-            throw new WrongParameter(
-                    key, "is wrong: " + e.getMessage() + "\nknown are " + String.join(", ", ones.keySet()));
+            formula = new Formula(text, names);
+        } catch (IllegalArgumentException e) {
+            throw new WrongParameter(key, "is wrong: " + e.getMessage() + "\nknown are " + String.join(", ", names));
         }
-        if (!(tried instanceof Double)) {
+        if (!formula.isNumber()) {
             throw new WrongParameter(key, "must give a number with decimals");
         }
     }
@@ -91,7 +82,7 @@ public final class OwnGreek implements Sensitivity {
             double leftYears,
             double sign,
             ToDoubleFunction<Greek> greeks) {
-        Map<String, Object> terms = new HashMap<>();
+        Map<String, Double> terms = new HashMap<>();
         terms.put("forward", month.forward());
         terms.put("strike", strike);
         terms.put("log_moneyness", StrictMath.log(strike / month.forward()));
@@ -103,10 +94,6 @@ public final class OwnGreek implements Sensitivity {
         for (Greek greek : Greek.values()) {
             terms.put(greek.word(), greeks.applyAsDouble(greek));
         }
-        try {
-            return formula.execute(Object.class, terms) instanceof Double value ? value : Double.NaN;
-        } catch (ScriptException _) {
-            return Double.NaN;
-        }
+        return formula.evaluate(terms).orElse(null) instanceof Double value ? value : Double.NaN;
     }
 }

@@ -54,7 +54,7 @@ final class FixAccount {
             report.setString(727, Integer.toString(held.length));
             report.setString(55, listings.get(i).symbol());
             Group position = new Group(702, 703, new int[] {703, 704, 705, 0});
-            position.setString(703, "TQ");
+            position.setString(703, "FIN");
             position.setString(held[i] < 0 ? 705 : 704, Long.toString(Math.abs(held[i])));
             report.addGroup(position);
             reports.add(report);

@@ -250,7 +250,8 @@ final class FixExchange implements AutoCloseable {
                 }
                 answered = id;
                 switch (message.getHeader().getString(35)) {
-                    case "x" -> send(FixMarketData.list(message.getString(320), listings));
+                    case "x" -> send(FixMarketData.list(message.getString(320), listings, id));
+                    case "e" -> send(FixMarketData.status(message.getString(55)));
                     case "V" -> subscribe(message);
                     case "AN" -> account.positions(message.getString(710)).forEach(FixExchange.this::send);
                     case "AD" -> account.trades(message.getString(568)).forEach(FixExchange.this::send);

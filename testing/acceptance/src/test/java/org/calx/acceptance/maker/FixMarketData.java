@@ -3,15 +3,21 @@ package org.calx.acceptance.maker;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import org.calx.acceptance.maker.SmallBook.Order;
+import org.calx.maker.fix.FixDoor.Dialect;
 import org.calx.model.Side;
 import quickfix.FieldNotFound;
 import quickfix.Group;
 import quickfix.Message;
+import quickfix.SessionID;
 
 /** What {@link FixExchange} lists, and how it tells of it. */
 final class FixMarketData {
     private static final BigDecimal TICK = new BigDecimal("0.01");
+    /** What a maker has to be told about this venue. */
+    static final Dialect DIALECT = new Dialect(Map.of("H100", TICK), List.of());
+
     private static final int[] ENTRY = {269, 270, 271, 0};
 
     /** @param strike null for the future */
@@ -40,7 +46,16 @@ final class FixMarketData {
         return order.getDecimal(44).divide(TICK).longValueExact();
     }
 
-    static Message list(String requestId, List<Listing> listings) {
+    /** The instrument is ready to trade. */
+    static Message status(String symbol) {
+        Message status = message("f");
+        status.setString(55, symbol);
+        status.setString(326, "17");
+        return status;
+    }
+
+    /** FIX 4.4 has no field for the tick. */
+    static Message list(String requestId, List<Listing> listings, SessionID session) {
         Message list = message("y");
         list.setString(320, requestId);
         list.setString(322, "1");
@@ -58,7 +73,9 @@ final class FixMarketData {
                 row.setString(202, listing.strike());
             }
             row.setString(231, "730");
-            row.setString(969, "0.01000");
+            if (session.isFIXT()) {
+                row.setString(969, "0.01000");
+            }
             list.addGroup(row);
         }
         return list;

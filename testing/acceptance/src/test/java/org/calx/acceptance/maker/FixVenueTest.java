@@ -21,6 +21,7 @@ import org.calx.maker.Venue;
 import org.calx.maker.VenueRefusal;
 import org.calx.maker.fix.FixDoor;
 import org.calx.maker.fix.FixDoor.Version;
+import org.calx.maker.port.OrderPolicy;
 import org.calx.model.Quote;
 import org.calx.model.Side;
 import org.junit.jupiter.api.Nested;
@@ -61,7 +62,9 @@ class FixVenueTest {
                 new FixDoor.Key("MAKER", exchange.name(), "maker", password, "7"),
                 10,
                 version == Version.FIX50SP2,
-                new FixDoor.Sequence(folder, false, Optional.empty()));
+                new FixDoor.Sequence(folder, false, Optional.empty()),
+                OrderPolicy.DEFAULT,
+                FixMarketData.DIALECT);
     }
 
     @Test

@@ -136,7 +136,8 @@ class MakerPanicTest {
     private static String fix(FixExchange exchange, Version version, String more) {
         return "venue { type = fix, version = \"%s\", address = \"127.0.0.1:%d\", tls = false, sender = MAKER,"
                         .formatted(version.word(), exchange.port())
-                + " target = %s, password = \"a secret\", account = 7, %s }\n".formatted(exchange.name(), more);
+                + " ticks.H100 = 0.01, target = %s, password = \"a secret\", account = 7, %s }\n"
+                        .formatted(exchange.name(), more);
     }
 
     private Path file(String venue) throws IOException {

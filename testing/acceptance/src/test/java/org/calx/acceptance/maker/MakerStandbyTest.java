@@ -40,6 +40,7 @@ class MakerStandbyTest {
                     ops = "127.0.0.1:0", recordings = seen, products = [H100], standby = true, lock = turn
                     limits.position { most = 12, action = stop }, hedge-band-lots = 100
                     venue { type = fix, version = "4.4", address = "127.0.0.1:%d", tls = false, positions = false
+                      ticks.H100 = 0.01
                       sender = MAKER, target = %s, password = "%s" }
                     """.formatted(
                             exchange.port(), exchange.name(), FixExchange.PASSWORD));

@@ -15,6 +15,7 @@ import org.calx.api.client.OrderRequest;
 import org.calx.maker.deribit.DeribitVenue;
 import org.calx.maker.fix.FixDoor;
 import org.calx.maker.fix.FixDoor.Version;
+import org.calx.maker.port.OrderPolicy;
 import org.calx.maker.port.PortDoor;
 import org.calx.model.Side;
 import org.calx.testkit.gateway.GatewayVenue;
@@ -53,7 +54,9 @@ final class PortCounter implements AutoCloseable {
                     new FixDoor.Key("MAKER", target, "maker", FixExchange.PASSWORD, "7"),
                     10,
                     true,
-                    new FixDoor.Sequence(folder, false, Optional.empty()));
+                    new FixDoor.Sequence(folder, false, Optional.empty()),
+                    OrderPolicy.DEFAULT,
+                    FixMarketData.DIALECT);
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.calx.maker.EmergencyLine;
+import org.calx.maker.Notices;
 import org.calx.maker.VenueRefusal;
 import org.calx.maker.port.Tap;
 import org.calx.model.Side;
@@ -32,7 +33,7 @@ final class DeribitLine implements EmergencyLine {
     DeribitLine(DeribitVenue.Access access, List<String> products) {
         this.access = access;
         listings = new Listings(products);
-        socket = new RpcSocket(access, Tap.NONE, new Opening());
+        socket = new RpcSocket(access, Tap.NONE, new Notices(), new Opening());
     }
 
     @Override

@@ -5,14 +5,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import org.calx.maker.Decision;
 import org.calx.maker.EmergencyLine;
 import org.calx.maker.Limit;
 import org.calx.maker.ListedInstrument;
+import org.calx.maker.Notices;
 import org.calx.maker.Picture;
 import org.calx.maker.ProtectionMirror;
 import org.calx.maker.VenueRefusal;
+import org.calx.maker.port.OrderPolicy;
 import org.calx.maker.port.Port;
 import org.calx.maker.port.PortDoor;
 import org.calx.maker.port.QuoteRequest;
@@ -25,12 +27,11 @@ import tools.jackson.databind.JsonNode;
  * asks for all orders, positions, money and missed trades before it is {@link #isReady ready} again.
  */
 public final class DeribitVenue implements Port {
+    private static final int TRADES_PER_PAGE = 1_000;
     private static final int HEARTBEAT_SECONDS = 10;
     private static final long ASK_AFTER_NS = 500_000_000;
     private static final long LOST_AFTER_NS = 10_000_000_000L;
     private static final long LIST_EVERY_NS = 60_000_000_000L;
-    /** A whole chain has thousands, which would be too long a message. */
-    private static final int CHANNELS_AT_ONCE = 400;
 
     /**
      * Where the venue is, and the key to it.
@@ -38,8 +39,14 @@ public final class DeribitVenue implements Port {
      * @param url of its WebSocket, {@code ws} or {@code wss}
      * @param clientId the key's public part
      * @param secret never printed
+     * @param policy what it cancels, and how fast it sends
      */
-    public record Access(URI url, String clientId, String secret) implements PortDoor {
+    public record Access(URI url, String clientId, String secret, OrderPolicy policy) implements PortDoor {
+        /** With the default policy. */
+        public Access(URI url, String clientId, String secret) {
+            this(url, clientId, secret, OrderPolicy.DEFAULT);
+        }
+
         @Override
         public Port open(List<String> products, Tap tap) {
             return new DeribitVenue(this, products, tap);
@@ -75,6 +82,11 @@ public final class DeribitVenue implements Port {
     private final RpcSocket socket;
     private final OwnOrders orders;
     private final Market market;
+    private final Channels channels;
+    private final OrderPolicy policy;
+    private final Rates rates;
+    private final Notices notices = new Notices();
+    private final boolean isLegacy;
     private boolean isSynchronised;
     private boolean wasLetIn;
     private CompletableFuture<?> cleared = CompletableFuture.completedFuture(null);
@@ -82,6 +94,9 @@ public final class DeribitVenue implements Port {
     private VenueRefusal refusal;
     private long nowNs;
     private long listedNs;
+    private CompletableFuture<?> listed = CompletableFuture.completedFuture(null);
+    private long signedInNs;
+    private long renewAfterNs;
 
     /** One that has sent nothing. @param products base currencies of those whose options are looked at */
     public DeribitVenue(Access access, List<String> products) {
@@ -91,9 +106,13 @@ public final class DeribitVenue implements Port {
     private DeribitVenue(Access access, List<String> products, Tap tap) {
         this.access = access;
         long startMs = tap.keep("start", System.currentTimeMillis());
-        socket = new RpcSocket(access, tap, new Messages());
-        orders = new OwnOrders(socket, "maker-" + Long.toString(startMs, 36) + "-", this::listed);
-        market = new Market(products, orders, startMs);
+        isLegacy = tap.isLegacy();
+        policy = access.policy().under(tap);
+        rates = new Rates(policy.rate());
+        socket = new RpcSocket(access, tap, notices, new Messages());
+        channels = new Channels(socket, isLegacy);
+        orders = new OwnOrders(socket, new Labels(products, startMs, isLegacy), this::listed, rates, notices, tap);
+        market = new Market(products, orders, startMs, notices);
     }
 
     private Listed listed(int instrumentId) {
@@ -106,74 +125,135 @@ public final class DeribitVenue implements Port {
         nowNs = newNowNs;
         orders.setTime(nowNs);
         market.protection.setTime(nowNs);
+        notices.setTime(nowNs);
+        channels.setTime(nowNs);
         int work = socket.poll(nowNs);
         if (refusal != null) {
             throw refusal;
         }
-        if (socket.isOpen()) {
-            if (nowNs - socket.heardNs() >= LOST_AFTER_NS) {
-                socket.lose(nowNs);
-            } else if (isSynchronised && nowNs - listedNs >= LIST_EVERY_NS) {
-                list();
-            }
+        if (socket.isOpen() && nowNs - socket.heardNs() >= LOST_AFTER_NS) {
+            socket.lose(nowNs, "it was silent for 10 s");
+        }
+        channels.next();
+        if (isSynchronised) {
+            refresh();
         }
         return work;
     }
 
-    private void signIn() {
-        socket.call("public/auth", access.credentials())
-                .thenCompose(_ -> socket.call("public/set_heartbeat", Map.of("interval", HEARTBEAT_SECONDS)))
-                .thenCompose(_ -> socket.call("private/enable_cancel_on_disconnect", Map.of("scope", "connection")))
-                .thenCompose(_ -> list())
-                .thenCompose(_ -> synchronise())
-                .whenComplete((_, error) -> {
-                    isSynchronised = error == null;
-                    wasLetIn |= isSynchronised;
-                    if (error != null && socket.isOpen()) {
-                        refuse(error);
-                    }
-                });
-    }
-
-    /** Who was let in once tries again: the venue may be starting. */
-    private void refuse(Throwable error) {
-        if (wasLetIn) {
-            socket.lose(nowNs);
-        } else {
-            refusal = new VenueRefusal(access + ": " + cause(error).getMessage(), error);
+    /** Deribit's tokens expire and its rate limits change by the hour; at the gateway neither does. */
+    private void refresh() {
+        boolean isDeribit = !market.isCalx() && !isLegacy;
+        if (listed.isDone() && nowNs - listedNs >= LIST_EVERY_NS) {
+            listed = list().thenCompose(_ -> isDeribit ? askForSummary() : CompletableFuture.completedFuture(null));
+            listed.whenComplete((_, error) -> {
+                if (error != null && socket.isOpen()) {
+                    notices.add(
+                            "listing",
+                            "the listing could not be refreshed; retrying in a minute: "
+                                    + RpcException.of(error).getMessage());
+                }
+            });
+        }
+        if (isDeribit && renewAfterNs > 0 && nowNs - signedInNs >= renewAfterNs) {
+            authenticate().whenComplete((_, error) -> giveUp(error));
         }
     }
 
-    private static Throwable cause(Throwable error) {
-        return error instanceof CompletionException ? error.getCause() : error;
+    private void signIn() {
+        // Taken now, because a live trade that arrives during the sign-in must not hide the missed ones.
+        long knownMs = market.knownMs();
+        authenticate()
+                .thenCompose(_ -> socket.call("public/set_heartbeat", Map.of("interval", HEARTBEAT_SECONDS)))
+                .thenCompose(_ -> enableCancelOnDisconnect())
+                .thenCompose(_ -> list())
+                .thenCompose(_ -> synchronise(knownMs))
+                .whenComplete((_, error) -> {
+                    isSynchronised = error == null;
+                    if (isSynchronised && wasLetIn) {
+                        notices.add("reconnected", "reconnected to the venue");
+                    }
+                    wasLetIn |= isSynchronised;
+                    giveUp(error);
+                });
+    }
+
+    private CompletableFuture<?> authenticate() {
+        signedInNs = nowNs;
+        return socket.call("public/auth", access.credentials())
+                .thenAccept(token -> renewAfterNs =
+                        TimeUnit.SECONDS.toNanos(token.path("expires_in").asLong(0)) / 2);
+    }
+
+    /** A key that may not change the setting will do if the account has it on already. */
+    private CompletableFuture<JsonNode> enableCancelOnDisconnect() {
+        return socket.call("private/enable_cancel_on_disconnect", Map.of("scope", "connection"))
+                .exceptionallyCompose(error -> {
+                    RpcException rejection = RpcException.of(error);
+                    if (rejection.isLost() || rejection.isOverRate() || isLegacy) {
+                        throw rejection;
+                    }
+                    return socket.call("private/get_cancel_on_disconnect", Map.of("scope", "account"))
+                            .handle((setting, _) -> {
+                                if (setting == null || !setting.path("enabled").asBoolean(false)) {
+                                    throw new IllegalStateException(
+                                            rejection.getMessage()
+                                                    + "; give the key the scope account:read_write, or enable cancel-on-disconnect for the account");
+                                }
+                                return setting;
+                            });
+                });
+    }
+
+    /** Ends the connection after a failed sign-in. Only the first one is fatal, unless its cause is the rate limit: the venue may be starting. */
+    private void giveUp(Throwable error) {
+        if (error == null || !socket.isOpen()) {
+            return;
+        }
+        RpcException cause = RpcException.of(error);
+        if (wasLetIn || cause.isOverRate()) {
+            socket.lose(nowNs, cause.getMessage());
+        } else {
+            refusal = new VenueRefusal(access + ": " + cause.getMessage(), error);
+        }
     }
 
     /** Asks what is listed, and listens to what is new. */
     private CompletableFuture<?> list() {
         listedNs = nowNs;
         return socket.call("public/get_instruments", Map.of("currency", "any"))
-                .thenCompose(rows -> subscribe(market.list(rows)));
-    }
-
-    private CompletableFuture<?> subscribe(List<String> channels) {
-        int some = Math.min(channels.size(), CHANNELS_AT_ONCE);
-        return some == 0
-                ? CompletableFuture.completedFuture(null)
-                : socket.call("private/subscribe", Map.of("channels", channels.subList(0, some)))
-                        .thenCompose(_ -> subscribe(channels.subList(some, channels.size())));
+                .thenAccept(market::list)
+                .thenCompose(_ -> channels.update(market.channels(isLegacy)))
+                .thenRun(() -> market.checkSubscriptions(channels));
     }
 
     /** Asks for everything that is ours. The channels are subscribed by now, so that nothing is missed in between. */
-    private CompletableFuture<?> synchronise() {
-        Map<String, String> money = Map.of("currency", market.currency());
+    private CompletableFuture<Void> synchronise(long knownMs) {
         return socket.call("private/get_open_orders", Map.of())
                 .thenAccept(market::setOrders)
                 .thenCompose(_ -> socket.call("private/get_positions", Map.of("currency", "any")))
                 .thenAccept(market::setPositions)
-                .thenCompose(_ -> socket.call("private/get_account_summary", money))
-                .thenAccept(market::setMoney)
-                .thenCompose(_ -> socket.call("private/get_user_trades_by_currency", market.missedTrades()))
-                .thenAccept(market::addMissedTrades);
+                .thenCompose(_ -> askForSummary())
+                .thenCompose(_ -> askForTrades(market.missedSinceMs(isLegacy ? market.knownMs() : knownMs)));
+    }
+
+    private CompletableFuture<Void> askForSummary() {
+        return socket.call("private/get_account_summary", Map.of("currency", market.currency()))
+                .thenAccept(summary -> {
+                    market.setMoney(summary);
+                    rates.update(summary, market.currency(), market.isCalx());
+                });
+    }
+
+    /** A page begins with the millisecond in which the one before ended; trades that come twice count once. */
+    private CompletableFuture<Void> askForTrades(long fromMs) {
+        Map<String, Object> request = Map.of(
+                "currency", market.currency(), "start_timestamp", fromMs, "count", TRADES_PER_PAGE, "sorting", "asc");
+        return socket.call("private/get_user_trades_by_currency", request).thenCompose(page -> {
+            long lastMs = market.addMissedTrades(page.path("trades"));
+            boolean hasMore = page.path("has_more").asBoolean(false) && lastMs > fromMs && !isLegacy;
+            return hasMore ? askForTrades(lastMs) : CompletableFuture.completedFuture(null);
+        });
     }
 
     @Override
@@ -186,7 +266,7 @@ public final class DeribitVenue implements Port {
 
     @Override
     public void keepAlive(long newNowNs) {
-        if (isSynchronised && cleared.isCompletedExceptionally()) {
+        if (isSynchronised && cleared.isCompletedExceptionally() && rates.massCancels.tryAcquire(newNowNs)) {
             cleared = cancelAll();
         }
         if (isSynchronised && newNowNs - socket.heardNs() >= ASK_AFTER_NS && asked.isDone()) {
@@ -256,7 +336,12 @@ public final class DeribitVenue implements Port {
 
     @Override
     public CompletableFuture<?> cancelAll() {
-        return socket.call("private/cancel_all", Map.of());
+        return orders.cancelAll(policy.cancelsAll());
+    }
+
+    @Override
+    public List<String> notices() {
+        return notices.drain();
     }
 
     @Override
@@ -267,13 +352,13 @@ public final class DeribitVenue implements Port {
     private final class Messages implements RpcSocket.Reader {
         @Override
         public void onOpen() {
-            market.forgetChannels();
             signIn();
         }
 
         @Override
         public void onLost() {
             isSynchronised = false;
+            channels.reset();
         }
 
         @Override

@@ -26,6 +26,7 @@ final class Listed implements ListedInstrument {
     private final boolean isCall;
     private final long strikeMicros;
     private final RecentIds seenTrades = new RecentIds();
+    boolean isListed = true;
     private boolean isOpen;
     private long markMicros;
     private final long[] bestTicks = {Month.NO_PRICE, Month.NO_PRICE};
@@ -73,6 +74,11 @@ final class Listed implements ListedInstrument {
         markMicros = micros(ticker.path("mark_price"));
         tell(Side.BUY, ticker.path("best_bid_price"), ticker.path("best_bid_amount"), RoundingMode.FLOOR);
         tell(Side.SELL, ticker.path("best_ask_price"), ticker.path("best_ask_amount"), RoundingMode.CEILING);
+    }
+
+    /** Stops new quotes until the next ticker. */
+    void close() {
+        isOpen = false;
     }
 
     /** Deribit tells a price of 0 for a side without orders. */

@@ -1,5 +1,6 @@
 package org.calx.maker.deribit;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -20,28 +21,47 @@ final class Listings {
         this.products = products;
     }
 
-    /** Takes in {@code public/get_instruments}. */
-    void add(JsonNode rows) {
-        isCalx = rows.valueStream().anyMatch(Grid::isInLots);
+    /** Takes in {@code public/get_instruments}. @return why instruments of the products are left out, a line for each cause */
+    List<String> add(JsonNode rows) {
+        isCalx |= rows.valueStream().anyMatch(Grid::isInLots);
+        byName.values().forEach(listed -> listed.isListed = false);
+        List<String> problems = new ArrayList<>();
         for (String product : products) {
-            List<JsonNode> own =
+            List<JsonNode> all =
                     rows.valueStream().filter(row -> isOf(product, row)).toList();
-            for (JsonNode row : own) {
-                Grid grid = grids.computeIfAbsent(product, _ -> Grid.of(own));
-                if (of(row) == null && grid.fits(row)) {
-                    Listed listed = new Listed(row, grid);
-                    byName.put(listed.name, listed);
-                    byId.put(listed.id, listed);
-                }
+            List<JsonNode> linear = all.stream().filter(Listings::isLinear).toList();
+            linear.forEach(row -> add(row, grids.computeIfAbsent(product, _ -> Grid.of(linear))));
+            long misfits = linear.stream().filter(row -> of(row) == null).count();
+            if (all.size() > linear.size()) {
+                problems.add(product + ": " + (all.size() - linear.size())
+                        + " inverse (coin-settled) contracts are left out; only linear ones are supported");
             }
+            if (misfits > 0) {
+                problems.add(product + ": " + misfits
+                        + " new contracts are left out, because their tick or lot differs; a restart takes them in");
+            }
+        }
+        return problems;
+    }
+
+    private void add(JsonNode row, Grid grid) {
+        if (of(row) != null) {
+            of(row).isListed = true;
+        } else if (grid.fits(row)) {
+            Listed listed = new Listed(row, grid);
+            byName.put(listed.name, listed);
+            byId.put(listed.id, listed);
         }
     }
 
     private static boolean isOf(String product, JsonNode row) {
         return Set.of("future", "option").contains(row.path("kind").asString(""))
-                && "linear".equals(row.path("instrument_type").asString("linear"))
                 && product.equals(row.path("base_currency").asString(""))
                 && Grid.number(row.path("tick_size")).signum() > 0;
+    }
+
+    private static boolean isLinear(JsonNode row) {
+        return "linear".equals(row.path("instrument_type").asString("linear"));
     }
 
     /** Whether the venue is a gateway of this exchange, which has channels of its own. */

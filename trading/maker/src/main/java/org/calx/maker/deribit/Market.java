@@ -2,13 +2,12 @@ package org.calx.maker.deribit;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.calx.maker.ListedMonths;
+import org.calx.maker.Notices;
 import org.calx.maker.Picture;
 import org.calx.maker.ProtectionMirror;
 import org.calx.maker.ReplyTimes;
@@ -28,15 +27,13 @@ final class Market {
     private static final String CALX_REQUESTS = "calx.quote_requests.any";
     private static final String REQUESTS = "rfq.";
 
-    private static final int MOST_TRADES = 1_000;
-
     final ProtectionMirror protection = new ProtectionMirror();
     final QuoteRequests requests = new QuoteRequests();
 
     private final Listings listings;
     private final OwnOrders orders;
     private final ListedMonths months;
-    private final Set<String> channels = new HashSet<>();
+    private final Notices notices;
     private final long startMs;
     private String currency = "USD";
     private long timeMs;
@@ -48,31 +45,70 @@ final class Market {
     private long feesMicros;
 
     /** @param startMs trades before are of earlier lives */
-    Market(List<String> products, OwnOrders orders, long startMs) {
+    Market(List<String> products, OwnOrders orders, long startMs, Notices notices) {
+        this.notices = notices;
         this.orders = orders;
         this.startMs = startMs;
         listings = new Listings(products);
         months = new ListedMonths(products, orders);
     }
 
-    /** Takes in {@code public/get_instruments}. @return channels that nobody listens to yet */
-    List<String> list(JsonNode rows) {
-        listings.add(rows);
-        List<String> wanted = new ArrayList<>();
-        for (Listed listed : listings.all()) {
-            currency = listed.currency;
-            wanted.add(TICKER + listed.name + ".100ms");
-        }
-        String small = currency.toLowerCase(Locale.ROOT);
-        wanted.addAll(List.of(CHANGES, MONEY + small));
-        wanted.addAll(listings.isCalx() ? List.of(CLOCK, CALX_REQUESTS) : List.of(REQUESTS + small));
-        wanted.removeIf(channel -> !channels.add(channel));
-        return wanted;
+    /** Takes in {@code public/get_instruments}. */
+    void list(JsonNode rows) {
+        notices.state("left out", String.join("; ", listings.add(rows)));
+        listings.all().forEach(listed -> currency = listed.currency);
+        months.check(live(), notices);
     }
 
-    /** A new connection has no channels. */
-    void forgetChannels() {
-        channels.clear();
+    private List<Listed> live() {
+        return listings.all().stream().filter(listed -> listed.isListed).toList();
+    }
+
+    /** The channels to subscribe to, the most important first: the account's, then futures, then options by expiry. */
+    List<String> channels(boolean isLegacy) {
+        List<String> channels = new ArrayList<>(accountChannels());
+        channels.addAll(
+                isCalx() ? List.of(CLOCK, CALX_REQUESTS) : List.of(REQUESTS + currency.toLowerCase(Locale.ROOT)));
+        if (isLegacy) {
+            channels.addAll(0, listings.all().stream().map(Market::ticker).toList());
+        } else {
+            live().stream()
+                    .sorted(Comparator.comparing(Listed::isOption).thenComparingLong(Listed::expiryMs))
+                    .forEach(listed -> channels.add(ticker(listed)));
+        }
+        return channels;
+    }
+
+    private List<String> accountChannels() {
+        return List.of(CHANGES, MONEY + currency.toLowerCase(Locale.ROOT));
+    }
+
+    private static String ticker(Listed listed) {
+        return TICKER + listed.name + ".100ms";
+    }
+
+    /** Stops quoting what has no market data. @throws IllegalStateException if the account's own channels are missing */
+    void checkSubscriptions(Channels channels) {
+        listings.all().stream().filter(listed -> !channels.has(ticker(listed))).forEach(Listed::close);
+        List<Listed> blind =
+                live().stream().filter(listed -> !channels.has(ticker(listed))).toList();
+        notices.state(
+                "tickers",
+                blind.isEmpty()
+                        ? ""
+                        : blind.size() + " instruments, such as " + blind.getLast().name
+                                + ", are not quoted: the venue did not subscribe their tickers; it may limit the channels of a connection");
+        for (String channel : accountChannels()) {
+            if (!channels.has(channel)) {
+                throw new IllegalStateException("the venue did not subscribe " + channel
+                        + "; the key needs the scopes account:read and trade:read");
+            }
+        }
+    }
+
+    /** Whether the venue is a gateway of this exchange. */
+    boolean isCalx() {
+        return listings.isCalx();
     }
 
     /** Currency of the account's money. */
@@ -152,17 +188,33 @@ final class Market {
     void setMoney(JsonNode summary) {
         fundsMicros = Listed.micros(summary.path("margin_balance"));
         marginMicros = Listed.micros(summary.path("initial_margin"));
-        equityMicros = fundsMicros + Listed.micros(summary.path("options_value"));
+        // margin_balance includes collateral in other currencies, whose moves are no trading P&L.
+        // Deribit's equity includes options_value, the gateway's does not.
+        long optionsMicros = Listed.micros(summary.path("options_value"));
+        equityMicros = summary.path("equity").isNumber()
+                ? Listed.micros(summary.path("equity")) + (isCalx() ? optionsMicros : 0)
+                : fundsMicros + optionsMicros;
     }
 
-    /** Asks for trades since the last connection; the first one asks for those from now on. */
-    Map<String, Object> missedTrades() {
-        knownMs = knownMs == 0 ? Math.max(timeMs, startMs) : knownMs;
-        return Map.of("currency", currency, "start_timestamp", knownMs, "count", MOST_TRADES, "sorting", "asc");
+    /** The time up to which own trades are known, 0 before the first connection. */
+    long knownMs() {
+        return knownMs;
     }
 
-    void addMissedTrades(JsonNode answer) {
-        answer.path("trades").forEach(this::addTrade);
+    /** Returns from when to ask for missed trades: from an earlier {@link #knownMs}, or on the first connection from now. */
+    long missedSinceMs(long earlierKnownMs) {
+        long sinceMs = earlierKnownMs == 0 ? Math.max(timeMs, startMs) : earlierKnownMs;
+        knownMs = Math.max(knownMs, sinceMs);
+        return sinceMs;
+    }
+
+    /** Returns the time of the last of them, 0 for none. */
+    long addMissedTrades(JsonNode trades) {
+        trades.forEach(this::addTrade);
+        return trades.valueStream()
+                .mapToLong(trade -> trade.path("timestamp").asLong(0))
+                .max()
+                .orElse(0);
     }
 
     private void addTrade(JsonNode trade) {

@@ -7,12 +7,15 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.IntFunction;
+import org.calx.maker.Notices;
 import org.calx.maker.Picture;
 import org.calx.maker.RecentIds;
 import org.calx.maker.ReplyTimes;
 import org.calx.maker.SingleOrders;
+import org.calx.maker.port.RejectBackoff;
+import org.calx.maker.port.Tap;
+import org.calx.maker.port.Throttle;
 import org.calx.model.Side;
 import tools.jackson.databind.JsonNode;
 
@@ -27,6 +30,13 @@ final class OwnOrders implements SingleOrders {
     /** An order that rests. @param lots what is left of it, a part of a lot as a whole one @param filled the amount that it has traded */
     record Standing(String orderId, long priceTicks, long lots, BigDecimal filled) {}
 
+    private enum Kind {
+        ORDER,
+        EDIT,
+        CANCEL,
+        HEDGE
+    }
+
     private record Place(int instrumentId, Side side) {}
 
     private final Map<Place, Standing> standing = new HashMap<>();
@@ -38,16 +48,25 @@ final class OwnOrders implements SingleOrders {
     private final RecentIds ended = new RecentIds();
 
     private final RpcSocket socket;
-    private final String prefix;
+    private final Labels labels;
     private final IntFunction<Listed> instruments;
-    private long lastLabel;
+    private final Rates rates;
+    private final Notices notices;
+    private final RejectBackoff<Place> backoff;
+    private final boolean isLegacy;
+    private CompletableFuture<?> pulled = CompletableFuture.completedFuture(null);
+    private boolean hasBegun;
     private long nowNs;
 
-    /** @param prefix of the labels of this run @param instruments by their ids */
-    OwnOrders(RpcSocket socket, String prefix, IntFunction<Listed> instruments) {
+    /** @param instruments by their ids */
+    OwnOrders(RpcSocket socket, Labels labels, IntFunction<Listed> instruments, Rates rates, Notices notices, Tap tap) {
         this.instruments = instruments;
         this.socket = socket;
-        this.prefix = prefix;
+        this.labels = labels;
+        this.rates = rates;
+        this.notices = notices;
+        backoff = new RejectBackoff<>(tap);
+        isLegacy = tap.isLegacy();
     }
 
     void setTime(long newNowNs) {
@@ -80,36 +99,87 @@ final class OwnOrders implements SingleOrders {
         if (isBusy(instrument.id, side) || lots == 0 && order == null) {
             return;
         }
-        if (order == null) {
-            await(place, instrument, enter(instrument, side, priceTicks, lots, "good_til_day"));
-        } else if (lots == 0) {
-            await(place, instrument, socket.call("private/cancel", Map.of("order_id", order.orderId())));
-        } else {
-            await(
-                    place,
-                    instrument,
-                    socket.call(
-                            "private/edit",
-                            Map.of(
-                                    "order_id",
-                                    order.orderId(),
-                                    "amount",
-                                    order.filled().add(instrument.grid.amount(lots)),
-                                    "price",
-                                    instrument.grid.price(priceTicks),
-                                    "post_only",
-                                    true,
-                                    // Else Deribit moves the price of what would trade.
-                                    "reject_post_only",
-                                    true)));
+        if (lots == 0) {
+            cancel(place, instrument, order);
+        } else if (order == null && mayQuote(place)) {
+            await(place, instrument, Kind.ORDER, enter(instrument, side, priceTicks, lots, "good_til_day"));
+        } else if (order != null && mayQuote(place)) {
+            await(place, instrument, Kind.EDIT, edit(instrument, order, priceTicks, lots));
         }
+    }
+
+    /** A quote that has to wait is dropped, not queued: the strategy asks again with a fresh price. */
+    private boolean mayQuote(Place place) {
+        if (!pulled.isDone() || backoff.isDelayed(place, nowNs)) {
+            return false;
+        }
+        boolean isAllowed = rates.trading.tryAcquire(nowNs);
+        if (!isAllowed) {
+            notices.state(
+                    "rate",
+                    "quotes are updated late to stay below the rate limit of "
+                            + rates.trading.limit().perSecond() + " orders a second");
+        }
+        return isAllowed;
+    }
+
+    private CompletableFuture<JsonNode> edit(Listed instrument, Standing order, long priceTicks, long lots) {
+        return socket.call(
+                "private/edit",
+                Map.of(
+                        "order_id",
+                        order.orderId(),
+                        "amount",
+                        order.filled().add(instrument.grid.amount(lots)),
+                        "price",
+                        instrument.grid.price(priceTicks),
+                        "post_only",
+                        true,
+                        // Else Deribit moves the price of what would trade.
+                        "reject_post_only",
+                        true));
+    }
+
+    /** A cancel does not wait for the rate limit: one request then pulls all quotes. */
+    private void cancel(Place place, Listed instrument, Standing order) {
+        if (!pulled.isDone()) {
+            return;
+        }
+        if (rates.trading.tryAcquireUrgent(nowNs)) {
+            await(place, instrument, Kind.CANCEL, socket.call("private/cancel", Map.of("order_id", order.orderId())));
+        } else {
+            pull();
+        }
+    }
+
+    private void pull() {
+        if (pulled.isDone() && rates.massCancels.tryAcquireUrgent(nowNs)) {
+            notices.add("pull", "all quotes are cancelled, because the rate limit leaves no room for single cancels");
+            pulled = cancelAll(false);
+        }
+    }
+
+    /** Cancels the orders of this maker, those of earlier runs too. @param isWholeAccount whether all other orders are cancelled as well */
+    CompletableFuture<?> cancelAll(boolean isWholeAccount) {
+        hasBegun = true;
+        Map<Place, Standing> before = isLegacy ? Map.of() : Map.copyOf(standing);
+        CompletableFuture<JsonNode> answer = isWholeAccount
+                ? socket.call("private/cancel_all", Map.of())
+                : socket.call("private/cancel_by_label", Map.of("label", labels.next()));
+        return answer.whenComplete((_, error) -> {
+            if (error == null) {
+                before.forEach((place, order) -> end(place, order.orderId()));
+            } else if (!RpcException.of(error).isLost()) {
+                report("mass cancel", RpcException.of(error), rates.massCancels);
+            }
+        });
     }
 
     /** Takes what there is up to a limit; nothing rests. */
     void take(Listed instrument, Side side, long limitTicks, long lots) {
-        if (!isBusy(instrument.id, side)) {
+        if (!isBusy(instrument.id, side) && rates.trading.tryAcquireUrgent(nowNs)) {
             Place place = new Place(instrument.id, side);
-            await(place, instrument, enter(instrument, side, limitTicks, lots, "immediate_or_cancel"));
+            await(place, instrument, Kind.HEDGE, enter(instrument, side, limitTicks, lots, "immediate_or_cancel"));
         }
     }
 
@@ -134,10 +204,10 @@ final class OwnOrders implements SingleOrders {
                         "reject_post_only",
                         rests,
                         "label",
-                        prefix + ++lastLabel));
+                        labels.next()));
     }
 
-    private void await(Place place, Listed instrument, CompletableFuture<JsonNode> answer) {
+    private void await(Place place, Listed instrument, Kind kind, CompletableFuture<JsonNode> answer) {
         waiting.add(place);
         replies.sent(place);
         answer.whenComplete((result, error) -> {
@@ -145,23 +215,42 @@ final class OwnOrders implements SingleOrders {
             replies.answered(place);
             if (error == null) {
                 tell(instrument, result.has("order") ? result.get("order") : result);
-            } else if (isLost(error)) {
+                if (kind != Kind.CANCEL) {
+                    backoff.onAccepted(place);
+                }
+            } else if (RpcException.of(error).isLost()) {
                 inDoubt.add(place);
             } else {
-                refusedNs.put(place, nowNs);
+                onRejected(place, instrument, kind, RpcException.of(error));
             }
         });
     }
 
-    private static boolean isLost(Throwable error) {
-        Throwable cause = error instanceof CompletionException ? error.getCause() : error;
-        return cause instanceof RpcException rpc && rpc.isLost();
+    private void onRejected(Place place, Listed instrument, Kind kind, RpcException error) {
+        report(instrument.name + " " + place.side(), error, rates.trading);
+        refusedNs.put(place, nowNs);
+        backoff.onRejected(place, nowNs);
+        Standing order = isLegacy || kind == Kind.HEDGE ? null : standing.get(place);
+        if (order != null && error.isOrderGone()) {
+            end(place, order.orderId());
+        } else if (order != null && kind == Kind.EDIT) {
+            // It still rests at a price that the strategy has given up.
+            cancel(place, instrument, order);
+        }
+    }
+
+    private void report(String subject, RpcException error, Throttle throttle) {
+        notices.add("rejected " + error.code(), subject + " rejected: " + error.getMessage());
+        if (error.isOverRate()) {
+            throttle.penalize(nowNs);
+        }
     }
 
     /** Takes in an order as the venue has it. Those of others are none of ours. */
     void tell(Listed instrument, JsonNode order) {
         String id = order.path("order_id").asString("");
-        if (!order.path("label").asString("").startsWith(prefix) || ended.contains(id)) {
+        // Before it has begun, orders with its label are those of the process that it stands by for.
+        if (!hasBegun || !labels.isOwn(order.path("label").asString("")) || ended.contains(id)) {
             return;
         }
         Side side = "buy".equals(order.path("direction").asString()) ? Side.BUY : Side.SELL;
@@ -169,18 +258,22 @@ final class OwnOrders implements SingleOrders {
         Standing known = standing.get(place);
         boolean isKnown = known != null && known.orderId().equals(id);
         if (!"open".equals(order.path("order_state").asString())) {
-            ended.add(id);
-            if (isKnown) {
-                standing.remove(place);
-            }
+            end(place, id);
         } else if (known == null || isKnown) {
             BigDecimal filled = Grid.number(order.path("filled_amount"));
             long left = instrument.grid.lots(Grid.number(order.path("amount")).subtract(filled), RoundingMode.UP);
             long ticks = instrument.grid.ticks(Grid.number(order.path("price")), RoundingMode.HALF_EVEN);
             standing.put(place, new Standing(id, ticks, left, filled));
-        } else {
+        } else if (rates.trading.tryAcquireUrgent(nowNs)) {
             socket.call("private/cancel", Map.of("order_id", id));
+        } else {
+            pull();
         }
+    }
+
+    private void end(Place place, String orderId) {
+        ended.add(orderId);
+        standing.computeIfPresent(place, (_, known) -> known.orderId().equals(orderId) ? null : known);
     }
 
     /** Forgets what rests: the venue is about to tell all of it. */

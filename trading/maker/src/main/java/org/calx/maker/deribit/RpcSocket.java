@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.calx.maker.Notices;
 import org.calx.maker.port.Link;
 import org.calx.maker.port.Protocol;
+import org.calx.maker.port.Reconnect;
 import org.calx.maker.port.Tap;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamWriteFeature;
@@ -22,7 +24,6 @@ import tools.jackson.databind.json.JsonMapper;
  * ends with an {@link RpcException}. Answers and notices are given out by {@link #poll} alone, on its thread and in the order in which they came.
  */
 final class RpcSocket implements AutoCloseable {
-    private static final long RETRY_NS = 250_000_000;
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .enable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN)
@@ -48,14 +49,15 @@ final class RpcSocket implements AutoCloseable {
     private final Protocol protocol;
     private final Tap tap;
     private final Reader reader;
+    private final Reconnect reconnect;
     private HttpClient http;
     private Link link;
     private boolean isOpen;
-    private long nextNs;
     private long heardNs;
     private long lastId;
 
-    RpcSocket(DeribitVenue.Access access, Tap tap, Reader reader) {
+    RpcSocket(DeribitVenue.Access access, Tap tap, Notices notices, Reader reader) {
+        reconnect = new Reconnect(tap, notices);
         url = access.url();
         protocol = new RpcProtocol(access.secret());
         this.tap = tap;
@@ -64,7 +66,7 @@ final class RpcSocket implements AutoCloseable {
 
     /** Gives out what has come, and connects if there is no connection. @return messages */
     int poll(long nowNs) {
-        if (link == null && nowNs - nextNs >= 0) {
+        if (link == null && reconnect.tryAttempt(nowNs)) {
             link = tap.connect(protocol, this::connect);
         }
         int messages = 0;
@@ -95,18 +97,18 @@ final class RpcSocket implements AutoCloseable {
                 isOpen = true;
                 reader.onOpen();
             }
-            case LOST -> lose(nowNs);
+            case LOST -> lose(nowNs, told.text());
         }
     }
 
     /** Gives the connection up. */
-    void lose(long nowNs) {
+    void lose(long nowNs, String why) {
         if (link != null) {
             link.abort();
         }
         link = null;
         isOpen = false;
-        nextNs = nowNs + RETRY_NS;
+        reconnect.onLost(nowNs, why);
         List<Waiting> lost = new ArrayList<>(waiting.values());
         waiting.clear();
         lost.forEach(each -> each.answer().completeExceptionally(RpcException.lost(each.method())));
@@ -131,8 +133,7 @@ final class RpcSocket implements AutoCloseable {
         if (message.has("result")) {
             request.answer().complete(message.get("result"));
         } else {
-            String why = message.path("error").toString();
-            request.answer().completeExceptionally(RpcException.refused(request.method(), why));
+            request.answer().completeExceptionally(RpcException.refused(request.method(), message.path("error")));
         }
     }
 

@@ -1,24 +1,30 @@
 package org.calx.maker.fix;
 
 import java.math.BigDecimal;
-import java.util.HashMap;
-import java.util.Map;
 import org.calx.maker.Picture.Month;
 import org.calx.model.Side;
 
 /** The best prices of an instrument and its last ones, from full and incremental refreshes. */
 final class Book {
-    private static final String DELETE = "2";
+    /** OpenCloseSettlFlag of an entry from the previous business day. */
+    private static final String PREVIOUS_DAY = "4";
 
-    private record Level(long ticks, long lots) {}
+    /**
+     * A trade, settlement or mid price.
+     *
+     * @param micros 0 for none
+     * @param refresh number of the refresh that brought it, 0 if the venue calls it old
+     * @param date MDEntryDate, empty if not sent
+     */
+    record Price(long micros, long refresh, String date, boolean isSettlement) {
+        private static final Price NONE = new Price(0, -1, "", false);
+    }
 
-    /** By MDEntryID, or by its place where it has none; a venue that tells neither tells the best alone. */
-    private final Map<String, Level> bids = new HashMap<>();
-
-    private final Map<String, Level> asks = new HashMap<>();
-    private long settlementMicros;
-    private long middleMicros;
-    private long tradeMicros;
+    private final Levels bids = new Levels(Side.BUY);
+    private final Levels asks = new Levels(Side.SELL);
+    private Price settlement = Price.NONE;
+    private Price middle = Price.NONE;
+    private Price trade = Price.NONE;
 
     /** Begins a full refresh. */
     void clear() {
@@ -26,15 +32,32 @@ final class Book {
         asks.clear();
     }
 
-    /** Takes in an entry. @throws MisfitException if its price is between two ticks */
-    void tell(Fields entry, BigDecimal tick) {
-        boolean isDeleted = entry.is(Tag.MD_UPDATE_ACTION, DELETE);
-        switch (entry.text(Tag.MD_ENTRY_TYPE)) {
-            case "0" -> set(bids, entry, tick, isDeleted);
-            case "1" -> set(asks, entry, tick, isDeleted);
-            case "2" -> tradeMicros = isDeleted ? tradeMicros : entry.micros(Tag.MD_ENTRY_PX);
-            case "6" -> settlementMicros = isDeleted ? 0 : entry.micros(Tag.MD_ENTRY_PX);
-            case "H" -> middleMicros = isDeleted ? 0 : entry.micros(Tag.MD_ENTRY_PX);
+    /** Whether an entry addresses a bid or offer of this book by its MDEntryID. */
+    boolean has(Fields entry) {
+        return bids.has(entry) || asks.has(entry);
+    }
+
+    /** Takes in an entry. @param refresh number of its message, from 1 @throws MisfitException if its price is between two ticks */
+    void tell(Fields entry, BigDecimal tick, long refresh) {
+        String type = entry.text(Tag.MD_ENTRY_TYPE);
+        // MDEntryType is required only for a New.
+        if (type.isEmpty() && has(entry)) {
+            type = bids.has(entry) ? "0" : "1";
+        }
+        boolean isSnapshot = !entry.has(Tag.MD_UPDATE_ACTION);
+        boolean isDeleted = entry.is(Tag.MD_UPDATE_ACTION, Levels.DELETE);
+        switch (type) {
+            case "0", "1" -> {
+                Levels levels = "0".equals(type) ? bids : asks;
+                if (isSnapshot) {
+                    levels.add(entry, tick);
+                } else {
+                    levels.update(entry, tick);
+                }
+            }
+            case "2" -> trade = isDeleted ? trade : price(entry, refresh, isSnapshot ? trade : Price.NONE);
+            case "6" -> settlement = isDeleted ? Price.NONE : price(entry, refresh, settlement);
+            case "H" -> middle = isDeleted ? Price.NONE : price(entry, refresh, middle);
             case "J" -> clear();
             default -> {
                 // Not asked for.
@@ -42,46 +65,41 @@ final class Book {
         }
     }
 
-    private static void set(Map<String, Level> levels, Fields entry, BigDecimal tick, boolean isDeleted) {
-        String key = entry.has(Tag.MD_ENTRY_ID) ? entry.text(Tag.MD_ENTRY_ID) : entry.text(Tag.MD_ENTRY_POSITION_NO);
-        Level known = levels.get(key);
-        if (isDeleted && key.isEmpty() && known != null && entry.has(Tag.MD_ENTRY_PX)) {
-            // A better price may have taken the place before the old one was deleted.
-            levels.remove(key, new Level(entry.ticks(Tag.MD_ENTRY_PX, tick), known.lots()));
-            return;
-        }
-        // If the new one does not fit, there is none.
-        levels.remove(key);
-        if (!isDeleted) {
-            levels.put(key, new Level(entry.ticks(Tag.MD_ENTRY_PX, tick), entry.whole(Tag.MD_ENTRY_SIZE, 0)));
-        }
+    /** A price that is only repeated is no newer for it. */
+    private static Price price(Fields entry, long refresh, Price known) {
+        long micros = entry.micros(Tag.MD_ENTRY_PX);
+        long age = entry.is(Tag.OPEN_CLOSE_SETTL_FLAG, PREVIOUS_DAY) ? 0 : refresh;
+        return micros == known.micros()
+                ? known
+                : new Price(micros, age, entry.text(Tag.MD_ENTRY_DATE), entry.is(Tag.MD_ENTRY_TYPE, "6"));
     }
 
     /** {@link Month#NO_PRICE} for none. */
     long bestTicks(Side side) {
-        long best = Month.NO_PRICE;
-        for (Level level : (side == Side.BUY ? bids : asks).values()) {
-            if (best == Month.NO_PRICE || side.sign() * (level.ticks() - best) > 0) {
-                best = level.ticks();
-            }
-        }
-        return best;
+        return (side == Side.BUY ? bids : asks).bestTicks();
     }
 
     long bestLots(Side side) {
-        long best = bestTicks(side);
-        return (side == Side.BUY ? bids : asks)
-                .values().stream()
-                        .filter(level -> level.ticks() == best)
-                        .mapToLong(Level::lots)
-                        .sum();
+        return (side == Side.BUY ? bids : asks).bestLots();
     }
 
-    /** The settlement price as the venue sees it now, or its middle, or the last trade; 0 for none. */
-    long markMicros() {
-        if (settlementMicros != 0) {
-            return settlementMicros;
+    /** 0 for none. */
+    long settlementMicros() {
+        return settlement.micros();
+    }
+
+    /**
+     * The venue's mid price, else the later of the last trade and the settlement price, which most venues fix once a day.
+     *
+     * @param prefersTrade decides when both came in one refresh without telling dates
+     */
+    Price latest(boolean prefersTrade) {
+        if (middle.micros() != 0) {
+            return middle;
         }
-        return middleMicros != 0 ? middleMicros : tradeMicros;
+        boolean hasDates = !trade.date().isEmpty() && !settlement.date().isEmpty();
+        int order = hasDates ? trade.date().compareTo(settlement.date()) : 0;
+        order = order == 0 ? Long.compare(trade.refresh(), settlement.refresh()) : order;
+        return order > 0 || order == 0 && prefersTrade ? trade : settlement;
     }
 }

@@ -1,11 +1,14 @@
 package org.calx.maker.fix;
 
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.LocalTime;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.calx.maker.EmergencyLine;
+import org.calx.maker.port.OrderPolicy;
 import org.calx.maker.port.Playback;
 import org.calx.maker.port.Port;
 import org.calx.maker.port.PortDoor;
@@ -18,6 +21,8 @@ import org.calx.maker.port.Tap;
  * @param heartbeatSeconds after which silence each side shows that it is there
  * @param asksForPositions whether positions are asked for; else they are what own orders have traded
  * @param sequence where sequence numbers are kept, and when they begin at 1 again
+ * @param policy what it cancels, and how fast it sends
+ * @param dialect what the standard leaves to the venue
  */
 public record FixDoor(
         Version version,
@@ -27,8 +32,49 @@ public record FixDoor(
         Key key,
         int heartbeatSeconds,
         boolean asksForPositions,
-        Sequence sequence)
+        Sequence sequence,
+        OrderPolicy policy,
+        Dialect dialect)
         implements PortDoor {
+
+    /** With the default policy, at a venue that needs no dialect. */
+    public FixDoor(
+            Version version,
+            String host,
+            int port,
+            Optional<Tls> tls,
+            Key key,
+            int heartbeatSeconds,
+            boolean asksForPositions,
+            Sequence sequence) {
+        this(
+                version,
+                host,
+                port,
+                tls,
+                key,
+                heartbeatSeconds,
+                asksForPositions,
+                sequence,
+                OrderPolicy.DEFAULT,
+                Dialect.STANDARD);
+    }
+
+    /**
+     * What a venue's messages do not say.
+     *
+     * @param ticks price increment by product, for instruments listed without one; FIX 4.4 has no field for it
+     * @param positionTypes the PosTypes whose sum is a position; empty for FIN, else SOD plus TOT or TQ
+     */
+    public record Dialect(Map<String, BigDecimal> ticks, List<String> positionTypes) {
+        /** Nothing is set. */
+        public static final Dialect STANDARD = new Dialect(Map.of(), List.of());
+
+        public Dialect {
+            ticks = Map.copyOf(ticks);
+            positionTypes = List.copyOf(positionTypes);
+        }
+    }
 
     /** What is spoken. */
     public enum Version {

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.calx.maker.EmergencyLine;
+import org.calx.maker.Notices;
 import org.calx.maker.VenueRefusal;
 import org.calx.maker.fix.Questions.Question;
 import org.calx.model.Side;
@@ -26,7 +27,7 @@ final class FixLine implements EmergencyLine {
     FixLine(FixDoor door, List<String> products) {
         this.door = door;
         journal = new Journal(door.sequence().folder());
-        market = new Market(products, journal);
+        market = new Market(products, journal, door.dialect(), new Notices());
         questions = new Questions(door, () -> Inquiry.id(journal.life(), ++lastId), this::count);
     }
 
@@ -54,6 +55,9 @@ final class FixLine implements EmergencyLine {
             // Its word is all there is.
             return;
         }
+        if (!isAccepted && before.answers().isEmpty()) {
+            throw new VenueRefusal("it rejects the mass cancel and reports no orders, so some may be left", null);
+        }
         List<Fields> left = resting(askForOrders());
         if (!left.isEmpty()) {
             left.stream().map(this::cancel).toList().forEach(Question::isAnswered);
@@ -65,13 +69,19 @@ final class FixLine implements EmergencyLine {
     }
 
     private Question askForOrders() {
-        return questions.ask(
-                "OrderMassStatusRequest (AF)",
-                Outgoing.massStatus(door.key().account()),
-                Tag.MASS_STATUS_REQ_ID,
-                reports -> isAll(reports.size(), reports.getLast(), Tag.TOT_NUM_REPORTS)
-                        || reports.getLast().is(Tag.ORD_STATUS, "8")
-                                && !reports.getLast().has(Tag.TOT_NUM_REPORTS));
+        return questions
+                .ask(
+                        "OrderMassStatusRequest (AF)",
+                        Outgoing.massStatus(door.key().account()),
+                        Tag.MASS_STATUS_REQ_ID,
+                        reports -> isAll(reports.size(), reports.getLast(), Tag.TOT_NUM_REPORTS)
+                                || reports.getLast().is(Tag.ORD_STATUS, "8")
+                                        && !reports.getLast().has(Tag.TOT_NUM_REPORTS))
+                .endingInSilence(reports -> hasNo(Tag.TOT_NUM_REPORTS, reports));
+    }
+
+    private static boolean hasNo(Tag total, List<Fields> answers) {
+        return answers.stream().noneMatch(answer -> answer.has(total));
     }
 
     private static boolean isAll(long count, Fields last, Tag total) {
@@ -184,8 +194,10 @@ final class FixLine implements EmergencyLine {
     }
 
     private List<Fields> ask(String name, Outgoing request, Tag idTag, Reports kind) {
-        List<Fields> answers =
-                questions.ask(name, request, idTag, kind::areWhole).answers();
+        List<Fields> answers = questions
+                .ask(name, request, idTag, kind::areWhole)
+                .endingInSilence(some -> !some.isEmpty() && hasNo(kind.total(), some))
+                .answers();
         Fields last = answers.getLast();
         if (!kind.good().contains(last.text(kind.result()))) {
             throw new VenueRefusal(name + " was refused: " + kind.result() + " is " + last.text(kind.result()), null);

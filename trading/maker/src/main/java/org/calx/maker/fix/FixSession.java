@@ -2,9 +2,12 @@ package org.calx.maker.fix;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Objects;
 import java.util.Set;
+import org.calx.maker.Notices;
 import org.calx.maker.VenueRefusal;
 import org.calx.maker.port.Link;
+import org.calx.maker.port.Reconnect;
 import org.calx.maker.port.Tap;
 import quickfix.ApplicationAdapter;
 import quickfix.ConfigError;
@@ -24,7 +27,6 @@ import quickfix.SessionSettings;
  * venue has missed are never sent again: gaps are filled, because an old order is nobody's wish any more.
  */
 final class FixSession implements AutoCloseable {
-    private static final long RETRY_NS = 250_000_000;
     private static final long TIMERS_NS = 100_000_000;
     /** When a session is played its heartbeats are the recorded ones. */
     private static final long NEVER_SECONDS = 86_400;
@@ -50,6 +52,7 @@ final class FixSession implements AutoCloseable {
     private final FixDoor door;
     private final Tap tap;
     private final Reader reader;
+    private final Reconnect reconnect;
     private final SessionID id;
     private final Session session;
     private Link wire;
@@ -59,11 +62,11 @@ final class FixSession implements AutoCloseable {
     private boolean hasFilledGap;
     private String said;
     private String trouble;
-    private long nextNs;
     private long timersNs;
     private long heardNs;
 
-    FixSession(FixDoor door, Tap tap, Reader reader) {
+    FixSession(FixDoor door, Tap tap, Notices notices, Reader reader) {
+        reconnect = new Reconnect(tap, notices);
         this.door = door;
         this.tap = tap;
         this.reader = reader;
@@ -111,7 +114,7 @@ final class FixSession implements AutoCloseable {
 
     /** Gives out what has come, and connects if there is no connection. @return messages */
     int poll(long nowNs) {
-        if (wire == null && nowNs - nextNs >= 0) {
+        if (wire == null && reconnect.tryAttempt(nowNs)) {
             said = null;
             trouble = null;
             wasReached = false;
@@ -134,8 +137,9 @@ final class FixSession implements AutoCloseable {
             isGone = false;
             wire.close();
             wire = null;
-            nextNs = nowNs + RETRY_NS;
-            reader.onLost(wasReached, said == null ? trouble : said);
+            String why = Objects.requireNonNullElse(said == null ? trouble : said, "the connection is lost");
+            reconnect.onLost(nowNs, why);
+            reader.onLost(wasReached, why);
         }
         return messages;
     }
@@ -214,6 +218,12 @@ final class FixSession implements AutoCloseable {
 
     private IllegalStateException failed(Exception e) {
         return new IllegalStateException(door + ": " + e.getMessage(), e);
+    }
+
+    /** Gives the connection up for a reason of the maker's own. */
+    void lose(String why) {
+        said = why;
+        lose();
     }
 
     /** Gives the connection up. */

@@ -5,9 +5,11 @@ import java.util.concurrent.CompletableFuture;
 import org.calx.maker.Decision;
 import org.calx.maker.ListedInstrument;
 import org.calx.maker.ListedMonths;
+import org.calx.maker.Notices;
 import org.calx.maker.Picture;
 import org.calx.maker.ProtectionMirror;
 import org.calx.maker.VenueRefusal;
+import org.calx.maker.port.OrderPolicy;
 import org.calx.maker.port.Port;
 import org.calx.maker.port.QuoteRequest;
 import org.calx.maker.port.Tap;
@@ -28,11 +30,11 @@ public final class FixVenue implements Port {
     private final Market market;
     private final ListedMonths months;
     private final Inquiry inquiry;
+    private final Clearing clearing;
+    private final OrderPolicy policy;
+    private final Notices notices = new Notices();
     private boolean wasLetIn;
     private VenueRefusal refusal;
-    private CompletableFuture<Void> cleared = CompletableFuture.completedFuture(null);
-    private long clearNumber;
-    private boolean clearsEach;
     private long nowNs;
     private long startNs;
     private long askedNs;
@@ -42,17 +44,20 @@ public final class FixVenue implements Port {
         this.door = door;
         journal = new Journal(tap.folder(door.sequence().folder()));
         long life = tap.keep("life", journal.life());
+        Messages messages = new Messages();
         try {
-            session = new FixSession(door, tap, new Messages());
+            session = new FixSession(door, tap, notices, messages);
         } catch (VenueRefusal e) {
             // One who takes over tries again.
             journal.close();
             throw e;
         }
-        orders = new OwnOrders(session, door.key().account(), life, this::byId);
-        market = new Market(products, journal);
+        policy = door.policy().under(tap);
+        orders = new OwnOrders(session, door, life, this::byId, tap);
+        market = new Market(products, journal, door.dialect(), notices);
         months = new ListedMonths(products, orders);
-        inquiry = new Inquiry(door, life, session, market, orders, this::refuse);
+        inquiry = new Inquiry(door, life, session, market, orders, messages, tap);
+        clearing = new Clearing(session, orders, inquiry::nextId, tap.isLegacy());
     }
 
     private Listed byId(int instrumentId) {
@@ -66,16 +71,16 @@ public final class FixVenue implements Port {
         startNs = startNs == 0 ? nowNs : startNs;
         orders.setTime(nowNs);
         market.protection.setTime(nowNs);
+        notices.setTime(nowNs);
+        inquiry.setTime(nowNs);
         int work = session.poll(nowNs);
         if (refusal != null) {
             throw refusal;
         }
         if (session.isLoggedOn()) {
-            inquiry.work(nowNs);
+            inquiry.work();
             wasLetIn |= inquiry.isDone();
-            if (clearsEach && orders.isEmpty()) {
-                finishClearing();
-            }
+            clearing.work();
         }
         return work;
     }
@@ -83,7 +88,7 @@ public final class FixVenue implements Port {
     /** Who was let in once tries again: the venue may be starting. */
     private void refuse(String why) {
         if (wasLetIn) {
-            session.lose();
+            session.lose(why);
         } else {
             refusal = new VenueRefusal(door + ": " + why, null);
         }
@@ -99,7 +104,7 @@ public final class FixVenue implements Port {
 
     @Override
     public void keepAlive(long newNowNs) {
-        if (inquiry.isDone() && cleared.isCompletedExceptionally()) {
+        if (inquiry.isDone() && clearing.hasFailed()) {
             cancelAll();
         }
         if (newNowNs - Math.max(session.heardNs(), askedNs) >= ASK_AFTER_NS) {
@@ -110,7 +115,7 @@ public final class FixVenue implements Port {
 
     @Override
     public boolean isReady() {
-        return session.isLoggedOn() && inquiry.isDone() && cleared.isDone() && !cleared.isCompletedExceptionally();
+        return session.isLoggedOn() && inquiry.isDone() && clearing.hasSucceeded();
     }
 
     @Override
@@ -178,31 +183,12 @@ public final class FixVenue implements Port {
 
     @Override
     public CompletableFuture<?> cancelAll() {
-        cleared = new CompletableFuture<>();
-        clearsEach = false;
-        orders.setClearing(true);
-        clearNumber = session.send(Outgoing.massCancel().set(Tag.CL_ORD_ID, inquiry.nextId()));
-        if (clearNumber == 0) {
-            failClearing();
-        }
-        return cleared;
+        return clearing.begin(policy.cancelsAll());
     }
 
-    private void finishClearing() {
-        clearsEach = false;
-        orders.setClearing(false);
-        cleared.complete(null);
-    }
-
-    private void failClearing() {
-        clearsEach = false;
-        orders.setClearing(false);
-        cleared.completeExceptionally(new IllegalStateException("the connection is lost"));
-    }
-
-    private void clearEach() {
-        clearsEach = true;
-        orders.cancelEach();
+    @Override
+    public List<String> notices() {
+        return notices.drain();
     }
 
     @Override
@@ -211,27 +197,36 @@ public final class FixVenue implements Port {
         journal.close();
     }
 
-    private final class Messages implements FixSession.Reader {
+    private final class Messages implements FixSession.Reader, Inquiry.Listener {
         @Override
         public void onLogon() {
-            inquiry.begin(nowNs);
+            if (wasLetIn) {
+                notices.add("reconnected", "reconnected to the venue");
+            }
+            inquiry.begin();
         }
 
         @Override
         public void onGapFilled() {
-            if (!cleared.isDone()) {
-                failClearing();
-            }
-            inquiry.begin(nowNs);
+            clearing.fail();
+            inquiry.begin();
+        }
+
+        @Override
+        public void onRefused(String why) {
+            refuse(why);
+        }
+
+        @Override
+        public void onListed() {
+            months.check(market.all(), notices);
         }
 
         @Override
         public void onLost(boolean wasReached, String why) {
             boolean isNew = !wasLetIn;
             inquiry.stop();
-            if (!cleared.isDone()) {
-                failClearing();
-            }
+            clearing.fail();
             // What is not there yet may be starting.
             if (isNew && (wasReached || nowNs - startNs >= PATIENCE_NS)) {
                 boolean isAboutNumbers = why.matches("(?is).*seq.*");
@@ -245,7 +240,8 @@ public final class FixVenue implements Port {
             try {
                 read(message);
             } catch (MisfitException e) {
-                cancelAll();
+                // The maker ends without knowing its own orders, so only a mass cancel is sure to remove them.
+                clearing.begin(true);
                 refusal = new VenueRefusal(
                         door + ": message " + message.text(Tag.MSG_TYPE) + " about " + Listed.name(message) + ": "
                                 + e.getMessage(),
@@ -256,23 +252,27 @@ public final class FixVenue implements Port {
         private void read(Fields message) {
             switch (message.text(Tag.MSG_TYPE)) {
                 case "8" -> report(message);
-                case "9" -> orders.refuse(message);
                 case "W" -> refresh(message, true);
                 case "X" -> refresh(message, false);
                 case "R" -> ask(message);
                 case "f" -> market.setStatus(message);
                 case "y" -> inquiry.tellListings(message);
                 case "d" -> inquiry.add(message);
-                case "AP" -> inquiry.tellPosition(message);
-                case "AO" -> inquiry.tellPositions(message);
-                case "r" -> {
-                    if (message.is(Tag.MASS_CANCEL_RESPONSE, "0")) {
-                        clearEach();
-                    } else {
-                        finishClearing();
+                case "AP", "AO" -> inquiry.tellPositions(message);
+                case "Y" -> rejectMarketData(message.text(Tag.MD_REQ_ID), message);
+                case "AI" -> {
+                    if (message.is(Tag.QUOTE_STATUS, "5")) {
+                        Rejects.report(notices, "Quote (S) in " + Listed.name(message), message);
                     }
                 }
-                case "3", "j" -> notUnderstood(message);
+                case "r" -> {
+                    if (message.is(Tag.MASS_CANCEL_RESPONSE, "0")) {
+                        rejectMassCancel(message);
+                    } else {
+                        clearing.finish();
+                    }
+                }
+                case "9", "3", "j" -> reject(message);
                 default -> {
                     // Not asked for.
                 }
@@ -282,7 +282,7 @@ public final class FixVenue implements Port {
         /** What was held back and comes again is older than what is known. */
         private void refresh(Fields message, boolean isFull) {
             if (!message.is(Tag.POSS_DUP_FLAG, "Y")) {
-                market.refresh(message, inquiry.subject(message), isFull);
+                market.refresh(message, inquiry.subscriptions.subject(message.text(Tag.MD_REQ_ID)), isFull);
             }
         }
 
@@ -298,6 +298,16 @@ public final class FixVenue implements Port {
             if (id != null) {
                 Listed instrument = market.byName(message);
                 market.count(instrument, id, message);
+                if (message.is(Tag.EXEC_TYPE, "8")) {
+                    Rejects.report(notices, "order in " + Listed.name(message), message);
+                } else if (message.is(Tag.EXEC_TYPE, "4")
+                        && message.has(Tag.TEXT)
+                        && id.rests()
+                        && !message.has(Tag.ORIG_CL_ORD_ID)) {
+                    notices.add(
+                            "cancelled",
+                            "order in " + Listed.name(message) + " cancelled by the venue: " + message.text(Tag.TEXT));
+                }
                 if (instrument != null) {
                     orders.tell(instrument, id, message);
                 }
@@ -307,16 +317,29 @@ public final class FixVenue implements Port {
             }
         }
 
-        private void notUnderstood(Fields message) {
-            long number = message.whole(Tag.REF_SEQ_NUM, 0);
-            if (orders.refuse(number)) {
-                return;
+        private void reject(Fields message) {
+            Listed instrument = orders.refuse(message);
+            if (instrument != null) {
+                Rejects.report(notices, "order request in " + instrument.symbol(), message);
+            } else if (clearing.isAbout(message)) {
+                rejectMassCancel(message);
+            } else if (message.is(Tag.REF_MSG_TYPE, "V")) {
+                rejectMarketData(message.text(Tag.BUSINESS_REJECT_REF_ID), message);
+            } else if (!inquiry.refuse(message)) {
+                String type = message.text(Tag.REF_MSG_TYPE);
+                Rejects.report(notices, type.isEmpty() ? "a request" : "a request of MsgType " + type, message);
             }
-            if (number == clearNumber && !cleared.isDone()) {
-                clearEach();
-            } else {
-                inquiry.refuse(number, message.text(Tag.TEXT));
-            }
+        }
+
+        private void rejectMassCancel(Fields message) {
+            Rejects.report(notices, "OrderMassCancelRequest (q)", message);
+            clearing.cancelOneByOne();
+        }
+
+        private void rejectMarketData(String requestId, Fields message) {
+            Listed instrument = inquiry.subscriptions.reject(requestId);
+            String subject = instrument == null ? "" : instrument.symbol() + " is not quoted: ";
+            Rejects.report(notices, subject + "MarketDataRequest (V)", message);
         }
     }
 }

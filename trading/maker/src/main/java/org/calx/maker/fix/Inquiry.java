@@ -1,14 +1,21 @@
 package org.calx.maker.fix;
 
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.function.Consumer;
+import java.util.Set;
+import org.calx.maker.Notices;
+import org.calx.maker.port.Tap;
 
 /** What a venue is asked after each logon and gap fill, one question after the other: instruments, positions, orders, and each order that it has not told of. */
 final class Inquiry {
     private static final long PATIENCE_NS = 10_000_000_000L;
     private static final long LIST_EVERY_NS = 60_000_000_000L;
+    /** FIX requires neither a count nor an end of reports, and no report at all where there are no orders: silence ends them then. */
+    static final long QUIET_NS = 2_000_000_000L;
+
+    private static final long UNKNOWN = Long.MAX_VALUE;
+    /** The same in SecurityRequestResult and PosReqResult. */
+    private static final String NONE_FOUND = "2";
+
+    private static final Set<String> GOOD_RESULTS = Set.of("", "0", NONE_FOUND);
     private static final String FIRST_ID = "calx";
 
     private enum Step {
@@ -31,26 +38,44 @@ final class Inquiry {
     private final FixSession session;
     private final Market market;
     private final OwnOrders orders;
-    private final Consumer<String> refused;
-    /** What is asked about with which MDReqID. */
-    private final Map<String, Listed> subscribed = new HashMap<>();
+    private final Listener listener;
+    private final Notices notices;
+    private final boolean isLegacy;
+    final Subscriptions subscriptions;
 
     private Step step = Step.LOGON;
+    /** When the step began or last had an answer. */
     private long stepNs;
+
     private long stepNumber;
+    private String stepId = "";
     private long toldReports;
+    private long expectedReports;
+    private boolean isAcknowledged;
     private long lastId;
     private long nowNs;
     private long listedNs;
 
-    /** @param life which start of the maker this is @param refused told why the venue cannot be worked with */
-    Inquiry(FixDoor door, long life, FixSession session, Market market, OwnOrders orders, Consumer<String> refused) {
+    /** Called on the polling thread. */
+    interface Listener {
+        /** The venue cannot be worked with. */
+        void onRefused(String why);
+
+        /** A whole SecurityList has come. */
+        void onListed();
+    }
+
+    /** @param life which start of the maker this is */
+    Inquiry(FixDoor door, long life, FixSession session, Market market, OwnOrders orders, Listener listener, Tap tap) {
         this.door = door;
         this.life = life;
         this.session = session;
         this.market = market;
         this.orders = orders;
-        this.refused = refused;
+        this.listener = listener;
+        notices = market.notices;
+        isLegacy = tap.isLegacy();
+        subscriptions = new Subscriptions(door.version(), session, this::nextId, isLegacy);
     }
 
     /** Whether everything is known. */
@@ -68,13 +93,17 @@ final class Inquiry {
         return FIRST_ID + Long.toString(life, Character.MAX_RADIX) + "x" + Long.toString(number, Character.MAX_RADIX);
     }
 
-    /** Asks everything anew. */
-    void begin(long newNowNs) {
+    /** Sets the time, before the poll that may bring answers. */
+    void setTime(long newNowNs) {
         nowNs = newNowNs;
+    }
+
+    /** Asks everything anew. */
+    void begin() {
         market.clearBooks();
-        subscribed.clear();
+        subscriptions.clear();
         orders.beginSnapshot();
-        market.all().forEach(this::subscribe);
+        market.all().forEach(subscriptions::add);
         enter(Step.LISTINGS);
     }
 
@@ -84,39 +113,38 @@ final class Inquiry {
     }
 
     /** Goes on if there is something to do, while somebody is logged on. */
-    void work(long newNowNs) {
-        nowNs = newNowNs;
+    void work() {
+        boolean isQuiet = expectedReports == UNKNOWN && nowNs - stepNs >= QUIET_NS && !isLegacy;
         if (step == Step.DOUBTS && !orders.hasDoubts()) {
             step = Step.DONE;
         } else if (step == Step.DONE && nowNs - listedNs >= LIST_EVERY_NS) {
             list();
+            subscriptions.retry(market.all());
+        } else if (step == Step.POSITIONS && isQuiet && isAcknowledged) {
+            enter(Step.ORDERS);
+        } else if (step == Step.ORDERS && isQuiet) {
+            enter(Step.DOUBTS);
         } else if (step != Step.DONE && nowNs - stepNs >= PATIENCE_NS) {
-            refused.accept(step.request + " has no answer");
+            listener.onRefused(step.request + " has no answer");
         }
-    }
-
-    /** The instrument that a refresh is about, if it was asked for with its MDReqID; else null. */
-    Listed subject(Fields refresh) {
-        return subscribed.get(refresh.text(Tag.MD_REQ_ID));
     }
 
     private void enter(Step next) {
         step = next;
         stepNs = nowNs;
         toldReports = 0;
+        expectedReports = UNKNOWN;
+        isAcknowledged = false;
         switch (next) {
             case LISTINGS -> list();
             case POSITIONS -> {
                 if (door.asksForPositions()) {
-                    stepNumber = session.send(
-                            Outgoing.positions(door.key().account()).set(Tag.POS_REQ_ID, nextId()));
+                    send(Outgoing.positions(door.key().account()), Tag.POS_REQ_ID);
                 } else {
                     enter(Step.ORDERS);
                 }
             }
-            case ORDERS ->
-                stepNumber =
-                        session.send(Outgoing.massStatus(door.key().account()).set(Tag.MASS_STATUS_REQ_ID, nextId()));
+            case ORDERS -> send(Outgoing.massStatus(door.key().account()), Tag.MASS_STATUS_REQ_ID);
             case DOUBTS -> orders.endSnapshot();
             default -> {
                 // Nothing is asked.
@@ -124,40 +152,44 @@ final class Inquiry {
         }
     }
 
-    private void list() {
-        listedNs = nowNs;
-        stepNumber = session.send(Outgoing.securityList().set(Tag.SECURITY_REQ_ID, nextId()));
+    private void send(Outgoing request, Tag idTag) {
+        stepId = nextId();
+        stepNumber = session.send(request.set(idTag, stepId));
     }
 
-    private void subscribe(Listed instrument) {
-        String id = nextId();
-        subscribed.put(id, instrument);
-        List<String> entries = door.version() == FixDoor.Version.FIX44
-                ? List.of("0", "1", "2", "6")
-                : List.of("0", "1", "2", "6", "H");
-        Outgoing request = new Outgoing("V")
-                .set(Tag.MD_REQ_ID, id)
-                .set(Tag.SUBSCRIPTION_REQUEST_TYPE, "1")
-                .set(Tag.MARKET_DEPTH, "1")
-                .set(Tag.MD_UPDATE_TYPE, "1")
-                .add(Tag.NO_MD_ENTRY_TYPES, Tag.MD_ENTRY_TYPE, entries);
-        session.send(request.add(instrument));
+    private void list() {
+        listedNs = nowNs;
+        toldReports = 0;
+        send(Outgoing.securityList(), Tag.SECURITY_REQ_ID);
+    }
+
+    /** A resend after a logon may bring the answers to earlier requests. */
+    private boolean answers(Step asked, Fields message, Tag idTag) {
+        boolean isAnswer = step == asked && (isLegacy || !message.has(idTag) || message.is(idTag, stepId));
+        stepNs = isAnswer ? nowNs : stepNs;
+        return isAnswer;
     }
 
     void tellListings(Fields message) {
         message.group(Tag.NO_RELATED_SYM).forEach(this::add);
-        if (step != Step.LISTINGS) {
+        boolean isFirst = answers(Step.LISTINGS, message, Tag.SECURITY_REQ_ID);
+        if (!isFirst && step != Step.DONE) {
+            return;
+        }
+        if (!isLegacy && !GOOD_RESULTS.contains(message.text(Tag.SECURITY_REQUEST_RESULT))) {
+            onRejected(message);
             return;
         }
         toldReports += message.group(Tag.NO_RELATED_SYM).size();
         boolean isLast = message.has(Tag.LAST_FRAGMENT)
                 ? message.is(Tag.LAST_FRAGMENT, "Y")
                 : toldReports >= message.whole(Tag.TOT_NO_RELATED_SYM, 0);
-        if (isLast) {
-            if (market.misfit().isEmpty()) {
+        if (isLast && isFirst && !market.misfit().isEmpty()) {
+            listener.onRefused("nothing that it lists can be traded: " + market.misfit());
+        } else if (isLast) {
+            listener.onListed();
+            if (isFirst) {
                 enter(Step.POSITIONS);
-            } else {
-                refused.accept("nothing that it lists can be traded: " + market.misfit());
             }
         }
     }
@@ -165,61 +197,82 @@ final class Inquiry {
     void add(Fields row) {
         Listed added = market.list(row);
         if (added != null) {
-            subscribe(added);
+            subscriptions.add(added);
         }
     }
 
-    void tellPosition(Fields message) {
-        if (step != Step.POSITIONS) {
+    /** Takes in a PositionReport or the RequestForPositionsAck before them. */
+    void tellPositions(Fields message) {
+        if (!answers(Step.POSITIONS, message, Tag.POS_REQ_ID)) {
             return;
         }
-        if (toldReports++ == 0) {
+        if (!GOOD_RESULTS.contains(message.text(Tag.POS_REQ_RESULT))
+                || message.is(Tag.POS_REQ_STATUS, "2") && !message.is(Tag.POS_REQ_RESULT, NONE_FOUND)) {
+            onRejected(message);
+            return;
+        }
+        if (!isAcknowledged) {
+            isAcknowledged = true;
             market.clearPositions();
         }
-        market.setPosition(message);
-        if (toldReports >= message.whole(Tag.TOTAL_NUM_POS_REPORTS, 1)) {
+        boolean isReport = message.is(Tag.MSG_TYPE, "AP");
+        if (isReport) {
+            toldReports++;
+            market.setPosition(message);
+        }
+        expectedReports = message.whole(Tag.TOTAL_NUM_POS_REPORTS, isLegacy && isReport ? 1 : expectedReports);
+        if (isLast(message) || message.is(Tag.POS_REQ_RESULT, NONE_FOUND)) {
             enter(Step.ORDERS);
         }
     }
 
-    /** Takes in how many positions there are. */
-    void tellPositions(Fields message) {
-        boolean isRefused = message.whole(Tag.POS_REQ_RESULT, 0) != 0;
-        if (step == Step.POSITIONS && (isRefused || message.is(Tag.TOTAL_NUM_POS_REPORTS, "0"))) {
-            endPositions(message);
-        }
+    private boolean isLast(Fields report) {
+        return report.is(Tag.LAST_RPT_REQUESTED, "Y") || toldReports >= expectedReports;
     }
 
-    /** There are none, or the venue does not tell: then they are what own orders have traded. */
-    private void endPositions(Fields message) {
-        if (message.whole(Tag.POS_REQ_RESULT, 0) == 0 || message.is(Tag.POS_REQ_RESULT, "2")) {
-            market.clearPositions();
-        }
-        enter(Step.ORDERS);
-    }
-
-    /** Takes in a report of the mass status. @param isOwn whether it is about an order */
+    /** Takes in a report of the mass status. @param isOwn whether it is about an order of the maker */
     void tellOrder(Fields report, boolean isOwn) {
-        toldReports++;
-        boolean isLast = report.is(Tag.LAST_RPT_REQUESTED, "Y")
-                || toldReports >= report.whole(Tag.TOT_NUM_REPORTS, Long.MAX_VALUE)
-                || !isOwn && report.is(Tag.ORD_STATUS, "8");
-        if (step == Step.ORDERS && isLast) {
-            enter(Step.DOUBTS);
+        if (answers(Step.ORDERS, report, Tag.MASS_STATUS_REQ_ID)) {
+            toldReports++;
+            expectedReports = report.whole(Tag.TOT_NUM_REPORTS, expectedReports);
+            if (isLast(report) || !isOwn && report.is(Tag.ORD_STATUS, "8")) {
+                enter(Step.DOUBTS);
+            }
         }
     }
 
-    /** Takes in that a question was not understood. Without positions and orders it can do. */
-    void refuse(long number, String why) {
-        if (number == stepNumber) {
-            switch (step) {
-                case LISTINGS -> refused.accept(step.request + " was refused: " + why);
-                case POSITIONS -> enter(Step.ORDERS);
-                case ORDERS -> enter(Step.DOUBTS);
-                default -> {
-                    // Asked again in a minute.
-                }
+    /** Takes in a Reject or BusinessMessageReject. @return whether it is about the present question */
+    boolean refuse(Fields reject) {
+        boolean isAboutStep =
+                reject.whole(Tag.REF_SEQ_NUM, 0) == stepNumber || reject.is(Tag.BUSINESS_REJECT_REF_ID, stepId);
+        if (isAboutStep) {
+            onRejected(reject);
+        }
+        return isAboutStep;
+    }
+
+    /** The maker can work without positions and orders, but its operator has to know. */
+    private void onRejected(Fields reject) {
+        String rejected = step.request + " was refused: " + Rejects.reason(reject);
+        switch (step) {
+            case LISTINGS -> listener.onRefused(rejected);
+            case POSITIONS -> {
+                notices.add(
+                        "positions",
+                        rejected + "; hedges and limits count only what this maker has traded. "
+                                + (door.key().account().isEmpty()
+                                        ? "Set account, which FIX 4.4 requires here, or"
+                                        : "Set")
+                                + " positions = false to accept this");
+                enter(Step.ORDERS);
             }
+            case ORDERS -> {
+                notices.add(
+                        "orders",
+                        rejected + "; orders of an earlier run cannot be found, and stay unless cancel = all is set");
+                enter(Step.DOUBTS);
+            }
+            default -> Rejects.report(notices, Step.LISTINGS.request, reject);
         }
     }
 }

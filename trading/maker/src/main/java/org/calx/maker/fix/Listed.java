@@ -8,6 +8,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Set;
 import org.calx.maker.ListedInstrument;
 import org.calx.maker.Picture.Holding;
 import org.calx.model.Side;
@@ -15,6 +16,12 @@ import org.calx.model.Side;
 /** A future or an option as the venue lists it, with its book and what is held. Lots are contracts. */
 final class Listed implements ListedInstrument {
     private static final int MICRO_DIGITS = 6;
+
+    /** Options, and in FIX 5.0 options on futures. */
+    private static final Set<String> OPTION_TYPES = Set.of("OPT", "OOF");
+
+    /** Multileg instruments, and options on them. */
+    private static final Set<String> OTHER_TYPES = Set.of("MLEG", "OOC");
 
     final Book book = new Book();
     final BigDecimal tick;
@@ -28,22 +35,22 @@ final class Listed implements ListedInstrument {
     private final boolean isOption;
     private final boolean isCall;
     private final long strikeMicros;
+    boolean hasMarketData = true;
     private boolean isOpen = true;
+    private long markMicros;
+    private long transferredLots;
+    private long transferredMicros;
     private long lots;
     private long paidTicks;
 
-    /** From an entry of a list. @throws MisfitException if it cannot be taken in exactly */
-    Listed(int id, Fields row) {
+    /** From an entry of a list. @param ticks by product, for a row without one @throws MisfitException if it cannot be taken in exactly */
+    Listed(int id, Fields row, Map<String, BigDecimal> ticks) {
         this.id = id;
         symbol = row.text(Tag.SYMBOL);
         securityId = row.text(Tag.SECURITY_ID);
         securityIdSource = row.text(Tag.SECURITY_ID_SOURCE);
         product = product(row);
-        Tag tickTag = row.has(Tag.MIN_PRICE_INCREMENT) ? Tag.MIN_PRICE_INCREMENT : Tag.TICK_INCREMENT;
-        tick = row.decimal(tickTag);
-        if (row.micros(tickTag) <= 0) {
-            throw new MisfitException(tickTag, row.text(tickTag), "not above 0");
-        }
+        tick = tick(row, ticks.get(product));
         expiryMs = expiryMs(row);
         long multiplier = row.whole(Tag.CONTRACT_MULTIPLIER, 1);
         if (multiplier < 1 || multiplier > Integer.MAX_VALUE) {
@@ -55,15 +62,33 @@ final class Listed implements ListedInstrument {
         strikeMicros = isOption ? row.micros(Tag.STRIKE_PRICE) : 0;
     }
 
-    /** Whether a row is a future or an option of a product. */
+    private static BigDecimal tick(Fields row, BigDecimal configured) {
+        Tag tag = row.has(Tag.TICK_INCREMENT) && !row.has(Tag.MIN_PRICE_INCREMENT)
+                ? Tag.TICK_INCREMENT
+                : Tag.MIN_PRICE_INCREMENT;
+        if (!row.has(tag)) {
+            if (configured == null) {
+                throw new MisfitException(
+                        tag + " is missing; set ticks." + product(row) + " of this venue to the price increment");
+            }
+            return configured;
+        }
+        if (row.micros(tag) <= 0) {
+            throw new MisfitException(tag, row.text(tag), "not above 0");
+        }
+        return row.decimal(tag);
+    }
+
+    /** Whether a row is a future or an option. Spreads have the CFICode of their legs, so their SecurityType is looked at first. */
     static boolean isKnown(Fields row) {
-        return isOption(row)
-                || row.is(Tag.SECURITY_TYPE, "FUT")
-                || row.text(Tag.CFI_CODE).startsWith("F");
+        boolean isFuture =
+                row.is(Tag.SECURITY_TYPE, "FUT") || row.text(Tag.CFI_CODE).startsWith("F");
+        return !OTHER_TYPES.contains(row.text(Tag.SECURITY_TYPE)) && (isFuture || isOption(row));
     }
 
     private static boolean isOption(Fields row) {
-        return row.is(Tag.SECURITY_TYPE, "OPT") || row.text(Tag.CFI_CODE).startsWith("O");
+        return OPTION_TYPES.contains(row.text(Tag.SECURITY_TYPE))
+                || row.text(Tag.CFI_CODE).startsWith("O");
     }
 
     private static boolean isCall(Fields row) {
@@ -135,12 +160,27 @@ final class Listed implements ListedInstrument {
     }
 
     void setLots(long held) {
+        transferredLots += held - lots;
         lots = held;
     }
 
     void addTrade(long signedLots, long ticks) {
         lots += signedLots;
         paidTicks += signedLots * ticks;
+    }
+
+    /** Sets the mark, unless it is 0 for none. Lots that came without a trade are valued at their first mark. */
+    void setMark(long micros) {
+        if (micros != 0) {
+            markMicros = micros;
+            transferredMicros += transferredLots * micros * units;
+            transferredLots = 0;
+        }
+    }
+
+    /** What lots were worth when they came without a trade, as in a position report. It is part of {@link #valueMicros}, and no P&amp;L. */
+    long transferredMicros() {
+        return transferredMicros;
     }
 
     /** What it has brought or cost so far, at its mark. */
@@ -190,17 +230,13 @@ final class Listed implements ListedInstrument {
 
     @Override
     public boolean isOpen() {
-        return isOpen;
+        return isOpen && hasMarketData;
     }
 
-    /** Of a future that has none, the middle of its book. */
+    /** As of the last picture; see {@link Marks}. */
     @Override
     public long markMicros() {
-        long mark = book.markMicros();
-        long bid = book.bestTicks(Side.BUY);
-        long ask = book.bestTicks(Side.SELL);
-        boolean hasMiddle = bid > 0 && ask > 0;
-        return mark == 0 && !isOption && hasMiddle ? (bid + ask) * tickMicros() / 2 : mark;
+        return markMicros;
     }
 
     @Override

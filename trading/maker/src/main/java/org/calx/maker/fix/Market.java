@@ -1,15 +1,18 @@
 package org.calx.maker.fix;
 
+import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.calx.maker.ListedMonths;
+import org.calx.maker.Notices;
 import org.calx.maker.Picture;
 import org.calx.maker.ProtectionMirror;
 import org.calx.maker.port.QuoteRequest;
@@ -19,21 +22,31 @@ import org.calx.maker.port.QuoteRequests;
 final class Market {
     private static final Set<String> OPEN = Set.of("3", "17", "23");
     private static final Set<String> CORRECTIONS = Set.of("G", "H");
-    /** What a position is at the moment, before what it was at other times. */
-    private static final List<String> POSITIONS = List.of("TQ", "TOT", "FIN");
+    /** SecurityTradingStatus of indications and imbalances, which say nothing of whether it trades. */
+    private static final Set<String> INFORMATIVE =
+            Set.of("5", "6", "7", "8", "9", "10", "12", "13", "14", "15", "16", "20");
 
     final ProtectionMirror protection = new ProtectionMirror();
     final QuoteRequests requests = new QuoteRequests();
+    final Notices notices;
 
     private final List<String> products;
     private final Journal journal;
     private final Map<String, Listed> byName = new HashMap<>();
     private final List<Listed> listed = new ArrayList<>();
+    private final Marks marks = new Marks();
+    private final Map<String, BigDecimal> ticks;
+    private final Positions positions;
+    private final Set<String> leftOut = new HashSet<>();
+    private long refreshes;
     private String misfit = "";
     private String sendingTime = "";
     private long feesMicros;
 
-    Market(List<String> products, Journal journal) {
+    Market(List<String> products, Journal journal, FixDoor.Dialect dialect, Notices notices) {
+        this.notices = notices;
+        ticks = dialect.ticks();
+        positions = new Positions(dialect.positionTypes());
         this.products = products;
         this.journal = journal;
     }
@@ -65,15 +78,18 @@ final class Market {
         }
         Listed added;
         try {
-            added = new Listed(listed.size() + 1, row);
+            added = new Listed(listed.size() + 1, row, ticks);
         } catch (MisfitException e) {
             misfit = row.text(Tag.SYMBOL) + ": " + e.getMessage();
+            if (leftOut.add(Listed.name(row))) {
+                notices.add("left out", "not quoted: " + misfit);
+            }
             return null;
         }
         listed.add(added);
         byName.put(added.name(), added);
         byName.putIfAbsent(row.text(Tag.SYMBOL), added);
-        added.setLots(journal.held().getOrDefault(added.name(), 0L));
+        added.setLots(positions.lots(added).orElseGet(() -> journal.held().getOrDefault(added.name(), 0L)));
         return added;
     }
 
@@ -90,21 +106,41 @@ final class Market {
     /** Takes in a refresh. @param instrument the one that was asked about with its id, null if that is unknown */
     void refresh(Fields message, Listed instrument, boolean isFull) {
         Listed about = instrument == null ? byName(message) : instrument;
+        refreshes++;
         if (isFull && about != null) {
             about.book.clear();
+            about.hasMarketData = true;
         }
         for (Fields entry : message.group(Tag.NO_MD_ENTRIES)) {
-            // An entry without an instrument is about that of the entry before.
-            boolean isNamed = entry.has(Tag.SYMBOL) || entry.has(Tag.SECURITY_ID);
-            about = isFull || !isNamed ? about : byName(entry);
+            about = isFull ? about : subject(entry, about);
             if (about != null) {
-                try {
-                    about.book.tell(entry, about.tick);
-                } catch (MisfitException e) {
-                    // A price between two ticks is none that an order can have: it is not there.
-                    continue;
-                }
+                tell(about, entry);
             }
+        }
+    }
+
+    /** An entry that names no instrument is about the one that has its MDEntryID, else about that of the entry before. */
+    private Listed subject(Fields entry, Listed before) {
+        if (entry.has(Tag.SYMBOL) || entry.has(Tag.SECURITY_ID)) {
+            return byName(entry);
+        }
+        boolean isById = entry.has(Tag.MD_ENTRY_ID) && !entry.is(Tag.MD_UPDATE_ACTION, Levels.NEW);
+        return !isById || before != null && before.book.has(entry)
+                ? before
+                : listed.stream()
+                        .filter(each -> each.book.has(entry))
+                        .findFirst()
+                        .orElse(before);
+    }
+
+    private void tell(Listed about, Fields entry) {
+        about.hasMarketData = true;
+        setStatus(about, entry);
+        try {
+            about.book.tell(entry, about.tick, refreshes);
+        } catch (MisfitException e) {
+            // A price between two ticks is none that an order can have: it is not there.
+            notices.add("market data", about.symbol() + ": a market data entry is ignored: " + e.getMessage());
         }
     }
 
@@ -135,8 +171,15 @@ final class Market {
 
     void setStatus(Fields message) {
         Listed about = byName(message);
-        if (about != null && message.has(Tag.SECURITY_TRADING_STATUS)) {
-            about.setOpen(OPEN.contains(message.text(Tag.SECURITY_TRADING_STATUS)));
+        if (about != null) {
+            setStatus(about, message);
+        }
+    }
+
+    private static void setStatus(Listed about, Fields fields) {
+        String status = fields.text(Tag.SECURITY_TRADING_STATUS);
+        if (!status.isEmpty() && !INFORMATIVE.contains(status)) {
+            about.setOpen(OPEN.contains(status));
         }
     }
 
@@ -176,20 +219,18 @@ final class Market {
 
     /** The venue is about to tell all positions. */
     void clearPositions() {
+        positions.clear();
         listed.forEach(each -> each.setLots(0));
     }
 
     /** Takes in a PositionReport, about one instrument or several. */
     void setPosition(Fields report) {
-        List<Fields> entries = report.group(Tag.NO_POSITIONS);
-        Map<Listed, Integer> ranks = new HashMap<>();
-        for (Fields entry : entries) {
-            Listed about = byName(entry.has(Tag.SYMBOL) ? entry : report);
-            int found = POSITIONS.indexOf(entry.text(Tag.POS_TYPE));
-            int rank = found < 0 ? POSITIONS.size() : found;
-            if (about != null && rank < ranks.getOrDefault(about, Integer.MAX_VALUE)) {
-                ranks.put(about, rank);
-                about.setLots(entry.whole(Tag.LONG_QTY, 0) - entry.whole(Tag.SHORT_QTY, 0));
+        for (Fields entry : report.group(Tag.NO_POSITIONS)) {
+            Fields names = entry.has(Tag.SYMBOL) ? entry : report;
+            Listed about = byName(names);
+            positions.add(about == null ? Listed.name(names) : about.name(), entry);
+            if (about != null) {
+                about.setLots(positions.lots(about).orElseThrow());
             }
         }
     }
@@ -204,6 +245,7 @@ final class Market {
 
     Picture picture(long ageNs, ListedMonths months, boolean quotesFutures) {
         long nowMs = nowMs();
+        marks.update(listed, nowMs);
         long valueMicros = listed.stream().mapToLong(Listed::valueMicros).sum();
         return new Picture(
                 TimeUnit.MILLISECONDS.toNanos(nowMs),
@@ -211,7 +253,7 @@ final class Market {
                 (int) TimeUnit.MILLISECONDS.toDays(nowMs),
                 valueMicros - feesMicros,
                 feesMicros,
-                0,
+                listed.stream().mapToLong(Listed::transferredMicros).sum(),
                 quotesFutures ? months.futuresAt(nowMs, listed) : months.at(nowMs, listed));
     }
 }

@@ -7,4 +7,8 @@ final class MisfitException extends RuntimeException {
     MisfitException(Tag tag, String value, String why) {
         super(value.isEmpty() ? tag + " is missing" : tag + " is " + value + ", " + why);
     }
+
+    MisfitException(String message) {
+        super(message);
+    }
 }

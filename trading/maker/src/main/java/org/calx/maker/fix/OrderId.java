@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
  */
 record OrderId(long life, boolean rests, long number, long change) {
     private static final int RADIX = 36;
-    private static final Pattern PATTERN = Pattern.compile("([0-9a-z]{1,8})([QT])([0-9a-z]{1,8})(?:C([0-9a-z]{1,8}))?");
+    /** A life is a time in seconds, so shorter ids, such as a trader's {@code 1T2}, are none of a maker's. */
+    private static final Pattern PATTERN = Pattern.compile("([0-9a-z]{6,8})([QT])([0-9a-z]{1,8})(?:C([0-9a-z]{1,8}))?");
 
     /** Null for what is none of a maker's. */
     static OrderId of(String text) {

@@ -10,6 +10,10 @@ import org.calx.maker.Picture;
 import org.calx.maker.RecentIds;
 import org.calx.maker.ReplyTimes;
 import org.calx.maker.SingleOrders;
+import org.calx.maker.port.RateLimit;
+import org.calx.maker.port.RejectBackoff;
+import org.calx.maker.port.Tap;
+import org.calx.maker.port.Throttle;
 import org.calx.model.Side;
 
 /**
@@ -62,14 +66,20 @@ final class OwnOrders implements SingleOrders {
     private final String account;
     private final long life;
     private final IntFunction<Listed> instruments;
+    private final Throttle throttle;
+    private final RejectBackoff<Place> backoff;
+    private final boolean isLegacy;
     private long lastId;
     private long nowNs;
     private boolean isClearing;
 
     /** @param life which start of the maker this is @param instruments by their ids */
-    OwnOrders(FixSession session, String account, long life, IntFunction<Listed> instruments) {
+    OwnOrders(FixSession session, FixDoor door, long life, IntFunction<Listed> instruments, Tap tap) {
         this.session = session;
-        this.account = account;
+        account = door.key().account();
+        throttle = new Throttle(door.policy().under(tap).rate().orElse(RateLimit.NONE));
+        backoff = new RejectBackoff<>(tap);
+        isLegacy = tap.isLegacy();
         this.life = life;
         this.instruments = instruments;
     }
@@ -102,6 +112,10 @@ final class OwnOrders implements SingleOrders {
         if (isBusy(instrumentId, side) || lots == 0 && order == null) {
             return;
         }
+        // A quote that has to wait is dropped, not queued: the strategy asks again with a fresh price.
+        if (lots > 0 && (backoff.isDelayed(place, nowNs) || !throttle.tryAcquire(nowNs))) {
+            return;
+        }
         if (order == null) {
             enter(place, new OrderId(life, true, ++lastId, 0), priceTicks, lots, DAY);
         } else if (lots == 0) {
@@ -123,7 +137,7 @@ final class OwnOrders implements SingleOrders {
 
     /** Takes what there is up to a limit; nothing rests. */
     void take(int instrumentId, Side side, long limitTicks, long lots) {
-        if (!isBusy(instrumentId, side)) {
+        if (!isBusy(instrumentId, side) && throttle.tryAcquireUrgent(nowNs)) {
             OrderId id = new OrderId(life, false, ++lastId, 0);
             enter(new Place(instrumentId, side), id, limitTicks, lots, IMMEDIATE_OR_CANCEL);
         }
@@ -135,6 +149,9 @@ final class OwnOrders implements SingleOrders {
     }
 
     private void cancel(Place place, Standing order) {
+        if (!throttle.tryAcquireUrgent(nowNs)) {
+            return;
+        }
         OrderId id = change(order.id());
         Outgoing message =
                 request("F", place, id).set(Tag.ORIG_CL_ORD_ID, order.id().toString());
@@ -146,10 +163,10 @@ final class OwnOrders implements SingleOrders {
         isClearing = clears;
     }
 
-    /** Takes each order away by itself, for a venue that does not do it at once. */
+    /** Cancels each order by itself, except those that wait for an answer or were just rejected. */
     void cancelEach() {
         new TreeMap<>(standing).forEach((place, order) -> {
-            if (!waiting.containsKey(place)) {
+            if (!waiting.containsKey(place) && (isLegacy || !refusedNs.containsKey(place))) {
                 cancel(place, order);
             }
         });
@@ -212,6 +229,7 @@ final class OwnOrders implements SingleOrders {
                 && (request.kind() == Kind.STATUS
                         || id.rests() && id.change() >= request.id().change())) {
             waiting.remove(place);
+            backoff.onAccepted(place);
         }
         if (id.rests() && !ended.contains(order)) {
             stand(place, order, id, report, isAsked ? request : null);
@@ -240,6 +258,9 @@ final class OwnOrders implements SingleOrders {
         if (!isWanted) {
             refusedNs.put(place, nowNs);
         }
+        if (report.is(Tag.ORD_STATUS, "8")) {
+            backoff.onRejected(place, nowNs);
+        }
     }
 
     private void stand(Place place, String order, OrderId id, Fields report, Request request) {
@@ -262,35 +283,42 @@ final class OwnOrders implements SingleOrders {
         }
     }
 
-    /** Takes in the refusal of a change or a cancel. */
-    void refuse(Fields reject) {
-        String id = reject.text(Tag.CL_ORD_ID);
-        boolean hasEnded = ENDED.contains(reject.text(Tag.ORD_STATUS));
-        Map.copyOf(waiting).forEach((place, request) -> {
-            if (request.id().toString().equals(id)) {
-                waiting.remove(place);
-                refusedNs.put(place, nowNs);
-                Standing known = standing.get(place);
-                if (hasEnded && known != null && known.id().root().equals(request.order())) {
-                    ended.add(request.order());
-                    standing.remove(place);
-                }
+    /**
+     * Takes in an OrderCancelReject, Reject or BusinessMessageReject. The last may name the ClOrdID instead of a sequence number.
+     *
+     * @return the instrument of the request that it rejects, null if it is about none that waits
+     */
+    Listed refuse(Fields reject) {
+        long sequenceNumber = reject.whole(Tag.REF_SEQ_NUM, 0);
+        String id = reject.text(reject.has(Tag.CL_ORD_ID) ? Tag.CL_ORD_ID : Tag.BUSINESS_REJECT_REF_ID);
+        for (Place place : waiting.keySet()) {
+            Request request = waiting.get(place);
+            if (request.sequenceNumber() == sequenceNumber
+                    || request.id().toString().equals(id)) {
+                refuse(place, request, ENDED.contains(reject.text(Tag.ORD_STATUS)) || request.kind() == Kind.STATUS);
+                return instruments.apply(place.instrumentId());
             }
-        });
+        }
+        return null;
     }
 
-    /** Takes in that a message was not understood. @return whether it was one about an order */
-    boolean refuse(long sequenceNumber) {
-        return waiting.entrySet().removeIf(entry -> {
-            boolean isIt = entry.getValue().sequenceNumber() == sequenceNumber;
-            if (isIt) {
-                refusedNs.put(entry.getKey(), nowNs);
-                if (entry.getValue().kind() == Kind.STATUS) {
-                    standing.remove(entry.getKey());
-                }
+    private void refuse(Place place, Request request, boolean hasEnded) {
+        waiting.remove(place);
+        refusedNs.put(place, nowNs);
+        backoff.onRejected(place, nowNs);
+        Standing known = standing.get(place);
+        if (known == null || !known.id().root().equals(request.order())) {
+            return;
+        }
+        if (hasEnded) {
+            standing.remove(place);
+            if (request.kind() != Kind.STATUS) {
+                ended.add(request.order());
             }
-            return isIt;
-        });
+        } else if (request.kind() == Kind.CHANGE && !isLegacy) {
+            // It still rests at a price that the strategy has given up.
+            cancel(place, known);
+        }
     }
 
     /** The venue is about to tell of all orders that rest. */

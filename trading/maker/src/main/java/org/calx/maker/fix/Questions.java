@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.calx.maker.Notices;
 import org.calx.maker.VenueRefusal;
 import org.calx.maker.port.Tap;
 
@@ -27,6 +28,8 @@ final class Questions implements AutoCloseable {
         private String id;
         private long number;
         private String refusal;
+        private Predicate<List<Fields>> mayEndInSilence = _ -> false;
+        private long heardNs;
 
         private Question(String name, Outgoing request, Tag idTag, Predicate<List<Fields>> isWhole) {
             this.name = name;
@@ -48,12 +51,27 @@ final class Questions implements AutoCloseable {
                 refusal = name + " was refused" + (message.has(Tag.TEXT) ? ": " + message.text(Tag.TEXT) : "");
                 return true;
             }
+            heardNs = message.is(idTag, id) ? System.nanoTime() : heardNs;
             return message.is(idTag, id) && answers.add(message) && isWhole.test(answers);
+        }
+
+        /** Lets silence end the answer where {@code condition} holds of what has come: FIX requires no count or end of reports. */
+        Question endingInSilence(Predicate<List<Fields>> condition) {
+            mayEndInSilence = condition;
+            return this;
+        }
+
+        private boolean isSettled() {
+            if (System.nanoTime() - heardNs >= Inquiry.QUIET_NS && mayEndInSilence.test(answers)) {
+                open.remove(this);
+            }
+            return !open.contains(this);
         }
 
         /** Waits until that is known. */
         boolean isAnswered() {
-            if (!await(answers::size, () -> !open.contains(this))) {
+            heardNs = System.nanoTime();
+            if (!await(answers::size, this::isSettled)) {
                 open.remove(this);
                 refusal = silence(name);
             }
@@ -79,7 +97,7 @@ final class Questions implements AutoCloseable {
     Questions(FixDoor door, Supplier<String> ids, Consumer<Fields> listener) {
         this.ids = ids;
         this.listener = listener;
-        session = new FixSession(door, Tap.NONE, new Messages());
+        session = new FixSession(door, Tap.NONE, new Notices(), new Messages());
     }
 
     /** @throws VenueRefusal if the venue is not there or does not let it in */
@@ -135,7 +153,7 @@ final class Questions implements AutoCloseable {
 
         @Override
         public void onLost(boolean wasReached, String why) {
-            lost = why == null ? "the connection is lost" : why;
+            lost = why;
         }
 
         @Override

@@ -66,7 +66,13 @@ final class RecordedPort extends ForwardingPort {
 
     @Override
     public boolean begin(long nowNs) {
-        return recorder.call(() -> "begin", () -> port.begin(recorder.nowNs()));
+        return recorder.call(() -> "begin", () -> {
+            boolean hasBegun = port.begin(recorder.nowNs());
+            if (hasBegun) {
+                recorder.keepCall();
+            }
+            return hasBegun;
+        });
     }
 
     @Override
@@ -95,7 +101,10 @@ final class RecordedPort extends ForwardingPort {
 
     @Override
     public CompletableFuture<?> cancelAll() {
-        return recorder.call(() -> "cancel", port::cancelAll);
+        return recorder.call(() -> "cancel", () -> {
+            recorder.keepCall();
+            return port.cancelAll();
+        });
     }
 
     @Override

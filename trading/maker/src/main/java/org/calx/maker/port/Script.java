@@ -7,6 +7,10 @@ import org.calx.maker.port.WireLine.Kind;
 
 /** A recorded session in the venue's place: tells a port what was heard, at its time, and holds what the port sends against what was sent. */
 final class Script implements Tap {
+    /** The first line of a session that is not {@link #isLegacy legacy}. */
+    static final String REVISION = "revision 2";
+
+    private final boolean isLegacy;
     private final Iterator<String> lines;
     private final Path folder;
     private WireLine next;
@@ -21,6 +25,15 @@ final class Script implements Tap {
         this.lines = lines;
         this.folder = folder;
         advance();
+        isLegacy = next == null || next.kind() != Kind.KEPT || !REVISION.equals(next.text());
+        if (!isLegacy) {
+            advance();
+        }
+    }
+
+    @Override
+    public boolean isLegacy() {
+        return isLegacy;
     }
 
     /** The line that is to be played; null at the end, or after a difference. */

@@ -28,6 +28,14 @@ public interface Tap {
         return false;
     }
 
+    /**
+     * Whether the session that is played has no {@code revision} line. The connectors of that time cancelled all orders of the account, had no rate
+     * limit and asked fewer questions, and playback has to send exactly what they sent.
+     */
+    default boolean isLegacy() {
+        return false;
+    }
+
     /** What the port has sent next, at this very time, in the session that is played; else empty. For timers that go by the time of the day. */
     default String due() {
         return "";

@@ -42,6 +42,7 @@ public final class WireRecorder implements Tap {
         WireRecorder recorder = new WireRecorder(shelf, told);
         try {
             recorder.write("# " + WireLine.written(door + ", " + String.join(" ", products)));
+            recorder.add(Kind.KEPT, Script.REVISION);
             return new RecordedPort(door.open(products, recorder), recorder);
         } catch (RuntimeException e) {
             recorder.close();
@@ -67,6 +68,14 @@ public final class WireRecorder implements Tap {
         }
     }
 
+    /** Writes the present call even if it has sent nothing, because later polls send for it. */
+    void keepCall() {
+        if (call != null) {
+            write(new WireLine(epochNs + nowNs, Kind.CALL, call.get()).toString());
+            call = null;
+        }
+    }
+
     @Override
     public long keep(String name, long value) {
         add(Kind.KEPT, name + " " + value);
@@ -79,10 +88,7 @@ public final class WireRecorder implements Tap {
     }
 
     private void add(Kind kind, String text) {
-        if (call != null) {
-            write(new WireLine(epochNs + nowNs, Kind.CALL, call.get()).toString());
-            call = null;
-        }
+        keepCall();
         write(new WireLine(epochNs + nowNs, kind, text).toString());
     }
 

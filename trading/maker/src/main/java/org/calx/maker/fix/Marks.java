@@ -1,0 +1,88 @@
+package org.calx.maker.fix;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import org.calx.maker.Picture.Month;
+import org.calx.model.Side;
+import org.calx.pricing.OptionType;
+import org.calx.pricing.implied.ImpliedVolatility;
+import org.calx.pricing.vanilla.Black76;
+
+/**
+ * Marks instruments to the present market, because FIX has no mark price. A future's mark is its latest price, kept between its best bid and offer.
+ * An option's latest price may be hours old, so it is moved with its future at unchanged implied volatility.
+ */
+final class Marks {
+    private static final double MS_A_YEAR = 365.0 * 24 * 3_600_000;
+
+    private record Underlying(String product, long expiryMs) {}
+
+    /** An option's price, and that of its future at the time. */
+    private record Basis(Book.Price price, long forwardMicros) {}
+
+    private final Map<Listed, Basis> bases = new HashMap<>();
+
+    /** Sets all marks; an instrument without any price keeps its last. */
+    void update(Collection<Listed> all, long nowMs) {
+        Map<Underlying, Listed> futures = new HashMap<>();
+        for (Listed each : all) {
+            if (!each.isOption()) {
+                each.setMark(ofFuture(each));
+                futures.putIfAbsent(new Underlying(each.product(), each.expiryMs()), each);
+            }
+        }
+        for (Listed each : all) {
+            if (each.isOption()) {
+                each.setMark(ofOption(each, futures.get(new Underlying(each.product(), each.expiryMs())), nowMs));
+            }
+        }
+    }
+
+    private static long ofFuture(Listed future) {
+        long latest = future.book.latest(true).micros();
+        long bid = future.bestTicks(Side.BUY);
+        long ask = future.bestTicks(Side.SELL);
+        boolean isTwoSided = bid != Month.NO_PRICE && ask != Month.NO_PRICE;
+        if (latest == 0) {
+            return isTwoSided ? (bid + ask) * future.tickMicros() / 2 : 0;
+        }
+        // The book of an auction may be crossed.
+        if (isTwoSided && bid > ask) {
+            return latest;
+        }
+        long above = bid == Month.NO_PRICE ? latest : Math.max(latest, bid * future.tickMicros());
+        return ask == Month.NO_PRICE ? above : Math.min(above, ask * future.tickMicros());
+    }
+
+    /** A settlement price is preferred to a trade of unknown age, because its future's price is known. */
+    private long ofOption(Listed option, Listed future, long nowMs) {
+        Book.Price price = option.book.latest(false);
+        if (future == null || future.markMicros() <= 0 || price.micros() == 0) {
+            return price.micros();
+        }
+        Basis basis = bases.get(option);
+        if (basis == null || !basis.price().equals(price)) {
+            basis = new Basis(price, future.markMicros());
+            bases.put(option, basis);
+        }
+        boolean isSettled = price.isSettlement() && future.book.settlementMicros() > 0;
+        long thenMicros = isSettled ? future.book.settlementMicros() : basis.forwardMicros();
+        double years = (option.expiryMs() - nowMs) / MS_A_YEAR;
+        return thenMicros == future.markMicros() || years <= 0 || option.strikeMicros() <= 0
+                ? price.micros()
+                : move(option, price.micros(), thenMicros, future.markMicros(), years);
+    }
+
+    private static long move(Listed option, long priceMicros, long thenMicros, long nowMicros, double years) {
+        OptionType type = option.isCall() ? OptionType.CALL : OptionType.PUT;
+        long strike = option.strikeMicros();
+        double volatility = ImpliedVolatility.black76(type, thenMicros, strike, years, priceMicros, 0)
+                .volatility();
+        // A price without time value implies no volatility. A mark of 0 would mean none.
+        long intrinsic = option.isCall() ? nowMicros - strike : strike - nowMicros;
+        boolean hasTimeValue = volatility > 0 && Double.isFinite(volatility);
+        return Math.max(
+                1, hasTimeValue ? Math.round(Black76.price(type, nowMicros, strike, years, volatility, 0)) : intrinsic);
+    }
+}
