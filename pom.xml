@@ -32,6 +32,7 @@
     <module>trading/maker</module>
     <module>exchange/gateway</module>
     <module>services/operations</module>
+    <module>services/venue</module>
     <module>testing/testkit-gateway</module>
     <module>lab</module>
     <module>app</module>
@@ -99,6 +100,7 @@
       <dependency><groupId>org.calx</groupId><artifactId>maker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>operations</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.calx</groupId><artifactId>venue</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>lab</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>app</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>testkit</artifactId><version>${project.version}</version></dependency>

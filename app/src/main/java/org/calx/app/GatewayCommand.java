@@ -18,7 +18,9 @@ import org.calx.app.ops.OpsServer;
 import org.calx.cluster.ClientDriver;
 import org.calx.gateway.GatewayConfig;
 import org.calx.gateway.GatewayServer;
+import org.calx.gateway.auth.DerivedKeys;
 import org.calx.gateway.auth.FileKeyStore;
+import org.calx.gateway.auth.KeyStore;
 import org.calx.gateway.auth.MasterKey;
 import org.calx.gateway.guard.SessionCounts;
 import org.calx.gateway.shape.VenueNotes;
@@ -74,9 +76,10 @@ final class GatewayCommand implements Callable<Integer> {
     }
 
     private GatewayServer start(GatewaySettings settings, ExchangeClient client, Doors doors) {
-        FileKeyStore keys;
+        KeyStore keys;
         try {
-            keys = FileKeyStore.open(settings.keys(), MasterKey.readOrCreate(settings.masterKey()));
+            MasterKey master = MasterKey.readOrCreate(settings.masterKey());
+            keys = new DerivedKeys(master, FileKeyStore.open(settings.keys(), master));
         } catch (IllegalArgumentException e) {
             throw new UserError(ExitCode.USAGE, file + ": keys: " + e.getMessage(), e);
         }

@@ -25,6 +25,9 @@ import org.calx.app.risk.StressCommand;
 import org.calx.app.risk.VarCommand;
 import org.calx.app.risk.VolatilityCommand;
 import org.calx.app.risk.WaterfallCommand;
+import org.calx.app.venue.InitCommand;
+import org.calx.app.venue.UpCommand;
+import org.calx.app.venue.VenueStatusCommand;
 import org.calx.lab.LabException;
 import org.calx.operations.OperatorError;
 import picocli.CommandLine;
@@ -47,6 +50,9 @@ public final class Main implements Runnable {
     /** Every command of the program; each one's name stands in its annotation. */
     public static final List<Class<?>> COMMANDS = List.of(
             DemoCommand.class,
+            InitCommand.class,
+            UpCommand.class,
+            VenueStatusCommand.class,
             RunCommand.class,
             DigestCommand.class,
             ExportCommand.class,

@@ -47,7 +47,7 @@ public final class PowerIndex {
     }
 
     /** The base benchmark of these averages. */
-    static IndexSeries base(PowerAverages averages) {
+    public static IndexSeries base(PowerAverages averages) {
         return of(averages, PowerBlock.BASE, BASE);
     }
 
@@ -57,7 +57,7 @@ public final class PowerIndex {
     }
 
     /** The peak benchmark of these averages. */
-    static IndexSeries peak(PowerAverages averages) {
+    public static IndexSeries peak(PowerAverages averages) {
         return of(averages, PowerBlock.PEAK, PEAK);
     }
 

@@ -1,5 +1,6 @@
 package org.calx.app.config;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -127,6 +128,14 @@ public record GatewaySettings(
             "services",
             "maker-pages");
 
+    /** The page that comes with this program; the launcher names its folder. */
+    private static Optional<Path> installedPage() {
+        return Optional.of(System.getProperty("calx.ui", ""))
+                .filter(name -> !name.isEmpty())
+                .map(Path::of)
+                .filter(page -> Files.isRegularFile(page.resolve("index.html")));
+    }
+
     /** Reads a file. @throws org.calx.app.UserError if it is wrong */
     public static GatewaySettings read(Path file) {
         ConfigFile config = ConfigFile.read(file, KEYS);
@@ -143,7 +152,7 @@ public record GatewaySettings(
                 config.text("notice", ""),
                 config.text("notice-zh", ""),
                 config.texts("attributions"),
-                config.optionalPath("terminal"),
+                config.optionalPath("terminal").or(GatewaySettings::installedPage),
                 config.whole(
                         "web-sockets",
                         1,

@@ -1,5 +1,6 @@
 package org.calx.app.config;
 
+import com.typesafe.config.ConfigUtil;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -41,6 +42,7 @@ public record PublisherSettings(
             "least-move-ticks",
             "widest-spread-ticks",
             "scan-permille",
+            "product-scan-permille",
             "scan-volatility-permille",
             "option-volatility-permille",
             "grids",
@@ -80,7 +82,17 @@ public record PublisherSettings(
                 beat.toNanos(),
                 takeover.toNanos(),
                 usual.mostInFlight(),
-                grids(config));
+                grids(config),
+                productScanPermille(config));
+    }
+
+    private static Map<String, Integer> productScanPermille(ConfigFile config) {
+        String key = "product-scan-permille";
+        Map<String, Integer> ranges = new TreeMap<>();
+        for (String product : config.has(key) ? config.names(key) : Set.<String>of()) {
+            ranges.put(product, config.whole(key + "." + ConfigUtil.quoteString(product), 1, MOST_PERMILLE));
+        }
+        return ranges;
     }
 
     private static Map<String, List<Scenario>> grids(ConfigFile config) {

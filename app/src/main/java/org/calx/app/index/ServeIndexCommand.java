@@ -47,10 +47,15 @@ public final class ServeIndexCommand implements Callable<Integer> {
 
     @Option(
             names = "--keys",
-            required = true,
             paramLabel = "FILE",
-            description = "Who may send: name,sha256,providers.")
+            description = "Who may send: name,sha256,providers. Required without --publish.")
     private Path keysFile;
+
+    @Option(
+            names = "--publish",
+            paramLabel = "FILE",
+            description = "Publish fixings to a venue, by its clock: members, host, sender, key, calendar, prices.")
+    private Path publishFile;
 
     @Option(names = "--dir", required = true, paramLabel = "DIR", description = "Folder for rows and figures.")
     private Path folder;
@@ -93,21 +98,39 @@ public final class ServeIndexCommand implements Callable<Integer> {
             throw new UserError(ExitCode.USAGE, "--ops must be a port from 0 to " + MAX_PORT + ", not " + opsPort);
         }
         Methodology rules = IndexInputs.methodology(methodology);
-        PushKeys keys = IndexInputs.refusing(List.of(keysFile), () -> PushKeys.read(keysFile, IndexInputs::tell));
+        if (publishFile == null ? keysFile == null : !inputs.isEmpty()) {
+            throw new UserError(
+                    ExitCode.USAGE,
+                    publishFile == null
+                            ? "--keys is required without --publish"
+                            : "with --publish, input files go into its folder of prices");
+        }
+        PushKeys keys = keysFile == null
+                ? PushKeys.none()
+                : IndexInputs.refusing(List.of(keysFile), () -> PushKeys.read(keysFile, IndexInputs::tell));
+        VenueFixings.Settings venue = publishFile == null ? null : VenueFixings.Settings.read(publishFile);
         ExchangeSettings own = exchange == null ? null : ExchangeSettings.read(exchange);
         IndexService service = IndexInputs.refusing(inputs, () -> {
             Files.createDirectories(folder);
             return new IndexService(folder, rules, inputs, signingKey());
         });
-        Optional<HostPort> ops = Optional.ofNullable(opsPort).map(at -> new HostPort(host, at));
-        return ServiceProcess.run("index", ops, process -> serve(process, service, keys, own));
+        Optional<HostPort> ops = Optional.ofNullable(opsPort)
+                .map(at -> new HostPort(host, at))
+                .or(() -> venue == null ? Optional.empty() : venue.service().ops());
+        return ServiceProcess.run("index", ops, process -> serve(process, service, keys, own, venue));
     }
 
-    /** @param own the exchange whose trades are read; null for none */
-    private void serve(ServiceProcess process, IndexService service, PushKeys keys, ExchangeSettings own)
+    /** @param own the exchange whose trades are read; null for none @param venue where fixings are published; null for nowhere */
+    private void serve(
+            ServiceProcess process,
+            IndexService service,
+            PushKeys keys,
+            ExchangeSettings own,
+            VenueFixings.Settings venue)
             throws IOException, InterruptedException {
         WebServer server = webServer(new IndexHttp(service, keys, InstantSource.system(), System::nanoTime));
-        try (ExchangeTrades trades = own == null ? null : ExchangeTrades.start(own, service, generated, process)) {
+        try (ExchangeTrades trades = own == null ? null : ExchangeTrades.start(own, service, generated, process);
+                VenueFixings fixings = venue == null ? null : new VenueFixings(venue, service, process)) {
             start(server);
             process.readyWhen(server::isRunning);
             process.addStatus(() -> Map.of("http", host + ":" + server.port()));
@@ -115,14 +138,14 @@ public final class ServeIndexCommand implements Callable<Integer> {
             long endNs = length == null ? Long.MAX_VALUE : System.nanoTime() + length.toNanos();
             CountDownLatch end = process.stopSignal();
             do {
-                publish(service);
+                publish(service, fixings);
             } while (!end.await(Math.min(every.toNanos(), endNs - System.nanoTime()), TimeUnit.NANOSECONDS)
                     && System.nanoTime() < endNs);
             if (trades != null) {
                 // Rows after the last print would leave a folder that does not verify.
                 trades.stop();
             }
-            publish(service);
+            publish(service, fixings);
             if (trades != null && trades.failure() != null) {
                 throw new UserError(
                         ExitCode.FAILED, "--exchange: " + trades.failure().getMessage(), trades.failure());
@@ -154,7 +177,11 @@ public final class ServeIndexCommand implements Callable<Integer> {
     }
 
     /** What cannot be printed yet is said and tried again when more has come. */
-    private static void publish(IndexService service) throws IOException {
+    private static void publish(IndexService service, VenueFixings fixings) throws IOException {
+        if (fixings != null) {
+            fixings.refresh();
+            return;
+        }
         try {
             if (service.publishIfDue(InstantSource.system().instant())) {
                 System.out.println("printed");

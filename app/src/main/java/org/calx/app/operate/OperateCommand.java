@@ -28,6 +28,15 @@ import picocli.CommandLine.Spec;
         description = "Run a venue's days by a calendar, or take a step by hand.",
         subcommands = {
             StatusCommand.class,
+            ApplyCommand.class,
+            AccountCommand.class,
+            KeyCommand.class,
+            DepositCommand.class,
+            FixingCommand.class,
+            OperatorsCommand.class,
+            ClockCommand.class,
+            MarkCommand.class,
+            SubmitCommand.class,
             ListCommand.class,
             RunDaysCommand.class,
             CorrectCommand.class,
@@ -54,9 +63,7 @@ public final class OperateCommand implements Runnable {
     public void run() {
         throw new ParameterException(
                 spec.commandLine(),
-                "status, halt, resume, approve, withdraw, kill-switch, liquidate, list, phase, settle, fund, expire,"
-                        + " correct, matching, withdrawals, reconcile, calls, collateral, member, close-out, delivery,"
-                        + " list-options, settlement-price, day-end, payment-term, interest, default or run is missing");
+                "a command is missing: " + String.join(", ", spec.subcommands().keySet()));
     }
 
     @Command(

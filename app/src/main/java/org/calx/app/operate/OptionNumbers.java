@@ -1,11 +1,14 @@
 package org.calx.app.operate;
 
 import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.model.Decimals;
 
 /** Numbers of options as the exchange counts them, exactly. */
-final class OptionNumbers {
+public final class OptionNumbers {
     private static final int MICRO_DIGITS = 6;
     private static final int PERCENT_DIGITS = 2;
     private static final BigDecimal WHOLE_BPS = BigDecimal.valueOf(10_000);
@@ -20,6 +23,34 @@ final class OptionNumbers {
             throw new UserError(
                     ExitCode.USAGE, option + ": at most six digits after the point, and no more than exists");
         }
+    }
+
+    /** An amount above zero, in micros. @throws UserError if it is not, or is finer or too large */
+    public static long positiveMicros(String option, BigDecimal amount) {
+        if (amount.signum() <= 0) {
+            throw new UserError(ExitCode.USAGE, option + " must be above 0, not " + amount);
+        }
+        return micros(option, amount);
+    }
+
+    /** Micros as an amount with at least two decimals. */
+    static String money(long micros) {
+        return Decimals.format(micros, MICRO_DIGITS, 2);
+    }
+
+    /** A time that the venue's clock can show. @throws UserError if it is none */
+    public static Instant time(String option, String text) {
+        try {
+            Instant time = Instant.parse(text);
+            if (time.isAfter(Instant.EPOCH) && time.isBefore(Instant.parse("2200-01-01T00:00:00Z"))) {
+                return time;
+            }
+        } catch (DateTimeParseException _) {
+            // Reported below.
+        }
+        throw new UserError(
+                ExitCode.USAGE,
+                option + " must be a time from 1970 to 2199 such as 2026-08-05T09:00:00Z, not '" + text + "'");
     }
 
     /** @throws UserError if the number is not from the least to the most */

@@ -47,6 +47,6 @@ final class StatusCommand implements Callable<Integer> {
         if (calendar != null) {
             return CalendarFile.read(calendar);
         }
-        return where.isDemo() ? DemoCalendar.ofMarkets() : NO_CALENDAR;
+        return where.isDemo() ? DemoCalendar.ofMarkets() : where.calendar().orElse(NO_CALENDAR);
     }
 }

@@ -15,13 +15,17 @@ import org.calx.cluster.IdleMode;
 import org.calx.cluster.MemberAddress;
 import org.calx.lab.demo.DemoKeys;
 import org.calx.lab.demo.DemoRoster;
+import org.calx.venue.Deployment;
+import org.calx.venue.SenderLock;
+import org.calx.venue.VenueFolder;
+import org.calx.venue.VenueSender;
 
 /**
  * Where to and as whom.
  *
  * @param members the cluster's members; empty for the single member in {@code folder}
  * @param host this machine, as the members reach it
- * @param folder data folder of a single member on this machine, null for a cluster
+ * @param folder data folder of a single member on this machine; for a cluster the folder of its venue, or null
  * @param sender the sender to be
  * @param key what it signs with
  */
@@ -37,6 +41,17 @@ public record VenueAccess(List<MemberAddress> members, String host, Path folder,
         return new VenueAccess(read.members(), read.host(), null, read.sender(), load(read.key()));
     }
 
+    /** One of the senders of the venue in a folder. @throws UserError if no node answers, which is quicker than a timeout */
+    public static VenueAccess ofVenue(VenueFolder venue, VenueSender sender) {
+        Deployment deployment = Deployment.inForce(venue);
+        if (!deployment.isRunning()) {
+            throw new UserError(
+                    ExitCode.UNAVAILABLE, "the venue is not running; start it with: calx up " + venue.path());
+        }
+        return new VenueAccess(
+                deployment.nodes(), deployment.clientHost(), venue.path(), sender.id(), sender.key(venue));
+    }
+
     /** The settings of the demo that runs in this folder, on members of its own or in one process. */
     static VenueAccess ofDemo(Path folder) {
         Path ofCluster = folder.resolve("emergency.conf");
@@ -45,7 +60,7 @@ public record VenueAccess(List<MemberAddress> members, String host, Path folder,
         }
         Path key = folder.resolve("emergency.pem");
         if (!Files.isRegularFile(key)) {
-            throw new UserError(ExitCode.NOT_FOUND, "--dir: " + folder + " is not the data folder of a demo");
+            throw new UserError(ExitCode.NOT_FOUND, "--dir: " + folder + " is not the folder of a venue or a demo");
         }
         return new VenueAccess(List.of(), "localhost", folder, DemoRoster.EMERGENCY_SENDER, load(key));
     }
@@ -68,7 +83,14 @@ public record VenueAccess(List<MemberAddress> members, String host, Path folder,
 
     /** The media driver of its own that a cluster needs; nothing for a single member. */
     AutoCloseable driver() {
-        return folder == null ? ClientDriver.start(IdleMode.BACKOFF) : () -> {};
+        return !members.isEmpty() ? ClientDriver.start(IdleMode.BACKOFF) : () -> {};
+    }
+
+    /** Waits until no other command uses this sender from the same venue's folder. */
+    AutoCloseable lock() {
+        return folder != null && VenueFolder.isVenue(folder)
+                ? SenderLock.acquire(new VenueFolder(folder), sender)
+                : () -> {};
     }
 
     AeronEndpoint endpoint(AutoCloseable driver) {

@@ -3,6 +3,11 @@ package org.calx.app.operate;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.calx.app.DataFolder;
+import org.calx.app.config.CalendarFile;
+import org.calx.operations.calendar.VenueCalendar;
+import org.calx.venue.ProcessFiles;
+import org.calx.venue.VenueFolder;
+import org.calx.venue.VenueSender;
 import picocli.CommandLine.Option;
 
 /** Where the exchange is that is to be run by hand: a group of options of which one is given, or none. */
@@ -10,7 +15,7 @@ public final class VenueOptions {
     @Option(names = "--config", paramLabel = "FILE", description = "Configuration: members, host, sender, key.")
     private Path file;
 
-    @Option(names = "--dir", paramLabel = "FOLDER", description = "Data folder of a demo on this machine.")
+    @Option(names = "--dir", paramLabel = "FOLDER", description = "Folder of a venue, or of a demo on this machine.")
     private Path folder;
 
     /** What was given, or the folder that {@code calx demo} takes by itself if it is null. */
@@ -25,12 +30,20 @@ public final class VenueOptions {
 
     /** With a demo's emergency key, or as the file says. */
     public VenueAccess emergency() {
-        return file != null ? VenueAccess.ofFile(file) : VenueAccess.ofDemo(folder);
+        return file != null
+                ? VenueAccess.ofFile(file)
+                : venueFolder()
+                        .map(venue -> VenueAccess.ofVenue(venue, VenueSender.EMERGENCY))
+                        .orElseGet(() -> VenueAccess.ofDemo(folder));
     }
 
     /** With the key that a demo keeps for those who run its day by hand, or as the file says. */
     public VenueAccess operator() {
-        return file != null ? VenueAccess.ofFile(file) : VenueAccess.ofDemoByHand(folder);
+        return file != null
+                ? VenueAccess.ofFile(file)
+                : venueFolder()
+                        .map(venue -> VenueAccess.ofVenue(venue, VenueSender.OPERATOR))
+                        .orElseGet(() -> VenueAccess.ofDemoByHand(folder));
     }
 
     /** The configuration file, if one was given. */
@@ -40,7 +53,20 @@ public final class VenueOptions {
 
     /** Whether it is a demo, whose calendar is known. */
     boolean isDemo() {
-        return file == null;
+        return file == null && venueFolder().isEmpty();
+    }
+
+    /** The folder, if {@code calx init} has created it. */
+    Optional<VenueFolder> venueFolder() {
+        return Optional.ofNullable(folder).filter(VenueFolder::isVenue).map(VenueFolder::new);
+    }
+
+    /** The calendar in force in that folder. */
+    Optional<VenueCalendar> calendar() {
+        return venueFolder()
+                .filter(ProcessFiles::hasRules)
+                .map(ProcessFiles::calendar)
+                .map(CalendarFile::read);
     }
 
     /** What lifts a halt there, to be typed by an operator. */

@@ -25,7 +25,6 @@ import org.calx.cluster.ClusterNode;
 import org.calx.cluster.ClusterNodeConfig;
 import org.calx.cluster.IdleMode;
 import org.calx.cluster.MemberAddress;
-import org.calx.lab.local.FreePorts;
 import org.calx.lab.local.LocalCluster;
 import org.calx.margin.ScenarioArray;
 import org.calx.model.Currency;
@@ -40,6 +39,7 @@ import org.calx.model.RejectReason;
 import org.calx.model.SenderRole;
 import org.calx.model.Side;
 import org.calx.model.VenueLimits;
+import org.calx.service.supervisor.FreePorts;
 import org.calx.testkit.process.Running;
 
 /** A node in this JVM with an open market and two accounts, for services that run as processes of their own. */

@@ -1,5 +1,7 @@
 package org.calx.view;
 
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,6 +18,13 @@ public final class ApiKeys {
             return true;
         }
         return false;
+    }
+
+    /** All keys, by account and id. */
+    public List<ApiKey> all() {
+        return byId.values().stream()
+                .sorted(Comparator.comparingInt(ApiKey::accountId).thenComparing(ApiKey::keyId))
+                .toList();
     }
 
     /** The key with this id. */

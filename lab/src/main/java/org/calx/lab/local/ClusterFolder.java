@@ -17,6 +17,7 @@ import org.calx.gateway.auth.MasterKey;
 import org.calx.lab.demo.DemoGuests;
 import org.calx.lab.demo.DemoRoster;
 import org.calx.lab.demo.KeyFile;
+import org.calx.service.supervisor.FreePorts;
 
 /**
  * The folder of a cluster on this machine: {@code NAME.conf} for each process, {@code log}, {@code run} with process ids,

@@ -3,6 +3,7 @@ package org.calx.index.print;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -33,6 +34,7 @@ public final class PrintLog implements AutoCloseable {
     public static final String FILE = "prints.tsv";
 
     private static final int MOST_WAITING = 1_024;
+    private static final int MAX_TAIL_BYTES = 8 << 20;
 
     private final BufferedWriter out;
     private final List<PrintLine> waiting = new ArrayList<>();
@@ -54,6 +56,7 @@ public final class PrintLog implements AutoCloseable {
         this.asOf = asOf;
         this.methodology = methodology;
         if (Files.exists(file)) {
+            cutTornTail(file);
             readBack(file);
         }
         this.out = Files.newBufferedWriter(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
@@ -135,6 +138,27 @@ public final class PrintLog implements AutoCloseable {
     private PrintLine signed(PrintLine line) {
         String signature = HexFormat.of().formatHex(key.sign(line.signedBytes()));
         return new PrintLine(line.sequence(), line.body(), line.hash(), signature);
+    }
+
+    /** A process that was killed while writing leaves a torn line, after others that no signature covers yet. Nobody has relied on them, and the next run prints them again. */
+    private static void cutTornTail(Path file) throws IOException {
+        try (RandomAccessFile bytes = new RandomAccessFile(file.toFile(), "rw")) {
+            byte[] tail = new byte[(int) Math.min(bytes.length(), MAX_TAIL_BYTES)];
+            long from = bytes.length() - tail.length;
+            bytes.seek(from);
+            bytes.readFully(tail);
+            int end = tail.length;
+            if (end == 0 || tail[end - 1] == '\n') {
+                return;
+            }
+            // A signed line ends with its signature and a line feed, an unsigned one with a tab and a line feed.
+            while (end > 0 && (tail[end - 1] != '\n' || end > 1 && tail[end - 2] == '\t')) {
+                end--;
+            }
+            if (end > 0 || from == 0) {
+                bytes.setLength(from + end);
+            }
+        }
     }
 
     private void readBack(Path file) throws IOException {

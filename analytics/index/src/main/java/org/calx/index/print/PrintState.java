@@ -18,7 +18,7 @@ public enum PrintState {
     private static final int PRINT_HOUR_UTC = 20;
 
     /** The state of a day's prints made at a time: empty before the day's print, preliminary in the window, then final. */
-    static Optional<PrintState> at(LocalDate day, Instant time) {
+    public static Optional<PrintState> at(LocalDate day, Instant time) {
         Instant printed = day.atTime(PRINT_HOUR_UTC, 0).toInstant(ZoneOffset.UTC);
         if (time.isBefore(printed)) {
             return Optional.empty();

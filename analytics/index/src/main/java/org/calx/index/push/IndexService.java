@@ -32,10 +32,10 @@ public final class IndexService {
 
     private final Path out;
     private final Methodology rules;
-    private final List<Path> otherInputs;
     private final SigningKey signingKey;
     private final PushStore store;
     private final OwnTradeFiles ownTrades;
+    private List<Path> otherInputs;
     private boolean changed = true;
     private Instant published = Instant.MIN;
 
@@ -78,6 +78,17 @@ public final class IndexService {
         store.keep(key, now, answer, lines);
         changed |= !lines.isEmpty();
         return answer;
+    }
+
+    /** Replaces the files that are read beside what is pushed; the next {@link #publishIfDue} computes with them. */
+    public synchronized void setOtherInputs(List<Path> files) {
+        otherInputs = List.copyOf(files);
+        changed = true;
+    }
+
+    /** The folder of the figures and the log of prints. */
+    public Path outFolder() {
+        return out;
     }
 
     /** Number of the last event of our own market whose trade is kept; 0 if none is. */

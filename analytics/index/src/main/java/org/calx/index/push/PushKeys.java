@@ -35,6 +35,11 @@ public final class PushKeys {
         this.keys = keys;
     }
 
+    /** No keys: every push is rejected. */
+    public static PushKeys none() {
+        return new PushKeys(Map.of());
+    }
+
     /**
      * Reads a file of keys; rows that are left out are not reported.
      *

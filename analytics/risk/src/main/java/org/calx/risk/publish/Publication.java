@@ -138,7 +138,7 @@ final class Publication {
 
     /** A move of the market moves a month that averages by the share of its days that are open. */
     private double priceRange(InstrumentView future, long markMicros) {
-        double whole = Math.abs(markMicros) / MICROS * settings.scanPermille() / PERMILLE;
+        double whole = Math.abs(markMicros) / MICROS * settings.scanPermille(future.product.spec.code()) / PERMILLE;
         return Math.max(MarketModel.tickMicros(future) / MICROS, whole * AveragingMonths.openShare(future));
     }
 

@@ -16,6 +16,7 @@ import org.calx.risk.array.Scenario;
  * @param takeoverNs a stand-by takes over when nothing was heard for so long; at least {@value #BEATS_MISSED} beats
  * @param mostInFlight instruments whose publication has no answer yet, at most
  * @param grids by a product's code, the scenarios of a product whose margin policy is a grid
+ * @param productScanPermille by a product's code, a price scan range that replaces {@code scanPermille}
  */
 public record PublishSettings(
         long leastMoveTicks,
@@ -26,7 +27,8 @@ public record PublishSettings(
         long beatNs,
         long takeoverNs,
         int mostInFlight,
-        Map<String, List<Scenario>> grids) {
+        Map<String, List<Scenario>> grids,
+        Map<String, Integer> productScanPermille) {
     /** Beats that may be missing before another takes over. */
     public static final int BEATS_MISSED = 3;
 
@@ -36,6 +38,7 @@ public record PublishSettings(
     /** @throws IllegalArgumentException outside the ranges */
     public PublishSettings {
         grids = Map.copyOf(grids);
+        productScanPermille = Map.copyOf(productScanPermille);
         if (leastMoveTicks < 1
                 || widestSpreadTicks < 1
                 || scanPermille < 1
@@ -46,6 +49,35 @@ public record PublishSettings(
                 || mostInFlight < 1) {
             throw new IllegalArgumentException("a publisher's settings are out of range");
         }
+    }
+
+    /** With one price scan range for all products. */
+    public PublishSettings(
+            long leastMoveTicks,
+            long widestSpreadTicks,
+            int scanPermille,
+            int scanVolatilityPermille,
+            int optionVolatilityPermille,
+            long beatNs,
+            long takeoverNs,
+            int mostInFlight,
+            Map<String, List<Scenario>> grids) {
+        this(
+                leastMoveTicks,
+                widestSpreadTicks,
+                scanPermille,
+                scanVolatilityPermille,
+                optionVolatilityPermille,
+                beatNs,
+                takeoverNs,
+                mostInFlight,
+                grids,
+                Map.of());
+    }
+
+    /** The price scan range of a product, in thousandths of the mark. */
+    public int scanPermille(String productCode) {
+        return productScanPermille.getOrDefault(productCode, scanPermille);
     }
 
     /** A tick, spreads to 40 ticks, 15 %, a sixth of a volatility, 60 %, a beat every 150 ms, a take-over after 600 ms, 256 at a time. */

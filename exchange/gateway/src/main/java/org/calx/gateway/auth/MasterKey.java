@@ -9,6 +9,7 @@ import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.HexFormat;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
@@ -48,6 +49,12 @@ public final class MasterKey {
             throw new IllegalArgumentException(file + " does not hold " + KEY_BYTES + " bytes in Base64");
         }
         return bytes;
+    }
+
+    /** A secret that only the holders of this key can compute from a name: HMAC-SHA256 under a subkey, in hexadecimal. */
+    String derive(String name) {
+        String subkey = Signatures.sign(HexFormat.of().formatHex(key.getEncoded()), "calx api key secrets 1");
+        return Signatures.sign(subkey, name);
     }
 
     /** Encrypts a secret and binds it to a name. @return nonce and ciphertext in Base64 */

@@ -83,6 +83,11 @@ public record MonthsAhead(
     }
 
     @Override
+    public boolean hasReferencePrice() {
+        return referenceMicros != 0;
+    }
+
+    @Override
     public InstrumentSpec contract(NewMonth wanted) {
         YearMonth month = wanted.month();
         LocalDate lastTradingDay = calendar.lastOf(month);

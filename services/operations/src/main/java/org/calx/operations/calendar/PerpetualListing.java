@@ -22,6 +22,11 @@ public record PerpetualListing(int unitsPerLot, PerpetualTerms terms, long refer
     }
 
     @Override
+    public boolean hasReferencePrice() {
+        return referenceMicros != 0;
+    }
+
+    @Override
     public InstrumentSpec contract(NewMonth month) {
         throw new IllegalArgumentException(month.product().code() + " has no months");
     }

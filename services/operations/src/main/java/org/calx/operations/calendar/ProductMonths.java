@@ -16,6 +16,11 @@ public interface ProductMonths {
     /** The terms of a month's contract. */
     InstrumentSpec contract(NewMonth month);
 
+    /** Whether the product can be listed before its first fixing. */
+    default boolean hasReferencePrice() {
+        return true;
+    }
+
     /** The terms of the product's perpetual, which is listed once; empty for months alone. */
     default Optional<PerpetualListing> perpetual() {
         return Optional.empty();

@@ -4,13 +4,20 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.calx.model.MarketPhase;
 import org.calx.model.ProtocolVersion;
 import org.calx.operations.calendar.MarketCalendar;
+import org.calx.operations.calendar.ProductMonths;
 import org.calx.operations.calendar.TradingSession;
 import org.calx.operations.calendar.VenueCalendar;
+import org.calx.view.InstrumentView;
 import org.calx.view.MarketView;
+import org.calx.view.ProductView;
 import org.calx.view.VenueMirror;
 
 /**
@@ -74,6 +81,7 @@ public final class DayPlan {
                             ? settlementWindow(market, session)
                             : steps.phase(DayStep.Kind.OPEN, market, MarketPhase.OPEN, session.opens()));
         } else if (market.phase() != MarketPhase.CLOSED) {
+            next.addAll(firstListings(market, now));
             next.addAll(work.due(market, false));
             next.addAll(calls.call(market, calendar, session, now));
             next.add(trading(market, days, session, now));
@@ -97,9 +105,35 @@ public final class DayPlan {
         return next;
     }
 
+    /** A product that gets its first price during trading hours is listed at once, not on the next business date. */
+    private List<DayStep> firstListings(MarketView market, Instant now) {
+        Map<String, ProductMonths> products =
+                products(product -> hasPrice(product) && instruments(product).noneMatch(InstrumentView::isSettled));
+        List<DayStep> months = steps.list(market, products, now);
+        return months.isEmpty() ? perpetuals.list(market, products, steps.nextInstrumentId(), now) : months;
+    }
+
+    private Map<String, ProductMonths> products(Predicate<ProductView> condition) {
+        return venue.listings().products().stream()
+                .filter(product -> calendar.products().containsKey(product.spec.code()))
+                .filter(condition)
+                .map(product -> product.spec.code())
+                .collect(Collectors.toMap(code -> code, calendar.products()::get));
+    }
+
+    private boolean hasPrice(ProductView product) {
+        return calendar.products().get(product.spec.code()).hasReferencePrice()
+                || product.fixings.last().isPresent()
+                || instruments(product).findAny().isPresent();
+    }
+
+    private Stream<InstrumentView> instruments(ProductView product) {
+        return venue.listings().instruments().stream().filter(instrument -> instrument.product == product);
+    }
+
     /** Months first: the others are on what is listed. */
     private List<DayStep> listings(MarketView market, MarketCalendar days, Instant due) {
-        List<DayStep> next = steps.list(market, calendar.products(), due);
+        List<DayStep> next = steps.list(market, products(this::hasPrice), due);
         if (next.isEmpty()) {
             next = rests.list(market, days, calendar.products(), steps.nextInstrumentId(), due);
         }
@@ -107,7 +141,7 @@ public final class DayPlan {
             next = strips.list(market, days, calendar.products(), steps.nextInstrumentId(), due);
         }
         if (next.isEmpty()) {
-            next = perpetuals.list(market, calendar.products(), steps.nextInstrumentId(), due);
+            next = perpetuals.list(market, products(this::hasPrice), steps.nextInstrumentId(), due);
         }
         if (next.isEmpty()) {
             next = spreads.list(market, calendar.products(), steps.nextInstrumentId(), due);

@@ -29,6 +29,16 @@ public final class VenueTime {
         return instant(venue.venue().venueTimeNs(logNs(nanoTime)));
     }
 
+    /** The venue's time at the last event that the mirror has read. */
+    public static Instant of(VenueMirror venue) {
+        return instant(venue.venue().venueTimeNs(venue.logNowNs()));
+    }
+
+    /** Nanoseconds since 1970-01-01. @throws ArithmeticException after the year 2262 */
+    public static long epochNs(Instant time) {
+        return Math.addExact(Math.multiplyExact(time.getEpochSecond(), SECOND_NS), time.getNano());
+    }
+
     /** A time of the venue or the log as an instant. @param epochNs nanoseconds since 1970-01-01 */
     public static Instant instant(long epochNs) {
         return Instant.ofEpochSecond(Math.floorDiv(epochNs, SECOND_NS), Math.floorMod(epochNs, SECOND_NS));

@@ -8,9 +8,11 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
 import org.calx.model.RejectReason;
+import org.calx.model.VenueLimits;
 import org.calx.operations.OperatorError;
 import org.calx.view.VenueMirror;
 
@@ -44,6 +46,29 @@ public final class OperatorClient {
         OperatorClient operator = new OperatorClient(client, venue);
         operator.readState();
         return operator;
+    }
+
+    /** The same, but first opens the venue with these limits if nobody has; this client's sender is then its first operator. */
+    public static OperatorClient open(ExchangeClient client, VenueMirror venue, VenueLimits limits) {
+        client.addReader(venue);
+        OperatorClient operator = new OperatorClient(client, venue);
+        operator.outcome(client.openVenue(limits));
+        operator.readState();
+        return operator;
+    }
+
+    /** Reads events until the condition holds or the timeout has passed. @return whether it holds */
+    public boolean await(BooleanSupplier condition, Duration timeout) {
+        long deadlineNs = System.nanoTime() + timeout.toNanos();
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() - deadlineNs > 0) {
+                return false;
+            }
+            if (client.poll() == 0) {
+                LockSupport.parkNanos(LOOK_NS);
+            }
+        }
+        return true;
     }
 
     /** The venue as it is by now. */

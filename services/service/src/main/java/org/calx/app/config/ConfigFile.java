@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
@@ -22,6 +23,7 @@ import java.util.function.Supplier;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.cluster.MemberAddress;
+import org.calx.model.Decimals;
 
 /**
  * A process's configuration file. Relative paths in it are relative to its folder. It is read whole and checked before
@@ -166,6 +168,30 @@ public final class ConfigFile {
         return value;
     }
 
+    /** An exact decimal, as a multiple of 10^-digits from {@code min} to {@code max}. */
+    public long decimal(String key, int digits, long min, long max) {
+        String allowed = "a number from %s to %s with at most %d decimals"
+                .formatted(Decimals.format(min, digits), Decimals.format(max, digits), digits);
+        String text = required(key, allowed, () -> config.getString(key));
+        try {
+            long value = Decimals.parse(text, digits);
+            if (value >= min && value <= max) {
+                return value;
+            }
+        } catch (NumberFormatException | ArithmeticException _) {
+            // Reported below, with what is allowed.
+        }
+        throw wrong(key, "must be " + allowed + ", not " + text);
+    }
+
+    /** A section as the text of a file of its own, without comments. */
+    public String render(String key) {
+        ConfigRenderOptions options =
+                ConfigRenderOptions.concise().setFormatted(true).setJson(false);
+        return required(
+                key, "keys with values in braces", () -> config.getObject(key).render(options));
+    }
+
     /** Yes or no. */
     public boolean yes(String key, boolean otherwise) {
         return has(key) ? required(key, "true or false", () -> config.getBoolean(key)) : otherwise;
@@ -264,21 +290,23 @@ public final class ConfigFile {
 
     /** The cluster's members in their order, each {@code host:port}, the first of its five ports. */
     public List<MemberAddress> members() {
-        List<String> texts = texts("members");
-        if (texts.size() != 1 && texts.size() != 3 && texts.size() != 5) {
-            throw wrong("members", "must be a list of 1, 3 or 5 members, each host:port");
-        }
-        return texts.stream()
-                .map(text -> address("members", text, 1))
-                .map(this::member)
-                .toList();
+        return members("members");
     }
 
-    private MemberAddress member(HostPort address) {
+    /** The same under another key. */
+    public List<MemberAddress> members(String key) {
+        List<String> texts = texts(key);
+        if (texts.size() != 1 && texts.size() != 3 && texts.size() != 5) {
+            throw wrong(key, "must be a list of 1, 3 or 5 " + key + ", each host:port");
+        }
+        return texts.stream().map(text -> member(key, address(key, text, 1))).toList();
+    }
+
+    private MemberAddress member(String key, HostPort address) {
         try {
             return new MemberAddress(address.host(), address.port());
         } catch (IllegalArgumentException e) {
-            throw wrong("members", e.getMessage());
+            throw wrong(key, e.getMessage());
         }
     }
 

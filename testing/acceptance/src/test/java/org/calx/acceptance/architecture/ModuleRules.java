@@ -35,6 +35,7 @@ final class ModuleRules {
             entry("risk", List.of("model", "margin", "pricing", "api", "view", "service")),
             entry("files", List.of("model", "table", "margin", "api", "view", "service", "pricing", "risk", "index")),
             entry("maker", List.of("model", "pricing", "api", "view", "service")),
+            entry("venue", List.of("model", "table", "api", "view", "service", "risk", "index", "files", "operations")),
             entry("operations", List.of("model", "table", "api", "view", "service"))));
 
     private static final Pattern BUILT_IN = Pattern.compile("/(\\w+)/target/classes/|/(\\w+)-\\d[^/]*\\.jar!");

@@ -1,17 +1,14 @@
 package org.calx.acceptance.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -30,21 +27,7 @@ class InstalledTest {
 
     @BeforeAll
     static void unpack() throws IOException {
-        Launcher.assumePackaged();
-        assumeTrue(
-                System.getProperty("os.name").equals("Linux")
-                        && System.getProperty("os.arch").equals("amd64"),
-                "packages are for Linux on x86-64");
-        String archive;
-        try (Running packing = Launcher.start("package", "--out", folder.toString())) {
-            assertThat(packing.exitCode()).as("%s", packing.errors()).isZero();
-            archive = packing.output().getFirst();
-        }
-        assertThat(archive).matches(".*/calx-[^/]*-linux-x64\\.tar\\.gz");
-        try (Running tar = run(Path.of("/bin/tar"), "-C", folder.toString(), "-xzf", archive)) {
-            assertThat(tar.exitCode()).as("%s", tar.errors()).isZero();
-        }
-        home = Path.of(archive.replaceFirst("\\.tar\\.gz$", ""));
+        home = Installation.home();
     }
 
     @Test
@@ -126,20 +109,6 @@ class InstalledTest {
     }
 
     private static Running calx(String... arguments) {
-        return run(home.resolve("bin/calx"), arguments);
-    }
-
-    /** Starts a program that sees no environment but the system's folders and a home. */
-    private static Running run(Path program, String... arguments) {
-        List<String> command = new ArrayList<>(List.of(program.toString()));
-        command.addAll(List.of(arguments));
-        ProcessBuilder builder = new ProcessBuilder(command);
-        builder.environment().clear();
-        builder.environment().putAll(Map.of("PATH", "/usr/bin:/bin", "HOME", folder.toString()));
-        try {
-            return new Running(builder.start());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Installation.run(folder, Map.of(), home.resolve("bin/calx"), arguments);
     }
 }

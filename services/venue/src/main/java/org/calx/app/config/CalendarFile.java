@@ -70,31 +70,37 @@ public final class CalendarFile {
     private static final int LIMIT_DIGITS = 4;
 
     private final ConfigFile file;
-    private final Path folder;
+    private final String section;
 
-    private CalendarFile(Path path) {
-        file = ConfigFile.readWithAnyKeys(path);
-        folder = path.toAbsolutePath().getParent();
+    private CalendarFile(ConfigFile file, String section) {
+        this.file = file;
+        this.section = section;
     }
 
     /** Reads a file. @throws org.calx.app.UserError if it is wrong */
     public static VenueCalendar read(Path path) {
-        return new CalendarFile(path).read();
+        return read(ConfigFile.readWithAnyKeys(path), "");
+    }
+
+    /** Reads a section of a file, or all of it for an empty name. @throws org.calx.app.UserError if it is wrong */
+    public static VenueCalendar read(ConfigFile file, String section) {
+        return new CalendarFile(file, section).read();
     }
 
     private VenueCalendar read() {
         Map<String, MarketCalendar> markets = new HashMap<>();
         Map<String, ProductMonths> products = new HashMap<>();
         Map<String, List<LocalTime>> calls = new HashMap<>();
-        for (String code : file.names("")) {
-            MarketCalendar market = market(ConfigUtil.quoteString(code));
+        for (String code : file.names(section)) {
+            String key = (section.isEmpty() ? "" : section + ".") + ConfigUtil.quoteString(code);
+            MarketCalendar market = market(key);
             markets.put(code, market);
-            calls.put(code, times(ConfigUtil.quoteString(code) + ".margin-calls"));
-            String months = ConfigUtil.quoteString(code) + ".months";
+            calls.put(code, times(key + ".margin-calls"));
+            String months = key + ".months";
             for (String product : file.has(months) ? file.names(months) : Set.<String>of()) {
                 products.put(product, months(months + "." + ConfigUtil.quoteString(product), market));
             }
-            String perpetuals = ConfigUtil.quoteString(code) + ".perpetuals";
+            String perpetuals = key + ".perpetuals";
             for (String product : file.has(perpetuals) ? file.names(perpetuals) : Set.<String>of()) {
                 products.put(product, perpetual(perpetuals + "." + ConfigUtil.quoteString(product)));
             }
@@ -176,7 +182,7 @@ public final class CalendarFile {
             file.texts(key).forEach(text -> holidays.add(date(key, text)));
             return holidays;
         }
-        CsvTable table = CsvTable.read(folder.resolve(file.text(key)));
+        CsvTable table = CsvTable.read(file.path(key));
         int column = TimeOrder.column(table);
         if (column < 0) {
             throw table.headerFault("has no column of dates");

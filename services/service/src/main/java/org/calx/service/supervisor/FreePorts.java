@@ -1,4 +1,4 @@
-package org.calx.lab.local;
+package org.calx.service.supervisor;
 
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -26,7 +26,8 @@ public final class FreePorts {
         throw new IllegalStateException("no " + count + " free ports in a row between " + FIRST + " and " + LAST);
     }
 
-    private static boolean areFree(int first, int count) {
+    /** Whether so many ports from the first are free on the loopback address, for TCP and UDP. */
+    public static boolean areFree(int first, int count) {
         InetAddress local = InetAddress.getLoopbackAddress();
         for (int port = first; port < first + count; port++) {
             try (DatagramSocket udp = new DatagramSocket(new InetSocketAddress(local, port));

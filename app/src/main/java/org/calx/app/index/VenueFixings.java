@@ -1,0 +1,70 @@
+package org.calx.app.index;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.calx.app.config.CalendarFile;
+import org.calx.app.config.ConfigFile;
+import org.calx.index.push.IndexService;
+import org.calx.operations.calendar.VenueCalendar;
+import org.calx.service.ClusterConnection;
+import org.calx.service.ServiceConfig;
+import org.calx.service.ServiceProcess;
+import org.calx.service.ServiceRuntime;
+import org.calx.venue.FixingPublisher;
+import org.calx.view.Detail;
+
+/** The connection by which {@code index serve --publish} carries its fixings to a venue, on a thread of its own. */
+final class VenueFixings implements AutoCloseable {
+    private final ServiceProcess process;
+    private final ClusterConnection connection;
+    private final ServiceRuntime runtime;
+    private final FixingPublisher publisher;
+    private final CompletableFuture<Void> ended;
+
+    /** The file of {@code --publish}: a service's common keys, the venue's calendar and the folder of price files. */
+    record Settings(ServiceConfig service, VenueCalendar calendar, Path prices) {
+        static Settings read(Path path) {
+            ConfigFile file = ConfigFile.read(path, ServiceConfig.keysWith(Set.of("calendar", "prices")));
+            return new Settings(ServiceConfig.of(file), CalendarFile.read(file.path("calendar")), file.path("prices"));
+        }
+    }
+
+    VenueFixings(Settings settings, IndexService index, ServiceProcess process) {
+        this.process = process;
+        ServiceConfig config = settings.service();
+        connection = ClusterConnection.open(config.members(), config.host(), config.idle(), process::isStopping);
+        try {
+            runtime = new ServiceRuntime(
+                    connection, config.sender(), config.key().orElse(null), config.timing(), Detail.LISTINGS);
+        } catch (RuntimeException e) {
+            connection.close();
+            throw e;
+        }
+        publisher = new FixingPublisher(
+                index, settings.prices(), settings.calendar(), runtime.client(), runtime.venue(), System.out::println);
+        runtime.start(publisher);
+        ended = CompletableFuture.runAsync(
+                        () -> runtime.runIn(process),
+                        task -> Thread.ofPlatform().name("calx-fixings").start(task))
+                .whenComplete((_, _) -> process.stop());
+    }
+
+    /** Prints what is due by the venue's clock. */
+    void refresh() throws IOException {
+        publisher.refresh();
+    }
+
+    /** Stops the thread, and throws what has ended it, if anything. */
+    @Override
+    public void close() {
+        process.stop();
+        Throwable failure = ended.handle((_, thrown) -> thrown).join();
+        runtime.close();
+        connection.close();
+        if (failure != null) {
+            throw failure.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(failure);
+        }
+    }
+}

@@ -1,0 +1,135 @@
+package org.calx.app.operate;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.app.operate.OperatorOptions.Reply;
+import org.calx.model.AccountRisk;
+import org.calx.model.Currency;
+import org.calx.model.FeeTier;
+import org.calx.model.OperatorCommand;
+import org.calx.model.PaymentReference;
+import org.calx.model.Rating;
+import org.calx.view.AccountView;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code calx operate account}. */
+@Command(name = "account", description = "Open and list customers' accounts, and set their limits and fee tiers.")
+final class AccountCommand {
+    @Command(name = "open", description = "Open an account and print its number.")
+    int open(
+            @Mixin OperatorOptions venue,
+            @Option(
+                            names = "--name",
+                            required = true,
+                            paramLabel = "NAME",
+                            description = "A unique name of 1 to 64 ASCII characters. It stays in the log for good,"
+                                    + " so prefer a customer number to a person's name.")
+                    String name) {
+        if (!name.matches("[!-~]([ -~]{0,62}[!-~])?")) {
+            throw new UserError(
+                    ExitCode.USAGE, "--name must be 1 to 64 printable ASCII characters, without blanks at the ends");
+        }
+        return venue.run(operator -> {
+            Optional<AccountView> existing = operator.venue().accounts().all().stream()
+                    .filter(account -> account.name.equalsIgnoreCase(name))
+                    .findFirst();
+            if (existing.isPresent()) {
+                throw new UserError(
+                        ExitCode.CONFLICT,
+                        "account " + existing.get().accountId + " is already named " + existing.get().name);
+            }
+            int id = IntStream.iterate(1, next -> next + 1)
+                    .filter(next -> operator.venue().accounts().find(next).isEmpty())
+                    .findFirst()
+                    .orElseThrow();
+            return OperatorOptions.submit(
+                    operator,
+                    new OperatorCommand.OpenAccount(id, name),
+                    new Reply(
+                            "account " + id + " opened for " + name + "; its bank transfers must quote "
+                                    + PaymentReference.ofDeposit(id),
+                            Map.of("account", id)));
+        });
+    }
+
+    @Command(name = "list", description = "List accounts with their cash balances.")
+    int list(@Mixin OperatorOptions venue) {
+        return venue.run(operator -> {
+            List<String> lines = new ArrayList<>();
+            List<Map<String, Object>> rows = new ArrayList<>();
+            for (AccountView account : operator.venue().accounts().all()) {
+                Map<Currency, String> balances = new LinkedHashMap<>();
+                StringBuilder line = new StringBuilder("%-6d %-24s".formatted(account.accountId, account.name));
+                for (Currency currency : Currency.values()) {
+                    if (account.has(currency)) {
+                        balances.put(currency, OptionNumbers.money(account.balanceMicros(currency)));
+                        line.append(' ')
+                                .append(balances.get(currency))
+                                .append(' ')
+                                .append(currency);
+                    }
+                }
+                lines.add(line.toString().stripTrailing());
+                rows.add(Map.of("account", account.accountId, "name", account.name, "balances", balances));
+            }
+            return new Reply(lines.isEmpty() ? "no accounts" : String.join("\n", lines), rows);
+        });
+    }
+
+    @Command(name = "limits", description = "Set an account's rating and limits. What is not given stays.")
+    int limits(
+            @Mixin OperatorOptions venue,
+            @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int id,
+            @Option(names = "--rating", paramLabel = "A|B|C|D", description = "Multiplies its margin.") Rating rating,
+            @Option(names = "--max-order-lots", paramLabel = "N", description = "Largest order; 0 for the product's.")
+                    Long maxOrderLots,
+            @Option(names = "--orders-per-second", paramLabel = "N", description = "Order rate; 0 for no limit.")
+                    Integer ordersPerSecond,
+            @Option(names = "--leverage", paramLabel = "N", description = "Max exposure over equity; 0 for no limit.")
+                    Integer leverage) {
+        return venue.run(operator -> {
+            AccountRisk now = OperatorOptions.account(operator, id).risk();
+            AccountRisk wanted = new AccountRisk(
+                    id,
+                    Objects.requireNonNullElse(rating, now.rating()),
+                    now.small(),
+                    Objects.requireNonNullElse(maxOrderLots, now.maxOrderLots()),
+                    Objects.requireNonNullElse(ordersPerSecond, now.ordersPerSecond()),
+                    Objects.requireNonNullElse(leverage, now.leverage()),
+                    now.drawdownBps());
+            return wanted.equals(now)
+                    ? new Reply("account " + id + " already has these limits", wanted)
+                    : OperatorOptions.submit(
+                            operator,
+                            new OperatorCommand.SetAccountRisk(wanted),
+                            new Reply("limits of account " + id + " set", wanted));
+        });
+    }
+
+    @Command(name = "fee-tier", description = "Put an account into one of a product's fee tiers.")
+    int feeTier(
+            @Mixin OperatorOptions venue,
+            @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int id,
+            @Option(names = "--product", required = true, paramLabel = "CODE", description = "The product.")
+                    String product,
+            @Option(names = "--tier", required = true, paramLabel = "N", description = "0 for the standard fees.")
+                    int tier) {
+        OptionNumbers.within("--tier", tier, 0, FeeTier.MAX_TIER);
+        return venue.run(operator -> OperatorOptions.submit(
+                operator,
+                new OperatorCommand.SetAccountFeeTier(
+                        OperatorOptions.account(operator, id).accountId,
+                        OperatorOptions.product(operator, product).spec.productId(),
+                        tier),
+                new Reply("account " + id + " is in fee tier " + tier + " of " + product, Map.of("tier", tier))));
+    }
+}

@@ -1,0 +1,80 @@
+package org.calx.app.operate;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.calx.app.ExitCode;
+import org.calx.app.operate.OperatorOptions.Reply;
+import org.calx.operations.manual.OperatorClient;
+import org.calx.venue.Deployment;
+import org.calx.venue.VenueDefinition;
+import org.calx.venue.VenueFile;
+import org.calx.venue.VenueFolder;
+import org.calx.venue.VenueSender;
+import org.calx.venue.VenueUpdate;
+import org.calx.view.Detail;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code calx operate apply}. */
+@Command(name = "apply", description = "Show the difference between venue.conf and the running venue, and apply it.")
+final class ApplyCommand implements Callable<Integer> {
+    private static final String NO_DIFFERENCE = "no changes: the venue matches venue.conf";
+
+    @Option(names = "--dir", required = true, paramLabel = "FOLDER", description = "The venue's folder.")
+    private Path path;
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "Act as another operator: the file that calx operate operator add has written.")
+    private Path config;
+
+    @Option(names = "--dry-run", description = "Only show the difference.")
+    private boolean dryRun;
+
+    @Option(names = "--json", description = "Print a JSON object.")
+    private boolean json;
+
+    @Override
+    public Integer call() {
+        VenueFolder folder = VenueFolder.of(path);
+        VenueDefinition wanted = VenueFile.read(folder);
+        VenueAccess access =
+                config == null ? VenueAccess.ofVenue(folder, VenueSender.OPERATOR) : VenueAccess.ofFile(config);
+        try (VenueConnection connection = dryRun
+                ? VenueConnection.open(access, Detail.ACCOUNTS)
+                : VenueConnection.opening(access, wanted.limits())) {
+            VenueUpdate update = new VenueUpdate(folder, wanted, connection.operator());
+            OperatorOptions.print(dryRun ? show(update) : apply(update, connection.operator()), json);
+        }
+        if (!wanted.deployment().equals(Deployment.inForce(folder))) {
+            System.err.println("calx: changes to http, nodes and runtime take effect at the next calx up");
+        }
+        return ExitCode.OK;
+    }
+
+    private static Reply show(VenueUpdate update) {
+        List<String> changes = update.differences();
+        return new Reply(changes.isEmpty() ? NO_DIFFERENCE : String.join("\n", changes), Map.of("changes", changes));
+    }
+
+    private static Reply apply(VenueUpdate update, OperatorClient operator) {
+        VenueUpdate.Result result = update.apply();
+        List<String> lines = new ArrayList<>(result.applied());
+        result.proposals()
+                .forEach((number, change) ->
+                        lines.add(change + "\n  " + WaitingText.of(operator.venue(), number, "apply")));
+        if (!result.restarted().isEmpty()) {
+            lines.add("reconfigured: " + String.join(", ", result.restarted()));
+        }
+        return new Reply(
+                lines.isEmpty() ? NO_DIFFERENCE : String.join("\n", lines),
+                Map.of(
+                        "changes", result.applied(),
+                        "proposals", result.proposals().keySet(),
+                        "reconfigured", result.restarted()));
+    }
+}

@@ -1,0 +1,74 @@
+package org.calx.app.operate;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.calx.api.client.CommandOutcome;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.app.operate.OperatorOptions.Reply;
+import org.calx.model.Currency;
+import org.calx.model.RejectReason;
+import org.calx.operations.day.VenueTime;
+import org.calx.view.AccountView;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code calx operate deposit}. */
+@Command(
+        name = "deposit",
+        description = "Credit cash that the venue has received. The same deposit is booked only once.")
+final class DepositCommand implements Callable<Integer> {
+    @Mixin
+    private OperatorOptions venue;
+
+    @Option(names = "--account", required = true, paramLabel = "N", description = "The account.")
+    private int accountId;
+
+    @Option(names = "--amount", required = true, paramLabel = "AMOUNT", description = "Above 0.")
+    private BigDecimal amount;
+
+    @Option(names = "--currency", paramLabel = "CODE", description = "USD, EUR or CNY (default: ${DEFAULT-VALUE}).")
+    private Currency currency = Currency.USD;
+
+    @Option(
+            names = "--reference",
+            paramLabel = "TEXT",
+            description = "The bank's reference of the payment. Without it, a second deposit of the same amount to the"
+                    + " same account on the same day is rejected as a repeat.")
+    private String reference;
+
+    @Override
+    public Integer call() {
+        long micros = OptionNumbers.positiveMicros("--amount", amount);
+        String money = OptionNumbers.money(micros) + " " + currency;
+        if (reference != null && !reference.matches("[ -~]{1,64}")) {
+            throw new UserError(ExitCode.USAGE, "--reference must be 1 to 64 printable ASCII characters");
+        }
+        return venue.run(operator -> {
+            AccountView account = OperatorOptions.account(operator, accountId);
+            LocalDate today = LocalDate.ofInstant(VenueTime.of(operator.venue()), ZoneOffset.UTC);
+            String key = reference != null ? reference : "manual " + today + " " + accountId + " " + money;
+            CommandOutcome outcome = operator.outcome(
+                    operator.client().bookDeposit(accountId, currency, micros, (int) today.toEpochDay(), key));
+            if (outcome.reason() == RejectReason.ENTRY_BOOKED) {
+                throw new UserError(
+                        ExitCode.CONFLICT,
+                        reference != null
+                                ? "a payment with the reference " + reference + " is already booked"
+                                : money + " was already deposited to account " + accountId
+                                        + " today; if this is another payment, give its --reference");
+            }
+            String balance = OptionNumbers.money(account.balanceMicros(currency));
+            return OperatorOptions.reply(
+                    operator,
+                    outcome,
+                    new Reply(
+                            "deposited " + money + " to account " + accountId + "; its balance is " + balance,
+                            Map.of("account", accountId, "currency", currency, "balance", balance)));
+        });
+    }
+}

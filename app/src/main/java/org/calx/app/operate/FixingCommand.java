@@ -1,0 +1,91 @@
+package org.calx.app.operate;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.app.operate.OperatorOptions.Reply;
+import org.calx.model.Fixing;
+import org.calx.model.FixingStatus;
+import org.calx.model.OperatorCommand;
+import org.calx.model.ProductClass;
+import org.calx.operations.manual.OperatorClient;
+import org.calx.venue.ListingProgress;
+import org.calx.view.ProductView;
+import org.calx.view.PublishedFixing;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code calx operate fixing}. */
+@Command(name = "fixing", description = "Publish a product's index value for a date. A first fixing lists the product.")
+final class FixingCommand implements Callable<Integer> {
+    private static final Duration LISTING_TIMEOUT = Duration.ofSeconds(20);
+
+    @Mixin
+    private OperatorOptions venue;
+
+    @Option(names = "--product", required = true, paramLabel = "CODE", description = "The product.")
+    private String code;
+
+    @Option(names = "--price", required = true, paramLabel = "PRICE", description = "Per GPU-hour or MWh.")
+    private BigDecimal price;
+
+    @Option(names = "--date", paramLabel = "DATE", description = "Its date (default: the market's business date).")
+    private LocalDate date;
+
+    @Option(
+            names = "--final",
+            description = "Make it final now; it can never be changed. Otherwise it is preliminary until 20:00 UTC"
+                    + " of the next day, and the index may replace it.")
+    private boolean isFinal;
+
+    @Override
+    public Integer call() {
+        long micros = OptionNumbers.micros("--price", price);
+        return venue.run(operator -> {
+            ProductView product = OperatorOptions.product(operator, code);
+            if (product.spec.productClass() == ProductClass.COMPUTE) {
+                OptionNumbers.positiveMicros("--price", price);
+            }
+            int day = date == null ? product.market.businessDay() : Math.toIntExact(date.toEpochDay());
+            FixingStatus status = isFinal ? FixingStatus.FINAL : FixingStatus.PRELIMINARY;
+            return publish(operator, product, new Fixing(product.spec.productId(), day, micros, 1, status));
+        });
+    }
+
+    private Reply publish(OperatorClient operator, ProductView product, Fixing fixing) {
+        Optional<Fixing> known = product.fixings.on(fixing.day()).map(PublishedFixing::fixing);
+        boolean isKnownFinal = known.isPresent() && known.get().status() == FixingStatus.FINAL;
+        if (known.isPresent() && known.get().priceMicros() == fixing.priceMicros() && (isKnownFinal || !isFinal)) {
+            return reply(known.get(), " is already published");
+        }
+        if (isKnownFinal) {
+            throw new UserError(
+                    ExitCode.CONFLICT, reply(known.get(), " cannot be changed").text());
+        }
+        Reply done = OperatorOptions.submit(
+                operator, new OperatorCommand.PublishFixing(fixing), reply(fixing, " published"));
+        // The operator's next step is a trade, so a first fixing returns only when the product can be traded.
+        venue.where()
+                .calendar()
+                .map(calendar -> new ListingProgress(operator.venue(), calendar))
+                .filter(listing -> listing.instruments(product).isEmpty())
+                .ifPresent(listing -> operator.await(listing::isComplete, LISTING_TIMEOUT));
+        return done;
+    }
+
+    private Reply reply(Fixing fixing, String ending) {
+        String status = fixing.status().name().toLowerCase(Locale.ROOT);
+        String day = LocalDate.ofEpochDay(fixing.day()).toString();
+        String value = OptionNumbers.money(fixing.priceMicros());
+        return new Reply(
+                status + " fixing of " + code + " for " + day + " at " + value + ending,
+                Map.of("product", code, "date", day, "price", value, "status", status));
+    }
+}

@@ -1,0 +1,38 @@
+package org.calx.app.operate;
+
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.calx.app.ExitCode;
+import org.calx.app.operate.OperatorOptions.Reply;
+import org.calx.model.OperatorCommand;
+import org.calx.venue.CommandJson;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code calx operate submit}: the commands that are too rare for options of their own, and all others. */
+@Command(name = "submit", description = "Submit any privileged command of the core, with its values as JSON.")
+final class SubmitCommand implements Callable<Integer> {
+    @Mixin
+    private OperatorOptions venue;
+
+    @Parameters(index = "0", arity = "0..1", paramLabel = "COMMAND", description = "Without it, all are listed.")
+    private String name;
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "JSON", description = "Without it, the fields are shown.")
+    private String values;
+
+    @Override
+    public Integer call() {
+        if (values == null) {
+            System.out.println(
+                    name != null
+                            ? CommandJson.form(name)
+                            : String.join("\n", CommandJson.types().keySet()));
+            return ExitCode.OK;
+        }
+        OperatorCommand command = CommandJson.read(name, values);
+        return venue.run(
+                operator -> OperatorOptions.submit(operator, command, new Reply(name + " done", Map.of("done", 1))));
+    }
+}

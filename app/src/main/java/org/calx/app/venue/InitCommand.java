@@ -1,0 +1,184 @@
+package org.calx.app.venue;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.app.config.HostPort;
+import org.calx.app.operate.OptionNumbers;
+import org.calx.gateway.auth.MasterKey;
+import org.calx.service.supervisor.FreePorts;
+import org.calx.venue.Deployment;
+import org.calx.venue.NewVenue;
+import org.calx.venue.ProductDefinition;
+import org.calx.venue.VenueCreation;
+import org.calx.venue.VenueDefinition;
+import org.calx.venue.VenueFolder;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code calx init}. */
+@Command(name = "init", description = "Create a venue in a folder: its configuration, keys, products and calendar.")
+public final class InitCommand implements Callable<Integer> {
+    private static final String LOOPBACK = "127.0.0.1";
+    private static final int USUAL_HTTP_PORT = 8080;
+    private static final int MAX_PORT = 65_530;
+
+    @Parameters(paramLabel = "FOLDER", description = "A new or empty folder.")
+    private Path path;
+
+    @Option(
+            names = "--hours",
+            paramLabel = "always|HH:MM-HH:MM",
+            description =
+                    "Trade around the clock, or at these hours from Monday to Friday (default: ${DEFAULT-VALUE}).")
+    private String hours = "08:00-21:00";
+
+    @Option(names = "--time-zone", paramLabel = "ZONE", description = "Of the hours (default: ${DEFAULT-VALUE}).")
+    private String timeZone = "UTC";
+
+    @Option(
+            names = "--prices",
+            paramLabel = "FILE",
+            description = "GPU or German power prices for the index, first marks and margin. May be repeated.")
+    private List<Path> prices = new ArrayList<>();
+
+    @Option(
+            names = "--start",
+            paramLabel = "TIME",
+            description = "Rehearse on past prices: start the venue's clock at a time such as 2026-08-05T09:00:00Z.")
+    private String start;
+
+    @Option(
+            names = "--maker",
+            paramLabel = "CAPITAL",
+            description = "Run a house market maker in the futures, and deposit this many USD for it.")
+    private BigDecimal makerCapital;
+
+    @Option(
+            names = "--http",
+            paramLabel = "PORT",
+            description = "Port of the web page and the API, 0 for any (default: 8080 if it is free).")
+    private Integer httpPort;
+
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            description = "Cluster nodes: 1, 3 or 5 (default: 1, or one per host).")
+    private Integer nodes;
+
+    @Option(
+            names = "--hosts",
+            split = ",",
+            arity = "1..*",
+            paramLabel = "HOST",
+            description = "The machine of each node; writes a folder to copy to each (default: all on this machine).")
+    private List<String> hosts = new ArrayList<>();
+
+    @Override
+    public Integer call() throws IOException {
+        List<HostPort> addresses = addresses();
+        NewVenue venue = new NewVenue(
+                http(addresses.size()), addresses, !hosts.isEmpty(), hours(), start(), prices, makerCapitalMicros());
+        VenueCreation creation =
+                new VenueCreation(venue, MasterKey::readOrCreate, notice -> System.err.println("calx: " + notice));
+        try {
+            report(creation.create(path, Instant.now()));
+        } catch (FileSystemException e) {
+            throw new UserError(ExitCode.FAILED, "cannot create the venue in " + path + ": " + e.getMessage(), e);
+        }
+        return ExitCode.OK;
+    }
+
+    private List<HostPort> addresses() {
+        int count = nodes != null ? nodes : Math.max(1, hosts.size());
+        if (count != 1 && count != 3 && count != 5) {
+            throw wrong("a venue has 1, 3 or 5 nodes, not " + count);
+        }
+        if (!hosts.isEmpty() && (hosts.size() != count || Set.copyOf(hosts).size() != count)) {
+            throw wrong("--hosts must name " + count + " different machines, not " + String.join(",", hosts));
+        }
+        int firstPort = FreePorts.find(count * Deployment.PORTS_PER_NODE);
+        List<HostPort> addresses = new ArrayList<>();
+        for (int node = 0; node < count; node++) {
+            String host = hosts.isEmpty() ? LOOPBACK : hosts.get(node);
+            if (!host.matches("[A-Za-z0-9][A-Za-z0-9.-]{0,252}")) {
+                throw wrong("--hosts takes host names or IPv4 addresses without a port, not '" + host + "'");
+            }
+            addresses.add(new HostPort(host, firstPort + node * Deployment.PORTS_PER_NODE));
+        }
+        return addresses;
+    }
+
+    private HostPort http(int gateways) {
+        if (httpPort == null) {
+            boolean isFree = FreePorts.areFree(USUAL_HTTP_PORT, gateways);
+            return new HostPort(LOOPBACK, isFree ? USUAL_HTTP_PORT : FreePorts.find(gateways));
+        }
+        if (httpPort < 0 || httpPort > MAX_PORT) {
+            throw wrong("--http must be a port from 0 to " + MAX_PORT + ", not " + httpPort);
+        }
+        return new HostPort(LOOPBACK, httpPort);
+    }
+
+    private NewVenue.Hours hours() {
+        ZoneId zone;
+        try {
+            zone = ZoneId.of(timeZone);
+        } catch (DateTimeException _) {
+            throw wrong("--time-zone must be a time zone such as America/Chicago, not '" + timeZone + "'");
+        }
+        if ("always".equals(hours)) {
+            return NewVenue.Hours.always(zone);
+        }
+        String time = "([01]\\d|2[0-3]):[0-5]\\d";
+        if (!hours.matches(time + "-" + time)) {
+            throw wrong("--hours must be always, or opening and close such as 08:00-21:00, not '" + hours + "'");
+        }
+        String[] times = hours.split("-");
+        return new NewVenue.Hours(zone, LocalTime.parse(times[0]), LocalTime.parse(times[1]), false);
+    }
+
+    private Optional<Instant> start() {
+        return Optional.ofNullable(start).map(time -> OptionNumbers.time("--start", time));
+    }
+
+    private long makerCapitalMicros() {
+        return makerCapital == null ? 0 : OptionNumbers.positiveMicros("--maker", makerCapital);
+    }
+
+    private void report(VenueDefinition venue) {
+        List<String> products =
+                venue.products().stream().map(ProductDefinition::code).toList();
+        System.out.println(
+                "Created " + path.resolve(VenueFolder.CONFIG) + " with " + String.join(", ", products) + ".");
+        System.out.println("Back up " + path.resolve("keys") + ": without it, this venue cannot be operated.");
+        if (hosts.isEmpty()) {
+            System.out.println("Start it:  calx up " + path);
+        } else {
+            for (String host : hosts) {
+                System.out.println("Copy " + VenueCreation.machineFolder(new VenueFolder(path), host) + " to " + host
+                        + " and run there:  calx up FOLDER");
+            }
+            System.out.println("Then open the venue from here:  calx operate apply --dir " + path);
+        }
+        System.out.println("The venue has one operator. A second one turns on four-eyes approval:"
+                + "  calx operate operator add --dir " + path + " --name NAME");
+    }
+
+    private static UserError wrong(String message) {
+        return new UserError(ExitCode.USAGE, message);
+    }
+}

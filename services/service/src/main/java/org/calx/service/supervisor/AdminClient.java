@@ -1,0 +1,47 @@
+package org.calx.service.supervisor;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Queries the admin endpoint of a process, given as {@code host:port}. */
+public final class AdminClient {
+    private static final int TIMEOUT_MS = 3_000;
+
+    private AdminClient() {}
+
+    /** Whether {@code /readyz} answers 200. */
+    public static boolean isReady(String address) {
+        return get(address, "/readyz").isPresent();
+    }
+
+    /** The process's {@code /status}; empty if it does not answer. */
+    public static Optional<JsonNode> status(String address) {
+        try {
+            return get(address, "/status").map(JsonMapper.shared()::readTree);
+        } catch (JacksonException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<String> get(String address, String path) {
+        try {
+            HttpURLConnection connection = (HttpURLConnection)
+                    URI.create("http://" + address + path).toURL().openConnection(Proxy.NO_PROXY);
+            connection.setConnectTimeout(TIMEOUT_MS);
+            connection.setReadTimeout(TIMEOUT_MS);
+            try (InputStream body = connection.getInputStream()) {
+                return Optional.of(new String(body.readAllBytes(), StandardCharsets.UTF_8));
+            }
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package org.calx.service.supervisor;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+
+/** The id of a process, with its start time: the operating system reuses ids. */
+public record PidFile(Path path) {
+    /** Start times are derived from the boot time, which moves when the clock is adjusted. */
+    private static final long START_TOLERANCE_MS = 2_000;
+
+    /** Records a process. */
+    public void write(ProcessHandle process) {
+        try {
+            Files.writeString(path, process.pid() + " " + startMs(process) + "\n");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The recorded process, if it still runs. */
+    public Optional<ProcessHandle> running() {
+        try {
+            String[] fields = Files.readString(path).strip().split(" ");
+            if (fields.length != 2) {
+                return Optional.empty();
+            }
+            long recordedMs = Long.parseLong(fields[1]);
+            // A process that has exited and is not reaped yet has no command.
+            return ProcessHandle.of(Long.parseLong(fields[0]))
+                    .filter(process -> process.info().command().isPresent())
+                    .filter(process -> Math.abs(startMs(process) - recordedMs) <= START_TOLERANCE_MS);
+        } catch (NoSuchFileException | NumberFormatException _) {
+            return Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static long startMs(ProcessHandle process) {
+        return process.info().startInstant().map(Instant::toEpochMilli).orElse(0L);
+    }
+}

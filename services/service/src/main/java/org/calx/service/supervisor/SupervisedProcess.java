@@ -1,0 +1,96 @@
+package org.calx.service.supervisor;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.Optional;
+
+/** One process, restarted with exponential backoff. */
+final class SupervisedProcess {
+    private static final Duration FIRST_BACKOFF = Duration.ofMillis(500);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
+
+    /** A process that has run this long starts again with the first backoff. */
+    private static final Duration STABLE_AFTER = Duration.ofMinutes(1);
+
+    private static final long MAX_LOG_BYTES = 64L << 20;
+    private static final int TAIL_BYTES = 4_096;
+
+    final ProcessSpec spec;
+    private final PidFile pid;
+    private final Path log;
+    private Process process;
+    private long startedNs;
+    private long restartNs;
+    private long logStartBytes;
+    private Duration backoff = FIRST_BACKOFF;
+
+    SupervisedProcess(ProcessSpec spec, PidFile pid, Path log, long nowNs) {
+        this.spec = spec;
+        this.pid = pid;
+        this.log = log;
+        restartNs = nowNs;
+    }
+
+    /** Starts the process when that is due. @return its exit, once for each */
+    Optional<Supervisor.Exit> check(long nowNs) {
+        if (process == null) {
+            if (nowNs - restartNs >= 0) {
+                start(nowNs);
+            }
+            return Optional.empty();
+        }
+        if (process.isAlive()) {
+            return Optional.empty();
+        }
+        Duration delay = nowNs - startedNs >= STABLE_AFTER.toNanos() ? FIRST_BACKOFF : backoff;
+        backoff = delay.multipliedBy(2).compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : delay.multipliedBy(2);
+        restartNs = nowNs + delay.toNanos();
+        int code = process.exitValue();
+        process = null;
+        return Optional.of(new Supervisor.Exit(spec.name(), code, lastLogLine(), log, delay));
+    }
+
+    private void start(long nowNs) {
+        try {
+            if (Files.exists(log) && Files.size(log) > MAX_LOG_BYTES) {
+                Files.move(log, log.resolveSibling(log.getFileName() + ".1"), StandardCopyOption.REPLACE_EXISTING);
+            }
+            logStartBytes = Files.exists(log) ? Files.size(log) : 0;
+            process = new ProcessBuilder(spec.command())
+                    .redirectErrorStream(true)
+                    .redirectInput(new File("/dev/null"))
+                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
+                    .start();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot start " + spec.name(), e);
+        }
+        startedNs = nowNs;
+        pid.write(process.toHandle());
+    }
+
+    Optional<ProcessHandle> handle() {
+        return Optional.ofNullable(process).map(Process::toHandle);
+    }
+
+    private String lastLogLine() {
+        try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
+            long from = Math.clamp(logStartBytes, Math.max(0, file.length() - TAIL_BYTES), file.length());
+            byte[] tail = new byte[(int) (file.length() - from)];
+            file.seek(from);
+            file.readFully(tail);
+            return new String(tail, StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.isBlank())
+                    .reduce("", (_, line) -> line);
+        } catch (IOException _) {
+            return "";
+        }
+    }
+}

@@ -1,0 +1,143 @@
+package org.calx.service.supervisor;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+
+/**
+ * Runs processes, restarts those that exit, and stops them in reverse order. At most one supervisor owns a folder. One thread calls it.
+ *
+ * <p>If the supervisor is killed, its processes go on, so trading does too; the next supervisor replaces them.
+ */
+public final class Supervisor implements AutoCloseable {
+    /** Name of the supervisor's own pid file. */
+    public static final String NAME = "supervisor";
+
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
+    private static final long POLL_NS = Duration.ofMillis(20).toNanos();
+
+    private final Path runFolder;
+    private final Path logFolder;
+    private final FileChannel lock;
+    private final List<SupervisedProcess> processes = new ArrayList<>();
+
+    /**
+     * A process has exited without being asked to.
+     *
+     * @param lastLine the last line that it logged, possibly empty
+     * @param restartIn when it is started again
+     */
+    public record Exit(String name, int code, String lastLine, Path log, Duration restartIn) {}
+
+    private Supervisor(Path runFolder, Path logFolder, FileChannel lock) {
+        this.runFolder = runFolder;
+        this.logFolder = logFolder;
+        this.lock = lock;
+    }
+
+    /** Takes a folder and stops what a killed supervisor left running there. @return empty if another supervisor owns it */
+    public static Optional<Supervisor> acquire(Path runFolder, Path logFolder) {
+        try {
+            Files.createDirectories(runFolder);
+            Files.createDirectories(logFolder);
+            FileChannel lock = FileChannel.open(
+                    runFolder.resolve(NAME + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            if (!tryLock(lock)) {
+                lock.close();
+                return Optional.empty();
+            }
+            PidFile own = pidFile(runFolder, NAME);
+            own.write(ProcessHandle.current());
+            try (Stream<Path> files = Files.list(runFolder)) {
+                stop(files.filter(file -> file.toString().endsWith(".pid") && !file.equals(own.path()))
+                        .map(PidFile::new)
+                        .flatMap(pid -> pid.running().stream())
+                        .toList());
+            }
+            return Optional.of(new Supervisor(runFolder, logFolder, lock));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static boolean tryLock(FileChannel channel) throws IOException {
+        try {
+            return channel.tryLock() != null;
+        } catch (OverlappingFileLockException _) {
+            return false;
+        }
+    }
+
+    /** The pid file of a process, or of the supervisor by {@link #NAME}. */
+    public static PidFile pidFile(Path runFolder, String name) {
+        return new PidFile(runFolder.resolve(name + ".pid"));
+    }
+
+    /**
+     * Makes these the processes that run: stops those that are gone or changed, and starts what is due.
+     *
+     * @param nowNs a monotonic clock
+     * @return the processes that have exited since the last call
+     */
+    public List<Exit> run(List<ProcessSpec> wanted, long nowNs) {
+        List<SupervisedProcess> outdated = processes.stream()
+                .filter(process -> !wanted.contains(process.spec))
+                .toList();
+        stop(handles(outdated));
+        processes.removeAll(outdated);
+        for (ProcessSpec spec : wanted) {
+            if (processes.stream().noneMatch(process -> process.spec.equals(spec))) {
+                processes.add(new SupervisedProcess(
+                        spec, pidFile(runFolder, spec.name()), logFolder.resolve(spec.name() + ".log"), nowNs));
+            }
+        }
+        return processes.stream()
+                .flatMap(process -> process.check(nowNs).stream())
+                .toList();
+    }
+
+    private static List<ProcessHandle> handles(List<SupervisedProcess> processes) {
+        return processes.stream().flatMap(process -> process.handle().stream()).toList();
+    }
+
+    /** Asks all to end, and kills those that have not within the timeout. */
+    private static void stop(List<ProcessHandle> handles) {
+        handles.forEach(ProcessHandle::destroy);
+        awaitExit(handles);
+        handles.forEach(ProcessHandle::destroyForcibly);
+        awaitExit(handles);
+    }
+
+    private static void awaitExit(List<ProcessHandle> handles) {
+        long deadlineNs = System.nanoTime() + STOP_TIMEOUT.toNanos();
+        while (handles.stream().anyMatch(Supervisor::isRunning) && System.nanoTime() - deadlineNs < 0) {
+            LockSupport.parkNanos(POLL_NS);
+        }
+    }
+
+    /** An orphan that has exited stays "alive" until something reaps it, which in a container may be never. */
+    private static boolean isRunning(ProcessHandle process) {
+        return process.isAlive() && process.info().command().isPresent();
+    }
+
+    @Override
+    public void close() {
+        processes.reversed().forEach(process -> stop(handles(List.of(process))));
+        try {
+            Files.deleteIfExists(pidFile(runFolder, NAME).path());
+            lock.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** The calendar file of a venue. */
+package org.calx.app.config;

@@ -1,0 +1,182 @@
+package org.calx.venue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.calx.api.client.CommandOutcome;
+import org.calx.api.client.ExchangeClient;
+import org.calx.index.input.InputException;
+import org.calx.index.push.IndexService;
+import org.calx.index.venue.DueFixings;
+import org.calx.index.venue.IndexValue;
+import org.calx.index.venue.IndexValues;
+import org.calx.index.venue.PriceFolder;
+import org.calx.model.Decimals;
+import org.calx.model.Fixing;
+import org.calx.operations.calendar.MarketCalendar;
+import org.calx.operations.calendar.VenueCalendar;
+import org.calx.operations.day.VenueTime;
+import org.calx.service.Service;
+import org.calx.view.VenueMirror;
+
+/**
+ * Runs an index on a venue's clock and publishes its fixings there. Computing may take long, so {@link #refresh} runs on another thread than the
+ * service and hands over an immutable result.
+ */
+public final class FixingPublisher implements Service {
+    private static final long CHECK_NS = Duration.ofMillis(200).toNanos();
+    private static final long RETRY_NS = Duration.ofSeconds(10).toNanos();
+    private static final int MAX_IN_FLIGHT = 64;
+    private static final int MICRO_DIGITS = 6;
+
+    private final IndexService index;
+    private final PriceFolder computeFiles;
+    private final PriceFolder powerFiles;
+    private final VenueCalendar calendar;
+    private final ExchangeClient client;
+    private final VenueMirror venue;
+    private final VenueTime clock;
+    private final Consumer<String> log;
+
+    private List<IndexValue> prints = List.of();
+    private List<IndexValue> power = List.of();
+    private Instant computedAt = Instant.EPOCH;
+    private volatile String computeProblem;
+    private volatile String powerProblem;
+    private volatile DueFixings due;
+    private volatile Instant venueTime;
+
+    private final Map<Fixing, CompletableFuture<CommandOutcome>> inFlight = new LinkedHashMap<>();
+    private Long nextCheckNs;
+
+    /**
+     * A publisher that has read nothing yet.
+     *
+     * @param prices GPU price files, and power price files in its subfolder {@code power}
+     * @param venue is fed by the client
+     * @param log takes a line for each fixing and each problem
+     */
+    public FixingPublisher(
+            IndexService index,
+            Path prices,
+            VenueCalendar calendar,
+            ExchangeClient client,
+            VenueMirror venue,
+            Consumer<String> log) {
+        this.index = index;
+        this.calendar = calendar;
+        this.client = client;
+        this.venue = venue;
+        this.log = log;
+        computeFiles = new PriceFolder(prices);
+        powerFiles = new PriceFolder(prices.resolve("power"));
+        clock = new VenueTime(venue);
+    }
+
+    /** Reads changed files and prints what is due. A file that cannot be used holds back the fixings of its kind until it is corrected. */
+    public void refresh() throws IOException {
+        if (computeFiles.scan()) {
+            index.setOtherInputs(computeFiles.files());
+            computeProblem = null;
+        }
+        if (powerFiles.scan()) {
+            readPower();
+        }
+        Instant now = venueTime;
+        if (now != null && computeFiles.isSettled()) {
+            print(now);
+            List<IndexValue> values =
+                    Stream.concat(prints.stream(), power.stream()).toList();
+            due = new DueFixings(values, computedAt, this::isBusinessDate);
+        }
+    }
+
+    private void readPower() {
+        try {
+            power = IndexValues.ofPower(powerFiles.files(), log);
+            powerProblem = null;
+        } catch (InputException e) {
+            powerProblem = e.getMessage();
+            log.accept("no power fixings: " + powerProblem);
+        }
+    }
+
+    private void print(Instant now) throws IOException {
+        try {
+            if (index.publishIfDue(now)) {
+                prints = IndexValues.ofPrints(index.outFolder());
+                computeProblem = null;
+            }
+        } catch (InputException e) {
+            computeProblem = e.getMessage();
+            log.accept("no compute fixings: " + computeProblem);
+        }
+        // A preliminary value must not become final while its correction cannot be read.
+        if (computeProblem == null) {
+            computedAt = now;
+        }
+    }
+
+    private boolean isBusinessDate(String market, LocalDate date) {
+        MarketCalendar days = calendar.markets().get(market);
+        return days == null || days.isBusinessDate(date);
+    }
+
+    @Override
+    public int doWork(long nowNs) {
+        venueTime = clock.now(nowNs);
+        if (!inFlight.isEmpty()) {
+            return takeAnswers(nowNs);
+        }
+        if (due == null || nextCheckNs != null && nowNs - nextCheckNs < 0) {
+            return 0;
+        }
+        nextCheckNs = nowNs + CHECK_NS;
+        due.of(venue.listings()).stream()
+                .limit(MAX_IN_FLIGHT)
+                .forEach(fixing -> inFlight.put(fixing, client.publishFixing(fixing)));
+        return inFlight.size();
+    }
+
+    private int takeAnswers(long nowNs) {
+        if (!inFlight.values().stream().allMatch(CompletableFuture::isDone)) {
+            return 0;
+        }
+        inFlight.forEach((fixing, answer) -> {
+            CommandOutcome outcome = answer.join();
+            log.accept(describe(fixing)
+                    + (outcome.accepted()
+                            ? ""
+                            : " was rejected: " + outcome.reason().text()));
+            nextCheckNs = outcome.accepted() ? nextCheckNs : Long.valueOf(nowNs + RETRY_NS);
+        });
+        int answered = inFlight.size();
+        inFlight.clear();
+        return answered;
+    }
+
+    private String describe(Fixing fixing) {
+        return "fixing %s %s %s %s"
+                .formatted(
+                        venue.listings().product(fixing.productId()).spec.code(),
+                        LocalDate.ofEpochDay(fixing.day()),
+                        Decimals.format(fixing.priceMicros(), MICRO_DIGITS, 2),
+                        fixing.status());
+    }
+
+    @Override
+    public Map<String, Object> status(long nowNs) {
+        List<String> problems =
+                Stream.of(computeProblem, powerProblem).filter(Objects::nonNull).toList();
+        return problems.isEmpty() ? Map.of() : Map.of("problem", String.join("; ", problems));
+    }
+}

@@ -1,0 +1,157 @@
+package org.calx.venue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.index.input.InputException;
+import org.calx.index.methodology.Methodology;
+import org.calx.index.run.IndexRun;
+import org.calx.index.venue.IndexValue;
+import org.calx.index.venue.IndexValues;
+import org.calx.risk.addon.ScanRangeEstimate;
+
+/** An operator's own price files, as the index will read them: the source of a new venue's first prices and scan ranges. */
+final class PriceHistory {
+    private static final double CONFIDENCE = 0.99;
+    private static final double CLOSE_OUT_DAYS = 2;
+    private static final double DECAY = 0.94;
+    private static final int MIN_MOVES = 20;
+    private static final int PERMILLE = 1_000;
+
+    private final Map<String, NavigableMap<LocalDate, Long>> microsByIndex = new TreeMap<>();
+    private final List<Path> computeFiles = new ArrayList<>();
+    private final List<Path> powerFiles = new ArrayList<>();
+    private Methodology methodology = Methodology.CALX_1;
+
+    private PriceHistory() {}
+
+    /**
+     * Reads files of GPU prices and of German power prices, telling them apart by their content.
+     *
+     * @param scratch a folder for the computed figures
+     * @throws UserError if a file is neither
+     */
+    static PriceHistory read(List<Path> files, Path scratch, Consumer<String> notices) throws IOException {
+        PriceHistory history = new PriceHistory();
+        for (Path file : files) {
+            history.classify(file, scratch);
+        }
+        try {
+            IndexValues.ofPower(history.powerFiles, notices).forEach(history::add);
+            if (!history.computeFiles.isEmpty()) {
+                history.computeIndex(scratch, notices);
+            }
+        } catch (InputException e) {
+            throw new UserError(ExitCode.USAGE, "--prices: " + e.getMessage(), e);
+        }
+        return history;
+    }
+
+    private void classify(Path file, Path scratch) throws IOException {
+        if (!Files.isRegularFile(file)) {
+            throw new UserError(ExitCode.NOT_FOUND, "--prices: there is no file " + file);
+        }
+        try {
+            IndexRun.compute(List.of(file), Methodology.CALX_1_FEW, scratch);
+            computeFiles.add(file);
+        } catch (InputException notCompute) {
+            if (!isPower(file)) {
+                throw new UserError(
+                        ExitCode.USAGE,
+                        "--prices: " + notCompute.getMessage().replaceFirst("; rejected.csv in .*", ""),
+                        notCompute);
+            }
+            powerFiles.add(file);
+        }
+    }
+
+    private static boolean isPower(Path file) {
+        try {
+            return !IndexValues.ofPower(List.of(file), _ -> {}).isEmpty();
+        } catch (InputException _) {
+            return false;
+        }
+    }
+
+    private void computeIndex(Path scratch, Consumer<String> notices) throws IOException {
+        List<IndexValue> values = compute(scratch);
+        if (values.stream().noneMatch(value -> isModel(value.index()))) {
+            methodology = Methodology.CALX_1_FEW;
+            values = compute(scratch);
+            notices.accept("the prices come from fewer than " + Methodology.CALX_1.fewestContributors()
+                    + " providers, so the index uses " + methodology.name() + ", which one provider can move");
+        }
+        values.stream().filter(value -> isModel(value.index())).forEach(this::add);
+    }
+
+    private List<IndexValue> compute(Path scratch) throws IOException {
+        IndexRun.compute(computeFiles, methodology, scratch);
+        return IndexValues.ofFixings(scratch);
+    }
+
+    /** A model's own benchmark, not a family, a region or the composite. */
+    private static boolean isModel(String index) {
+        return index.matches("[A-Z][A-Z0-9]{1,19}") && !"GPU".equals(index);
+    }
+
+    private void add(IndexValue value) {
+        microsByIndex.computeIfAbsent(value.index(), _ -> new TreeMap<>()).put(value.date(), value.priceMicros());
+    }
+
+    List<Path> computeFiles() {
+        return computeFiles;
+    }
+
+    List<Path> powerFiles() {
+        return powerFiles;
+    }
+
+    Methodology methodology() {
+        return methodology;
+    }
+
+    /** The indices that have a value, in alphabetical order. */
+    List<String> indices() {
+        return List.copyOf(microsByIndex.keySet());
+    }
+
+    Optional<LocalDate> lastDate() {
+        return microsByIndex.values().stream().map(NavigableMap::lastKey).max(LocalDate::compareTo);
+    }
+
+    /** The last value before a date, in micros. */
+    Optional<Long> priceMicros(String index, LocalDate before) {
+        return Optional.ofNullable(until(index, before).lastEntry()).map(Map.Entry::getValue);
+    }
+
+    /** The two-day move that 99 % of the history stays within, in thousandths; empty if the history is too short or crosses zero. */
+    OptionalInt scanPermille(String index, LocalDate before) {
+        double[] prices = until(index, before).values().stream()
+                .mapToDouble(Long::doubleValue)
+                .toArray();
+        if (prices.length <= MIN_MOVES || until(index, before).values().stream().anyMatch(micros -> micros <= 0)) {
+            return OptionalInt.empty();
+        }
+        double[] moves = new double[prices.length - 1];
+        for (int day = 0; day < moves.length; day++) {
+            moves[day] = prices[day + 1] / prices[day] - 1;
+        }
+        ScanRangeEstimate estimate = ScanRangeEstimate.of(moves, CONFIDENCE, CLOSE_OUT_DAYS, DECAY);
+        return OptionalInt.of((int) Math.ceil(PERMILLE * Math.max(estimate.current(), estimate.stressed())));
+    }
+
+    private NavigableMap<LocalDate, Long> until(String index, LocalDate before) {
+        return microsByIndex.getOrDefault(index, new TreeMap<>()).headMap(before, false);
+    }
+}

@@ -1,0 +1,235 @@
+package org.calx.venue;
+
+import static com.typesafe.config.ConfigUtil.quoteString;
+
+import com.typesafe.config.ConfigUtil;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.calx.venue.Deployment.Admin;
+
+/**
+ * The configuration of each process, derived from {@code venue.conf} into the folder {@code run}. They are the files that each command
+ * documents, so a process can also be run by systemd.
+ */
+public final class ProcessFiles {
+    private static final String HEADER = "# Generated from venue.conf; edits here are overwritten.\n";
+    private static final String CALENDAR = "calendar";
+    private static final String SCAN_RANGES = "scan-ranges";
+
+    /** Heartbeats stay in the log, and without a standby nothing waits for them. */
+    private static final String SLOW_BEAT = "beat = 1s\n";
+
+    private final VenueFolder folder;
+    private final VenueDefinition venue;
+    private final Deployment deployment;
+    private final List<VenueProcess> processes = new ArrayList<>();
+
+    /** @param deployment the one in force, which may be older than the definition's */
+    public ProcessFiles(VenueFolder folder, VenueDefinition venue, Deployment deployment) {
+        this.folder = folder;
+        this.venue = venue;
+        this.deployment = deployment;
+    }
+
+    /** Whether market rules were ever written, which is the last step of opening a venue. */
+    public static boolean hasRules(VenueFolder folder) {
+        return Files.exists(calendar(folder));
+    }
+
+    /** The calendar in force. */
+    public static Path calendar(VenueFolder folder) {
+        return folder.runConfig(CALENDAR);
+    }
+
+    /** Rules that services enforce and the core does not hold. They change only with {@code calx operate apply}. */
+    private Map<String, String> rules() {
+        Map<String, String> files = new LinkedHashMap<>();
+        files.put(
+                SCAN_RANGES,
+                venue.products().stream()
+                        .map(product -> "  " + quoteString(product.code()) + " = " + product.scanPermille() + "\n")
+                        .collect(Collectors.joining("", "product-scan-permille {\n", "}\n")));
+        files.put("day-end", venue.dayEndText());
+        files.put(CALENDAR, venue.calendarText());
+        return files;
+    }
+
+    /** The names of the rules that differ from those in force. */
+    public List<String> changedRules() {
+        return rules().entrySet().stream()
+                .filter(rule -> !VenueFolder.holds(folder.runConfig(rule.getKey()), HEADER + rule.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Puts the calendar, the scan ranges and the end of day in force. */
+    public void writeRules() {
+        rules().forEach((name, text) -> VenueFolder.write(folder.runConfig(name), HEADER + text));
+    }
+
+    /** Writes each process's file and the list of processes. @return the names of those that are new, changed or gone */
+    public List<String> writeProcesses() {
+        processes.clear();
+        IntStream.range(0, deployment.nodes().size()).forEach(this::node);
+        IntStream.range(0, deployment.nodes().size()).forEach(this::gateway);
+        IntStream.range(0, deployment.serviceCopies()).forEach(this::publisher);
+        IntStream.range(0, deployment.serviceCopies()).forEach(this::dayRunner);
+        venue.index().ifPresent(this::index);
+        venue.maker().ifPresent(this::maker);
+        List<VenueProcess> before = VenueProcess.all(folder);
+        VenueProcess.save(folder, processes);
+        return Stream.concat(before.stream(), processes.stream())
+                .filter(process -> before.contains(process) != processes.contains(process))
+                .map(VenueProcess::name)
+                .distinct()
+                .toList();
+    }
+
+    /** The text of a file that lets an operator's commands reach the venue, from a folder directly below the venue's. */
+    public static String clientConfig(Deployment deployment, int senderId, String keyName) {
+        return "members = %s\ndoors = %s\nhost = %s\nsender = %d\nkey = \"../keys/%s.pem\"\n"
+                .formatted(
+                        deployment.nodesText(),
+                        admins(deployment, Admin.NODE, -1),
+                        quoteString(deployment.clientHost()),
+                        senderId,
+                        keyName);
+    }
+
+    private void node(int node) {
+        String text = """
+                members = %s
+                member = %d
+                dir = "../%s"
+                ops = "%s"
+                idle = %s
+                file-sync-level = %d
+                """.formatted(
+                        deployment.nodesText(),
+                        node,
+                        folder.nodeData(node).getFileName(),
+                        deployment.admin(Admin.NODE, node),
+                        deployment.idleText(),
+                        deployment.fileSyncLevel());
+        add("node-" + node, Admin.NODE, node, text, List.of("node", "--config"));
+    }
+
+    private void gateway(int node) {
+        VenueSender sender = VenueSender.gateway(node);
+        String text = client(sender, Admin.GATEWAY, node)
+                + """
+                http = "%s"
+                keys = "../keys/api-keys.sealed"
+                master-key = "../keys/master.key"
+                member-doors = %s
+                gateway-doors = %s
+                """.formatted(
+                                deployment.http(node),
+                                admins(deployment, Admin.NODE, -1),
+                                admins(deployment, Admin.GATEWAY, node));
+        add(sender.name(), Admin.GATEWAY, node, text + venue.gatewayText(), List.of("gateway", "--config"));
+    }
+
+    private void publisher(int node) {
+        String text = client(VenueSender.PUBLISHER, Admin.PUBLISHER, node) + "instance = " + node + "\n"
+                + inForce(SCAN_RANGES);
+        add("publisher-" + node, Admin.PUBLISHER, node, text, List.of("publisher", "--config"));
+    }
+
+    private void dayRunner(int node) {
+        List<String> arguments = new ArrayList<>(List.of("operate", "run"));
+        arguments.addAll(List.of("--calendar", calendar(folder).toString()));
+        arguments.addAll(List.of("--day-end", folder.runConfig("day-end").toString()));
+        venue.liquidateAfter()
+                .ifPresent(after -> arguments.addAll(List.of("--liquidate-after", Long.toString(after.toMinutes()))));
+        arguments.add("--config");
+        String text = client(VenueSender.DAYS, Admin.DAYS, node) + "standby = " + (node > 0) + "\n";
+        add("days-" + node, Admin.DAYS, node, text, arguments, CALENDAR, "day-end");
+    }
+
+    private void index(VenueDefinition.Index index) {
+        List<String> arguments = new ArrayList<>(List.of("index", "serve", "--every", "1s"));
+        arguments.addAll(List.of("--http", Integer.toString(deployment.pushPort())));
+        arguments.addAll(List.of("--dir", folder.path().resolve("index").toString()));
+        arguments.addAll(List.of("--methodology", index.methodology()));
+        index.pushKeys()
+                .ifPresent(keys -> arguments.addAll(
+                        List.of("--keys", folder.path().resolve(keys).toString())));
+        arguments.add("--publish");
+        String text = client(VenueSender.INDEX, Admin.INDEX, 0) + "calendar = calendar.conf\nprices = \"../prices\"\n";
+        add("index", Admin.INDEX, 0, text, arguments, CALENDAR);
+    }
+
+    private void maker(VenueDefinition.Maker maker) {
+        String text = client(VenueSender.MAKER, Admin.MAKER, 0)
+                + """
+                account = %d
+                products = %s
+                futures.on = true
+                pace = 1s
+                recordings = "../maker"
+                """.formatted(
+                        maker.accountId(),
+                        maker.products().stream().map(ConfigUtil::quoteString).toList());
+        add("maker", Admin.MAKER, 0, text, List.of("maker", "--config"));
+    }
+
+    private String client(VenueSender sender, Admin kind, int node) {
+        return "members = %s\nhost = %s\nsender = %d\nops = \"%s\"\nidle = %s\n"
+                        .formatted(
+                                deployment.nodesText(),
+                                quoteString(deployment.nodes().get(node).host()),
+                                sender.id(),
+                                deployment.admin(kind, node),
+                                deployment.idleText())
+                + (kind == Admin.GATEWAY || kind == Admin.MAKER || hasStandby(kind) ? "" : SLOW_BEAT)
+                + (sender.role().signs() ? "key = \"../keys/" + sender.name() + ".pem\"\n" : "");
+    }
+
+    private boolean hasStandby(Admin kind) {
+        return kind != Admin.INDEX && deployment.serviceCopies() > 1;
+    }
+
+    private static String admins(Deployment deployment, Admin kind, int except) {
+        return IntStream.range(0, deployment.nodes().size())
+                .filter(node -> node != except)
+                .mapToObj(node -> quoteString(deployment.admin(kind, node).toString()))
+                .toList()
+                .toString();
+    }
+
+    /** @param arguments end with the option that takes the process's file @param rules further files that the process reads at its start */
+    private void add(String name, Admin kind, int node, String text, List<String> arguments, String... rules) {
+        VenueFolder.write(folder.runConfig(name), HEADER + text);
+        List<String> all = new ArrayList<>(arguments);
+        all.add(folder.runConfig(name).toString());
+        StringBuilder read = new StringBuilder(text);
+        for (String rule : rules) {
+            read.append(inForce(rule));
+        }
+        String revision = UUID.nameUUIDFromBytes(read.toString().getBytes(StandardCharsets.UTF_8))
+                .toString();
+        processes.add(new VenueProcess(
+                name, kind, node, all, deployment.admin(kind, node).toString(), revision));
+    }
+
+    private String inForce(String rule) {
+        try {
+            Path file = folder.runConfig(rule);
+            return Files.exists(file) ? Files.readString(file).replace(HEADER, "") : "";
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

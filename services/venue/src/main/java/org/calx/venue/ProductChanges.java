@@ -1,0 +1,154 @@
+package org.calx.venue;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.model.BlockRules;
+import org.calx.model.Decimals;
+import org.calx.model.FeeTier;
+import org.calx.model.MarginPolicy;
+import org.calx.model.MarketGuards;
+import org.calx.model.OperatorCommand;
+import org.calx.model.ProductParameters;
+import org.calx.model.ProductSpec;
+import org.calx.view.ProductView;
+
+/** The differences of one product, named by the keys of {@code venue.conf}. */
+final class ProductChanges {
+    private static final int MICRO_DIGITS = 6;
+    private static final int BPS_DIGITS = 4;
+
+    private final ProductSpec spec;
+    private final List<VenueChange> changes = new ArrayList<>();
+
+    private ProductChanges(ProductSpec spec) {
+        this.spec = spec;
+    }
+
+    /** @param current null if the venue does not have the product yet */
+    static List<VenueChange> between(
+            VenueFolder folder, ProductDefinition wanted, ProductSpec spec, ProductView current) {
+        ProductChanges plan = new ProductChanges(spec);
+        int id = spec.productId();
+        if (current == null) {
+            plan.changes.add(VenueChange.adding("product " + spec.code(), new OperatorCommand.DefineProduct(spec)));
+        } else if (!current.spec.equals(spec)) {
+            throw new UserError(
+                    ExitCode.CONFLICT,
+                    "%s: the market, class, currency, tick and unit of product %s are fixed (%s); restore them, or define a new product"
+                            .formatted(
+                                    folder.config(),
+                                    spec.code(),
+                                    String.join(", ", differences(values(current.spec), values(spec)))));
+        }
+        ProductParameters parameters = wanted.parameters(id);
+        plan.compare(
+                current == null ? null : current.parameters(),
+                parameters,
+                plan::values,
+                new OperatorCommand.SetProductParameters(parameters));
+        MarketGuards guards = current == null ? MarketGuards.none(id) : current.guards();
+        plan.compare(
+                guards,
+                wanted.guards(guards),
+                ProductChanges::values,
+                new OperatorCommand.SetMarketGuards(wanted.guards(guards)));
+        plan.compare(
+                current == null ? BlockRules.none(id) : current.blockRules(),
+                wanted.blockRules(id),
+                plan::values,
+                new OperatorCommand.SetBlockRules(wanted.blockRules(id)));
+        plan.policy(current == null ? MarginPolicy.defaults(id) : current.policy(), wanted.shortOptionMinimumMicros());
+        for (FeeTier tier : wanted.feeTiers(id)) {
+            plan.compare(
+                    current == null ? null : current.feeTiers().get(tier.tier()),
+                    tier,
+                    ProductChanges::values,
+                    new OperatorCommand.SetFeeTier(tier));
+        }
+        return plan.changes;
+    }
+
+    private void policy(MarginPolicy current, long shortOptionMinimumMicros) {
+        MarginPolicy wanted = new MarginPolicy(
+                current.productId(),
+                current.kind(),
+                shortOptionMinimumMicros,
+                current.shortOptionMethod(),
+                current.scenarios(),
+                current.rateBps(),
+                current.largerSide(),
+                current.lockedBps(),
+                current.contracts(),
+                current.adjustments());
+        compare(
+                current,
+                wanted,
+                policy -> Map.of("margin.short-option-minimum", money(policy.shortOptionMinimumMicros())),
+                new OperatorCommand.SetMarginPolicy(wanted));
+    }
+
+    /** Compares only what the file can say, so that values set by other commands cause no change. */
+    private <T> void compare(T current, T wanted, Function<T, Map<String, String>> values, OperatorCommand command) {
+        List<String> details = differences(current == null ? Map.of() : values.apply(current), values.apply(wanted));
+        if (!details.isEmpty()) {
+            changes.add(new VenueChange("product " + spec.code(), details, command));
+        }
+    }
+
+    private static List<String> differences(Map<String, String> current, Map<String, String> wanted) {
+        List<String> lines = new ArrayList<>();
+        new TreeMap<>(wanted).forEach((key, value) -> {
+            if (!value.equals(current.get(key))) {
+                lines.add(key + ": " + (current.containsKey(key) ? current.get(key) + " -> " : "") + value);
+            }
+        });
+        return lines;
+    }
+
+    private static Map<String, String> values(ProductSpec product) {
+        return Map.of(
+                "market", "number " + product.marketId(),
+                "class", product.productClass().name(),
+                "currency", product.currency().name(),
+                "tick", money(product.tickMicros()),
+                "unit", product.unitName());
+    }
+
+    private Map<String, String> values(ProductParameters parameters) {
+        return Map.of(
+                "fees.maker", money(parameters.makerFeeMicrosPerLot()),
+                "fees.taker", money(parameters.takerFeeMicrosPerLot()),
+                "fees.settlement", money(parameters.settlementFeeMicrosPerLot()),
+                "limits.price-band", money(parameters.bandTicks() * spec.tickMicros()),
+                "limits.max-order-lots", Long.toString(parameters.maxOrderLots()),
+                "limits.position-lots", Long.toString(parameters.positionLimitLots()),
+                "margin.calendar-charge", money(parameters.calendarChargeMicros()));
+    }
+
+    private static Map<String, String> values(MarketGuards guards) {
+        return Map.of(
+                "limits.max-order-value", money(guards.maxOrderValueMicros()),
+                "limits.daily-limit", Decimals.format(guards.dailyLimitBps(), BPS_DIGITS, 2));
+    }
+
+    private Map<String, String> values(BlockRules rules) {
+        return Map.of(
+                "blocks.min-lots", Long.toString(rules.minimumLots()),
+                "price band of blocks", money(rules.windowTicks() * spec.tickMicros()));
+    }
+
+    private static Map<String, String> values(FeeTier tier) {
+        String key = "fees.tiers." + tier.tier();
+        return Map.of(
+                key + ".maker", money(tier.makerFeeMicrosPerLot()), key + ".taker", money(tier.takerFeeMicrosPerLot()));
+    }
+
+    private static String money(long micros) {
+        return Decimals.format(micros, MICRO_DIGITS, 2);
+    }
+}

@@ -1,0 +1,181 @@
+package org.calx.venue;
+
+import com.typesafe.config.ConfigUtil;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.calx.app.config.ConfigFile;
+import org.calx.model.BlockRules;
+import org.calx.model.Currency;
+import org.calx.model.FeeTier;
+import org.calx.model.MarketGuards;
+import org.calx.model.ProductClass;
+import org.calx.model.ProductParameters;
+import org.calx.model.ProductSpec;
+
+/** One product of {@code venue.conf}. The venue assigns its id, so the core's records are built for an id on request. */
+public final class ProductDefinition {
+    private static final Set<String> KEYS =
+            Set.of("market", "class", "currency", "tick", "unit", "fees", "limits", "margin", "blocks");
+    private static final Set<String> FEE_KEYS = Set.of("maker", "taker", "settlement", "tiers");
+    private static final Set<String> LIMIT_KEYS =
+            Set.of("price-band", "max-order-lots", "position-lots", "max-order-value", "daily-limit");
+    private static final Set<String> MARGIN_KEYS = Set.of("scan-range", "calendar-charge", "short-option-minimum");
+    private static final int MICRO_DIGITS = 6;
+    private static final int BPS_DIGITS = 4;
+    private static final int PERMILLE_DIGITS = 3;
+    private static final long MAX_FEE_MICROS = 1_000_000 * Currency.MICROS;
+    private static final long MAX_VALUE_MICROS = 10_000_000_000L * Currency.MICROS;
+    private static final int MAX_LOTS = (int) ProductParameters.MAX_LOTS;
+    private static final int WHOLE_BPS = 10_000;
+    private static final int MAX_SCAN_PERMILLE = 10_000;
+    private static final long SETTLEMENT_SPREAD_TICKS = 20;
+    private static final long SETTLEMENT_MIN_LOTS = 1;
+    private static final Duration MARK_STALE_AFTER = Duration.ofMinutes(10);
+    private static final Duration BLOCK_CONFIRMATION = Duration.ofMinutes(5);
+
+    private final ConfigFile file;
+    private final String code;
+    private final String place;
+    private final long tickMicros;
+
+    /** Reads and checks the product. @throws org.calx.app.UserError with file, line and key */
+    ProductDefinition(ConfigFile file, String code) {
+        this.file = file;
+        this.code = code;
+        place = "products." + ConfigUtil.quoteString(code);
+        if (!code.matches("[A-Z][A-Z0-9.]{0,19}(-PERPETUAL)?")) {
+            throw file.wrong(place, "must be named with up to 20 capitals, digits and dots, such as H100.EU");
+        }
+        file.refuseUnknown(place, KEYS);
+        file.refuseUnknown(key("fees"), FEE_KEYS);
+        file.refuseUnknown(key("limits"), LIMIT_KEYS);
+        file.refuseUnknown(key("margin"), MARGIN_KEYS);
+        tickMicros = file.decimal(key("tick"), MICRO_DIGITS, 1, MAX_FEE_MICROS);
+        // Every value is read once here, so that a mistake is reported before any command is sent.
+        spec(1, 1);
+        parameters(1);
+        guards(MarketGuards.none(1));
+        blockRules(1);
+        feeTiers(1);
+        scanPermille();
+        shortOptionMinimumMicros();
+    }
+
+    public String code() {
+        return code;
+    }
+
+    /** The code of its market. */
+    public String market() {
+        return file.text(key("market"));
+    }
+
+    ProductSpec spec(int productId, int marketId) {
+        ProductClass productClass = file.oneOf(key("class"), ProductClass.class, ProductClass.COMPUTE);
+        String unit = file.text(key("unit"), productClass == ProductClass.COMPUTE ? "GPU-hour" : "MWh");
+        if (!unit.matches("[ -~]{1,64}")) {
+            throw file.wrong(key("unit"), "must be 1 to 64 ASCII characters, not " + unit);
+        }
+        return new ProductSpec(productId, code, productClass, marketId, currency(), tickMicros, unit);
+    }
+
+    private Currency currency() {
+        String name = file.text(key("currency"));
+        try {
+            return Currency.valueOf(name);
+        } catch (IllegalArgumentException _) {
+            throw file.wrong(key("currency"), "must be one of " + List.of(Currency.values()) + ", not " + name);
+        }
+    }
+
+    ProductParameters parameters(int productId) {
+        long takerMicros = money("fees.taker");
+        long bandTicks = bandTicks();
+        return new ProductParameters(
+                productId,
+                makerFeeMicros("fees.maker", takerMicros),
+                takerMicros,
+                optionalMoney("fees.settlement"),
+                bandTicks,
+                bandTicks / 2,
+                file.whole(key("limits.max-order-lots"), 1, MAX_LOTS),
+                file.whole(key("limits.position-lots"), 1, MAX_LOTS),
+                optionalMoney("margin.calendar-charge"),
+                SETTLEMENT_SPREAD_TICKS,
+                SETTLEMENT_MIN_LOTS,
+                MARK_STALE_AFTER.toNanos());
+    }
+
+    /** A rebate may not exceed the taker's fee, or each trade would cost the venue money. */
+    private long makerFeeMicros(String name, long takerMicros) {
+        return file.decimal(key(name), MICRO_DIGITS, -takerMicros, MAX_FEE_MICROS);
+    }
+
+    private long bandTicks() {
+        String key = key("limits.price-band");
+        long bandMicros = file.decimal(key, MICRO_DIGITS, tickMicros, MAX_FEE_MICROS);
+        if (bandMicros % tickMicros != 0) {
+            throw file.wrong(
+                    key, "must be a multiple of the tick " + file.text(key("tick")) + ", not " + file.text(key));
+        }
+        return bandMicros / tickMicros;
+    }
+
+    /** The guards in force with the values that the file sets. */
+    MarketGuards guards(MarketGuards current) {
+        String value = key("limits.max-order-value");
+        String daily = key("limits.daily-limit");
+        return current.withMaxOrderValue(file.has(value) ? file.decimal(value, MICRO_DIGITS, 0, MAX_VALUE_MICROS) : 0)
+                .withDailyLimits(
+                        file.has(daily) ? (int) file.decimal(daily, BPS_DIGITS, 0, WHOLE_BPS) : 0,
+                        current.widenedLimitBps(),
+                        current.limitHaltNs());
+    }
+
+    BlockRules blockRules(int productId) {
+        if (!file.has(key("blocks"))) {
+            return BlockRules.none(productId);
+        }
+        file.refuseUnknown(key("blocks"), Set.of("min-lots"));
+        return new BlockRules(
+                productId, file.whole(key("blocks.min-lots"), 1, MAX_LOTS), bandTicks(), BLOCK_CONFIRMATION.toNanos());
+    }
+
+    List<FeeTier> feeTiers(int productId) {
+        List<FeeTier> tiers = new ArrayList<>();
+        for (String name : file.has(key("fees.tiers")) ? file.names(key("fees.tiers")) : Set.<String>of()) {
+            String tier = "fees.tiers." + ConfigUtil.quoteString(name);
+            if (!name.matches("[1-9]\\d?") || Integer.parseInt(name) > FeeTier.MAX_TIER) {
+                throw file.wrong(key(tier), "must be named by a number from 1 to " + FeeTier.MAX_TIER);
+            }
+            file.refuseUnknown(key(tier), Set.of("maker", "taker"));
+            long takerMicros = money(tier + ".taker");
+            tiers.add(new FeeTier(
+                    productId, Integer.parseInt(name), makerFeeMicros(tier + ".maker", takerMicros), takerMicros));
+        }
+        return tiers;
+    }
+
+    /** The price move that margin covers, in thousandths of the mark. */
+    int scanPermille() {
+        return (int) file.decimal(key("margin.scan-range"), PERMILLE_DIGITS, 1, MAX_SCAN_PERMILLE);
+    }
+
+    long shortOptionMinimumMicros() {
+        return optionalMoney("margin.short-option-minimum");
+    }
+
+    private long optionalMoney(String name) {
+        return file.has(key(name)) ? money(name) : 0;
+    }
+
+    private long money(String name) {
+        return file.decimal(key(name), MICRO_DIGITS, 0, MAX_FEE_MICROS);
+    }
+
+    String key(String name) {
+        return place + "." + name;
+    }
+}

@@ -1,0 +1,184 @@
+package org.calx.venue;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.service.supervisor.AdminClient;
+import org.calx.service.supervisor.FreePorts;
+import org.calx.service.supervisor.Supervisor;
+
+/** The processes of a venue on this machine, from their start until they are stopped. One thread calls it, except for {@link #stop}. */
+public final class RunningVenue implements AutoCloseable {
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
+    private static final Duration SLOW_START = Duration.ofSeconds(45);
+
+    private final VenueFolder folder;
+    private final Deployment deployment;
+    private final List<Integer> localNodes;
+    private final JavaCommand java;
+    private final Supervisor supervisor;
+    private final Consumer<String> notices;
+    private final CountDownLatch stopped = new CountDownLatch(1);
+    private Predicate<VenueProcess> selection = _ -> false;
+    private boolean isStarting = true;
+
+    /**
+     * Takes the folder and writes the processes' configuration. Nothing runs yet.
+     *
+     * @param mainClass of the {@code calx} command
+     * @throws UserError if the venue runs already, has no node on this machine, or its port is taken
+     */
+    public RunningVenue(VenueFolder folder, VenueDefinition venue, String mainClass, Consumer<String> notices) {
+        this.folder = folder;
+        this.notices = notices;
+        deployment = venue.deployment();
+        java = new JavaCommand(mainClass, deployment.heapBytes());
+        localNodes = deployment.localNodes(folder);
+        if (localNodes.isEmpty()) {
+            throw new UserError(
+                    ExitCode.USAGE,
+                    "no node of " + folder.config() + " has an address of this machine; run calx up on each node's"
+                            + " machine, with its folder from " + folder.path().resolve("machines"));
+        }
+        supervisor = Supervisor.acquire(folder.run(), folder.logs())
+                .orElseThrow(() -> new UserError(
+                        ExitCode.CONFLICT,
+                        "the venue in " + folder.path() + " is already running; see calx status " + folder.path()));
+        try {
+            localNodes.forEach(this::requireFreePort);
+            deployment.save(folder);
+            ProcessFiles files = new ProcessFiles(folder, venue, deployment);
+            if (!folder.hasOperatorKey()) {
+                files.writeRules();
+            }
+            files.writeProcesses();
+        } catch (RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private void requireFreePort(int node) {
+        int port = deployment.http(node).port();
+        if (port != 0 && !FreePorts.areFree(port, 1)) {
+            throw new UserError(
+                    ExitCode.CONFLICT,
+                    "port " + port + " is taken; stop what listens there, or change http in " + folder.config());
+        }
+    }
+
+    /** Starts the nodes and waits until they take commands. @return false if stopped before */
+    public boolean startNodes() {
+        return start(process -> process.kind() == Deployment.Admin.NODE);
+    }
+
+    /** Starts all processes and waits until they are ready. @return false if stopped before */
+    public boolean startAll() {
+        boolean isReady = start(_ -> true);
+        isStarting = false;
+        return isReady;
+    }
+
+    private boolean start(Predicate<VenueProcess> wanted) {
+        selection = wanted;
+        long slowNs = System.nanoTime() + SLOW_START.toNanos();
+        if (superviseUntil(() -> unready().isEmpty() || System.nanoTime() - slowNs > 0)
+                && !unready().isEmpty()) {
+            notices.accept("waiting for " + String.join(", ", unready()) + "; the logs are in " + folder.logs()
+                    + (localNodes.size() < deployment.nodes().size()
+                            ? ". A majority of the nodes must run, and calx operate apply opens a new venue"
+                            : ""));
+        }
+        return superviseUntil(() -> unready().isEmpty());
+    }
+
+    private List<String> unready() {
+        return processes().stream()
+                .filter(process -> !AdminClient.isReady(process.admin()))
+                .map(VenueProcess::name)
+                .toList();
+    }
+
+    /** Does work on another thread while processes are supervised. @return false if stopped before it is done */
+    public boolean superviseDuring(Runnable work) {
+        CompletableFuture<Void> done = CompletableFuture.runAsync(
+                work, task -> Thread.ofPlatform().daemon().start(task));
+        if (!superviseUntil(done::isDone)) {
+            return false;
+        }
+        if (done.isCompletedExceptionally()) {
+            throw done.exceptionNow() instanceof RuntimeException failure
+                    ? failure
+                    : new IllegalStateException(done.exceptionNow());
+        }
+        return true;
+    }
+
+    /** The URL of each gateway on this machine; they must be ready. */
+    public List<String> urls() {
+        return processes().stream()
+                .filter(process -> process.kind() == Deployment.Admin.GATEWAY)
+                .flatMap(gateway -> AdminClient.status(gateway.admin()).stream())
+                .map(status -> "http://" + status.path("http").asString())
+                .toList();
+    }
+
+    /** Restarts crashed and reconfigured processes until {@link #stop} is called. */
+    public void supervise() {
+        superviseUntil(() -> false);
+    }
+
+    private boolean superviseUntil(BooleanSupplier condition) {
+        try {
+            do {
+                List<Supervisor.Exit> exits =
+                        supervisor.run(processes().stream().map(java::of).toList(), System.nanoTime());
+                // Ctrl-C reaches the whole process group, so an exit may precede our own signal.
+                if (!exits.isEmpty() && stopped.await(CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+                    return false;
+                }
+                exits.forEach(this::report);
+                if (condition.getAsBoolean()) {
+                    return true;
+                }
+            } while (!stopped.await(CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        return false;
+    }
+
+    private void report(Supervisor.Exit exit) {
+        String cause = exit.lastLine().replaceFirst("^calx: ", "");
+        boolean isConfiguration = exit.code() == ExitCode.USAGE || exit.code() == ExitCode.CONFLICT;
+        if (isStarting && isConfiguration) {
+            throw new UserError(exit.code(), exit.name() + " cannot start: " + cause);
+        }
+        notices.accept("%s exited with code %d and restarts in %d ms; see %s"
+                .formatted(exit.name(), exit.code(), exit.restartIn().toMillis(), exit.log()));
+    }
+
+    private List<VenueProcess> processes() {
+        return VenueProcess.all(folder).stream()
+                .filter(process -> localNodes.contains(process.node()))
+                .filter(selection)
+                .toList();
+    }
+
+    /** Makes the waiting methods return. Any thread may call it. */
+    public void stop() {
+        stopped.countDown();
+    }
+
+    @Override
+    public void close() {
+        supervisor.close();
+    }
+}

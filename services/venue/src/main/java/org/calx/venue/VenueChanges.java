@@ -1,0 +1,162 @@
+package org.calx.venue;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.model.Currency;
+import org.calx.model.Decimals;
+import org.calx.model.MarketSpec;
+import org.calx.model.OperatorCommand;
+import org.calx.model.VenueLimits;
+import org.calx.operations.calendar.MarketCalendar;
+import org.calx.operations.day.VenueTime;
+import org.calx.view.AccountView;
+import org.calx.view.MarketView;
+import org.calx.view.ProductView;
+import org.calx.view.VenueMirror;
+
+/** Computes the commands that bring a running venue to its definition, in the order in which they must be sent. It sends nothing. */
+public final class VenueChanges {
+    private static final int MICRO_DIGITS = 6;
+    private static final String MAKER_ACCOUNT = "house-maker";
+
+    private final VenueFolder folder;
+    private final VenueDefinition wanted;
+    private final VenueMirror venue;
+    private final List<VenueChange> changes = new ArrayList<>();
+
+    private VenueChanges(VenueFolder folder, VenueDefinition wanted, VenueMirror venue) {
+        this.folder = folder;
+        this.wanted = wanted;
+        this.venue = venue;
+    }
+
+    /**
+     * The differences.
+     *
+     * @param venue keeps accounts
+     * @throws UserError if the file changes what is fixed once defined, such as a product's tick
+     */
+    public static List<VenueChange> between(VenueFolder folder, VenueDefinition wanted, VenueMirror venue) {
+        VenueChanges plan = new VenueChanges(folder, wanted, venue);
+        plan.checkCapacity();
+        VenueSender.of(wanted.deployment()).forEach(plan::sender);
+        plan.marginCallTime();
+        plan.products(plan.markets());
+        wanted.maker().ifPresent(plan::maker);
+        return List.copyOf(plan.changes);
+    }
+
+    private void checkCapacity() {
+        VenueLimits limits = venue.venue().limits();
+        if (!limits.equals(wanted.limits())) {
+            throw new UserError(
+                    ExitCode.CONFLICT,
+                    "%s: capacity is fixed once the venue is open; set accounts = %d, instruments = %d and orders = %d"
+                            .formatted(
+                                    folder.config(),
+                                    limits.maxAccounts(),
+                                    limits.maxInstruments(),
+                                    limits.maxOrders()));
+        }
+    }
+
+    /** A sender that exists is left alone: its key may have been rotated or revoked on purpose. */
+    private void sender(VenueSender sender) {
+        if (venue.senders().find(sender.id()).isPresent()) {
+            return;
+        }
+        OperatorCommand command = sender.role().signs()
+                ? new OperatorCommand.SetOperatorKey(
+                        sender.id(), sender.role(), sender.key(folder).publicKey())
+                : new OperatorCommand.RegisterSender(sender.id(), sender.role(), 0);
+        changes.add(VenueChange.adding("sender " + sender.id() + " (" + sender.name() + ")", command));
+    }
+
+    private void marginCallTime() {
+        Duration current = Duration.ofNanos(venue.venue().marginCallTimeNs());
+        if (!current.equals(wanted.marginCallTime())) {
+            changes.add(new VenueChange(
+                    "margin",
+                    List.of("call-time: %dm -> %dm"
+                            .formatted(
+                                    current.toMinutes(), wanted.marginCallTime().toMinutes())),
+                    new OperatorCommand.SetMarginCallTime(
+                            wanted.marginCallTime().toNanos())));
+        }
+    }
+
+    /** @return the id of each market by its code, new markets included */
+    private TreeMap<String, Integer> markets() {
+        TreeMap<String, Integer> ids = new TreeMap<>();
+        for (MarketView market : venue.listings().markets()) {
+            ids.put(market.spec.code(), market.spec.marketId());
+        }
+        Instant now = VenueTime.of(venue);
+        new TreeMap<>(wanted.calendar().markets()).forEach((code, calendar) -> {
+            if (!ids.containsKey(code)) {
+                int id = ids.values().stream().max(Integer::compare).orElse(0) + 1;
+                ids.put(code, id);
+                LocalDate first = firstDate(calendar, now);
+                changes.add(VenueChange.adding(
+                        "market " + code + " from " + first,
+                        new OperatorCommand.DefineMarket(new MarketSpec(id, code, (int) first.toEpochDay()))));
+            }
+        });
+        return ids;
+    }
+
+    /** The first business date whose session has not closed yet. */
+    private static LocalDate firstDate(MarketCalendar calendar, Instant now) {
+        LocalDate date = calendar.next(LocalDate.ofInstant(now, calendar.zone()).minusDays(1));
+        while (!calendar.session(date).orElseThrow().closes().isAfter(now)) {
+            date = calendar.next(date);
+        }
+        return date;
+    }
+
+    private void products(TreeMap<String, Integer> marketIds) {
+        int lastId = venue.listings().products().stream()
+                .mapToInt(product -> product.spec.productId())
+                .max()
+                .orElse(0);
+        for (ProductDefinition product : wanted.products()) {
+            Optional<ProductView> current = venue.listings().productByCode(product.code());
+            int id = current.isPresent() ? current.get().spec.productId() : ++lastId;
+            changes.addAll(ProductChanges.between(
+                    folder, product, product.spec(id, marketIds.get(product.market())), current.orElse(null)));
+        }
+    }
+
+    private void maker(VenueDefinition.Maker maker) {
+        int id = maker.accountId();
+        Optional<AccountView> account = venue.accounts().find(id);
+        if (account.isEmpty()) {
+            changes.add(VenueChange.adding(
+                    "account " + id + " (" + MAKER_ACCOUNT + ")", new OperatorCommand.OpenAccount(id, MAKER_ACCOUNT)));
+        } else if (!MAKER_ACCOUNT.equals(account.get().name)) {
+            throw new UserError(
+                    ExitCode.CONFLICT,
+                    "%s: services.maker.account %d belongs to %s; choose a free number"
+                            .formatted(folder.config(), id, account.get().name));
+        }
+        if (maker.capitalMicros() > 0
+                && account.filter(found -> found.has(Currency.USD)).isEmpty()) {
+            changes.add(VenueChange.adding(
+                    "deposit of " + Decimals.format(maker.capitalMicros(), MICRO_DIGITS, 2) + " USD to account " + id,
+                    new OperatorCommand.Deposit(id, Currency.USD, maker.capitalMicros())));
+        }
+        VenueSender sender = VenueSender.MAKER;
+        if (venue.senders().find(sender.id()).isEmpty()) {
+            changes.add(VenueChange.adding(
+                    "sender " + sender.id() + " (" + sender.name() + ")",
+                    new OperatorCommand.RegisterSender(sender.id(), sender.role(), id)));
+        }
+    }
+}

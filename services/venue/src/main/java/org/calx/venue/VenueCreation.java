@@ -1,0 +1,156 @@
+package org.calx.venue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.agrona.IoUtil;
+import org.calx.api.client.SigningKey;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+
+/** Creates a venue's folder: its configuration, keys and price files. A failure leaves the folder as it was. */
+public final class VenueCreation {
+    private final NewVenue venue;
+    private final Consumer<Path> masterKeyWriter;
+    private final Consumer<String> notices;
+
+    /**
+     * Prepares the creation.
+     *
+     * @param masterKeyWriter writes a new master key of the gateways to a file
+     * @param notices takes what the operator should know, a line each
+     */
+    public VenueCreation(NewVenue venue, Consumer<Path> masterKeyWriter, Consumer<String> notices) {
+        this.venue = venue;
+        this.masterKeyWriter = masterKeyWriter;
+        this.notices = notices;
+    }
+
+    /**
+     * Creates the venue.
+     *
+     * @param path a folder that does not exist or is empty
+     * @throws UserError if it is neither, or if a price file cannot be used
+     */
+    public VenueDefinition create(Path path, Instant now) throws IOException {
+        VenueFolder target = new VenueFolder(path);
+        requireEmpty(path);
+        Path scratch = Files.createTempDirectory("calx-init");
+        try {
+            PriceHistory history = PriceHistory.read(venue.priceFiles(), scratch, notices);
+            LocalDate firstDate =
+                    LocalDate.ofInstant(venue.start().orElse(now), venue.hours().zone());
+            warnIfOutdated(history, firstDate);
+            return write(target, history, new VenueTemplate(venue, history, firstDate).text());
+        } finally {
+            IoUtil.delete(scratch.toFile(), true);
+        }
+    }
+
+    private static void requireEmpty(Path path) throws IOException {
+        if (VenueFolder.isVenue(path)) {
+            throw new UserError(ExitCode.CONFLICT, path + " already holds a venue; start it with: calx up " + path);
+        }
+        if (Files.exists(path) && !Files.isDirectory(path)) {
+            throw new UserError(ExitCode.CONFLICT, path + " is a file; name a new or empty folder");
+        }
+        if (Files.exists(path)) {
+            try (Stream<Path> entries = Files.list(path)) {
+                if (entries.findAny().isPresent()) {
+                    throw new UserError(ExitCode.CONFLICT, path + " is not empty; name a new or empty folder");
+                }
+            }
+        }
+    }
+
+    private void warnIfOutdated(PriceHistory history, LocalDate firstDate) {
+        history.lastDate()
+                .filter(last -> last.isBefore(firstDate.minusDays(1)))
+                .ifPresent(last -> notices.accept("the prices end on " + last + " and the venue opens on " + firstDate
+                        + ": they give first prices and margin, but fixings need newer files in the folder prices"
+                        + " (--start rehearses on past dates)"));
+    }
+
+    private VenueDefinition write(VenueFolder folder, PriceHistory history, String config) throws IOException {
+        boolean existed = Files.exists(folder.path());
+        Files.createDirectories(folder.path());
+        // Creating this folder fails for the second of two concurrent commands, which then must not clean up.
+        createKeyFolder(folder);
+        try {
+            Files.createDirectories(folder.powerPrices());
+            copy(history.computeFiles(), folder.prices());
+            copy(history.powerFiles(), folder.powerPrices());
+            VenueFolder.write(folder.config(), config);
+            VenueDefinition definition = VenueFile.read(folder);
+            for (VenueSender sender : VenueSender.of(definition.deployment())) {
+                if (sender.role().signs()) {
+                    SigningKey.generate().save(folder.key(sender.name()));
+                }
+            }
+            masterKeyWriter.accept(folder.masterKey());
+            definition.deployment().save(folder);
+            for (int node = 0; venue.isDistributed() && node < venue.nodes().size(); node++) {
+                writeMachine(folder, definition.deployment(), node);
+            }
+            return definition;
+        } catch (IOException | RuntimeException e) {
+            IoUtil.delete(folder.path().toFile(), true);
+            if (existed) {
+                Files.createDirectories(folder.path());
+            }
+            throw e;
+        }
+    }
+
+    /** The folder to copy to a node's machine. */
+    public static Path machineFolder(VenueFolder folder, String host) {
+        return folder.path().resolve("machines").resolve(host);
+    }
+
+    /** A machine gets only the keys of its own processes, and never an operator's. */
+    private void writeMachine(VenueFolder folder, Deployment deployment, int node) throws IOException {
+        VenueFolder machine =
+                new VenueFolder(machineFolder(folder, venue.nodes().get(node).host()));
+        Files.createDirectories(machine.path());
+        createKeyFolder(machine);
+        List<Path> files = new ArrayList<>(List.of(folder.config(), folder.masterKey()));
+        if (node < deployment.serviceCopies()) {
+            files.add(folder.key(VenueSender.DAYS.name()));
+        }
+        if (node == 0) {
+            files.add(folder.key(VenueSender.INDEX.name()));
+            try (Stream<Path> prices = Files.walk(folder.prices())) {
+                prices.forEach(files::add);
+            }
+        }
+        for (Path file : files) {
+            Files.copy(
+                    file, machine.path().resolve(folder.path().relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
+        }
+        VenueFolder.write(machine.machineConfig(), "# The node that runs on this machine.\nnode = " + node + "\n");
+    }
+
+    private static void createKeyFolder(VenueFolder folder) throws IOException {
+        Files.createDirectory(
+                folder.keys(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    }
+
+    /** Names stay, because some formats take provider and date from them. */
+    private static void copy(List<Path> files, Path folder) throws IOException {
+        for (Path file : files) {
+            Path copy = folder.resolve(file.getFileName());
+            if (Files.exists(copy)) {
+                throw new UserError(ExitCode.USAGE, "--prices: two files are named " + file.getFileName());
+            }
+            Files.write(copy, Files.readAllBytes(file));
+        }
+    }
+}

@@ -1,0 +1,199 @@
+package org.calx.venue;
+
+import com.typesafe.config.ConfigUtil;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.calx.app.config.CalendarFile;
+import org.calx.app.config.ConfigFile;
+import org.calx.index.methodology.Methodology;
+import org.calx.model.Currency;
+import org.calx.model.VenueLimits;
+import org.calx.operations.calendar.VenueCalendar;
+
+/** Reads and checks {@code venue.conf}; {@code docs/operating/venue-conf.md} describes it. */
+public final class VenueFile {
+    private static final Set<String> KEYS = Set.of(
+            "http",
+            "nodes",
+            "runtime",
+            "capacity",
+            "start",
+            "markets",
+            "templates",
+            "products",
+            "margin",
+            "day-end",
+            "services");
+    private static final Set<String> GATEWAY_KEYS =
+            Set.of("notice", "notice-zh", "attributions", "web-sockets", "history", "maker-pages");
+    private static final int MAX_IDS = 65_536;
+    private static final int MAX_ORDERS = 1 << 24;
+    private static final int MICRO_DIGITS = 6;
+    private static final long MAX_CAPITAL_MICROS = 10_000_000_000L * Currency.MICROS;
+    private static final Duration MAX_WAIT = Duration.ofDays(7);
+
+    private final ConfigFile file;
+
+    private VenueFile(VenueFolder folder) {
+        file = ConfigFile.read(folder.config(), KEYS);
+    }
+
+    /** Reads the whole file. @throws org.calx.app.UserError with file, line and key of the first mistake */
+    public static VenueDefinition read(VenueFolder folder) {
+        return new VenueFile(folder).definition();
+    }
+
+    private VenueDefinition definition() {
+        VenueCalendar calendar = CalendarFile.read(file, "markets");
+        List<ProductDefinition> products = new TreeSet<>(file.names("products"))
+                .stream().map(code -> new ProductDefinition(file, code)).toList();
+        checkMarkets(calendar, products);
+        allow("margin", "call-time", "liquidate-after");
+        allow("services", "gateway", "index", "maker");
+        allow("services.gateway", GATEWAY_KEYS.toArray(String[]::new));
+        return new VenueDefinition(
+                Deployment.read(file),
+                limits(),
+                start(),
+                calendar,
+                calendarText(calendar),
+                products,
+                file.duration("margin.call-time", Duration.ofMinutes(1), MAX_WAIT, Duration.ofHours(2)),
+                Optional.ofNullable(file.duration("margin.liquidate-after", Duration.ofMinutes(1), MAX_WAIT, null)),
+                dayEndText(calendar),
+                file.has("services.gateway") ? file.render("services.gateway") : "",
+                index(),
+                maker(products));
+    }
+
+    private void allow(String section, String... keys) {
+        if (file.has(section)) {
+            file.refuseUnknown(section, Set.of(keys));
+        }
+    }
+
+    private VenueLimits limits() {
+        allow("capacity", "accounts", "instruments", "orders");
+        VenueLimits defaults = VenueLimits.defaults();
+        return new VenueLimits(
+                file.whole("capacity.accounts", 1, MAX_IDS, defaults.maxAccounts()),
+                file.whole("capacity.instruments", 1, MAX_IDS, defaults.maxInstruments()),
+                file.whole("capacity.orders", 1, MAX_ORDERS, defaults.maxOrders()),
+                defaults.maxOrdersPerAccount(),
+                defaults.maxFillsPerCommand(),
+                defaults.commandWindow(),
+                defaults.clientOrderIdWindow());
+    }
+
+    private Optional<Instant> start() {
+        try {
+            return file.has("start") ? Optional.of(Instant.parse(file.text("start"))) : Optional.empty();
+        } catch (DateTimeParseException _) {
+            throw file.wrong("start", "must be a time such as \"2026-08-05T09:00:00Z\", not " + file.text("start"));
+        }
+    }
+
+    private void checkMarkets(VenueCalendar calendar, List<ProductDefinition> products) {
+        Set<String> markets = new TreeSet<>(calendar.markets().keySet());
+        for (ProductDefinition product : products) {
+            if (!markets.contains(product.market())) {
+                throw file.wrong(product.key("market"), "must be one of " + markets + ", not " + product.market());
+            }
+        }
+        for (String market : markets) {
+            if (!market.matches("[A-Z][A-Z0-9.]{0,19}")) {
+                throw file.wrong(marketKey(market), "must be named with up to 20 capitals, digits and dots");
+            }
+            checkListed(market, "months", products);
+            checkListed(market, "perpetuals", products);
+        }
+    }
+
+    private void checkListed(String market, String kind, List<ProductDefinition> products) {
+        String section = marketKey(market) + "." + kind;
+        for (String code : file.has(section) ? file.names(section) : Set.<String>of()) {
+            if (products.stream()
+                    .noneMatch(product ->
+                            product.code().equals(code) && product.market().equals(market))) {
+                throw file.wrong(
+                        section + "." + ConfigUtil.quoteString(code),
+                        "is not a product of market " + market + "; define it under products");
+            }
+        }
+    }
+
+    private static String marketKey(String market) {
+        return "markets." + ConfigUtil.quoteString(market);
+    }
+
+    private String calendarText(VenueCalendar calendar) {
+        StringBuilder text = new StringBuilder(file.render("markets"));
+        for (String market : new TreeSet<>(calendar.markets().keySet())) {
+            String key = marketKey(market) + ".holidays";
+            if (file.has(key) && !file.isList(key)) {
+                text.append(relocated(key, ConfigUtil.quoteString(market) + ".holidays"));
+            }
+        }
+        return text.toString();
+    }
+
+    private String dayEndText(VenueCalendar calendar) {
+        file.refuseUnknown("day-end", Set.of("market", "collateral", "bank"));
+        String market = file.text("day-end.market");
+        if (!calendar.markets().containsKey(market)) {
+            throw file.wrong(
+                    "day-end.market",
+                    "must be one of " + new TreeSet<>(calendar.markets().keySet()) + ", not " + market);
+        }
+        StringBuilder text = new StringBuilder("market = " + ConfigUtil.quoteString(market) + "\n");
+        for (String name : List.of("collateral", "bank")) {
+            text.append(file.has("day-end." + name) ? relocated("day-end." + name, name) : "");
+        }
+        return text.append("statements = \"../statements\"\n").toString();
+    }
+
+    /** A line that sets a path for a generated file, which lies one folder below {@code venue.conf}. */
+    private String relocated(String key, String generatedKey) {
+        String path = file.beside("run").relativize(file.path(key)).toString();
+        return generatedKey + " = " + ConfigUtil.quoteString(path) + "\n";
+    }
+
+    private Optional<VenueDefinition.Index> index() {
+        allow("services.index", "enabled", "methodology", "push-keys");
+        if (!file.yes("services.index.enabled", true)) {
+            return Optional.empty();
+        }
+        String methodology = file.text("services.index.methodology", Methodology.CALX_1.name());
+        if (Methodology.named(methodology).isEmpty()) {
+            throw file.wrong(
+                    "services.index.methodology", "must be one of " + Methodology.names() + ", not " + methodology);
+        }
+        String keys = "services.index.push-keys";
+        if (file.has(keys) && !Files.isRegularFile(file.path(keys))) {
+            throw file.wrong(keys, "names a file that does not exist: " + file.path(keys));
+        }
+        return Optional.of(new VenueDefinition.Index(methodology, Optional.ofNullable(file.text(keys, null))));
+    }
+
+    private Optional<VenueDefinition.Maker> maker(List<ProductDefinition> products) {
+        allow("services.maker", "enabled", "account", "capital", "products");
+        if (!file.yes("services.maker.enabled", false)) {
+            return Optional.empty();
+        }
+        List<String> codes = products.stream().map(ProductDefinition::code).toList();
+        List<String> quoted = file.texts("services.maker.products");
+        if (quoted.isEmpty() || !codes.containsAll(quoted)) {
+            throw file.wrong("services.maker.products", "must list some of " + codes + ", not " + quoted);
+        }
+        return Optional.of(new VenueDefinition.Maker(
+                file.whole("services.maker.account", 1, limits().maxAccounts()),
+                file.decimal("services.maker.capital", MICRO_DIGITS, 0, MAX_CAPITAL_MICROS),
+                quoted));
+    }
+}

@@ -1,0 +1,136 @@
+package org.calx.venue;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.stream.IntStream;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+
+/**
+ * The layout of a venue's folder.
+ *
+ * @param path absolute
+ */
+public record VenueFolder(Path path) {
+    /** Name of the file that the operator edits. */
+    public static final String CONFIG = "venue.conf";
+
+    private static final int MAX_NODES = 5;
+
+    public VenueFolder {
+        path = path.toAbsolutePath().normalize();
+    }
+
+    /** Whether {@code calx init} has created a venue in this folder. */
+    public static boolean isVenue(Path path) {
+        return Files.isRegularFile(path.resolve(CONFIG));
+    }
+
+    /** The venue in a folder that a user has named. @throws UserError if there is none */
+    public static VenueFolder of(Path path) {
+        if (!isVenue(path)) {
+            throw new UserError(
+                    ExitCode.NOT_FOUND, path + " has no " + CONFIG + "; create a venue with: calx init " + path);
+        }
+        return new VenueFolder(path);
+    }
+
+    public Path config() {
+        return path.resolve(CONFIG);
+    }
+
+    /** Present in the folder for one machine of a cluster: it names the node that runs there. */
+    public Path machineConfig() {
+        return path.resolve("machine.conf");
+    }
+
+    public Path keys() {
+        return path.resolve("keys");
+    }
+
+    /** The private key of an operator or a service. */
+    public Path key(String name) {
+        return keys().resolve(name + ".pem");
+    }
+
+    /** Whether the founding operator's key is here. A machine of a cluster lacks it, and so does a venue whose operator keeps it elsewhere. */
+    public boolean hasOperatorKey() {
+        return Files.exists(key(VenueSender.OPERATOR.name()));
+    }
+
+    /** The key from which gateways derive the secrets of API keys. */
+    public Path masterKey() {
+        return keys().resolve("master.key");
+    }
+
+    /** GPU price files that the index reads. */
+    public Path prices() {
+        return path.resolve("prices");
+    }
+
+    /** Power price files that the index reads. */
+    public Path powerPrices() {
+        return prices().resolve("power");
+    }
+
+    /** Daily statements, as {@code DATE/ACCOUNT.txt} and {@code .csv}. */
+    public Path statements() {
+        return path.resolve("statements");
+    }
+
+    /** The log and snapshots of a node. */
+    public Path nodeData(int node) {
+        return path.resolve("node-" + node);
+    }
+
+    /** The data of the first node that has any here. */
+    public Path firstNodeData() {
+        return IntStream.range(0, MAX_NODES)
+                .mapToObj(this::nodeData)
+                .filter(Files::isDirectory)
+                .findFirst()
+                .orElse(nodeData(0));
+    }
+
+    /** Generated configuration, locks and process ids. */
+    public Path run() {
+        return path.resolve("run");
+    }
+
+    /** A generated configuration file. */
+    public Path runConfig(String name) {
+        return run().resolve(name + ".conf");
+    }
+
+    public Path logs() {
+        return path.resolve("log");
+    }
+
+    /** Whether a file has exactly this text. */
+    static boolean holds(Path file, String text) {
+        try {
+            return Files.exists(file) && Files.readString(file).equals(text);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Replaces a file atomically, and only if its text differs: a changed file restarts the process that reads it. */
+    static void write(Path file, String text) {
+        if (holds(file, text)) {
+            return;
+        }
+        try {
+            Files.createDirectories(file.getParent());
+            Path next = file.resolveSibling(
+                    "." + file.getFileName() + "." + ProcessHandle.current().pid());
+            Files.writeString(next, text);
+            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw new UserError(ExitCode.FAILED, file + " cannot be written: " + e.getMessage(), e);
+        }
+    }
+}

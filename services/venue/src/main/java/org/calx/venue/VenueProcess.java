@@ -1,0 +1,31 @@
+package org.calx.venue;
+
+import java.util.List;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * A process of a venue.
+ *
+ * @param node the node on whose machine it runs
+ * @param arguments of {@code calx}
+ * @param admin {@code host:port} of its {@code /readyz} and {@code /status}
+ * @param revision digest of its configuration
+ */
+public record VenueProcess(
+        String name, Deployment.Admin kind, int node, List<String> arguments, String admin, String revision) {
+    private static final String FILE = "processes.json";
+
+    /** The processes that {@code calx up} keeps running, on all machines; none before it has run. */
+    public static List<VenueProcess> all(VenueFolder folder) {
+        var file = folder.run().resolve(FILE).toFile();
+        return file.exists() ? JsonMapper.shared().readValue(file, new TypeReference<>() {}) : List.of();
+    }
+
+    /** Hands a new list to a running {@code calx up}, which restarts what has changed. */
+    static void save(VenueFolder folder, List<VenueProcess> processes) {
+        VenueFolder.write(
+                folder.run().resolve(FILE),
+                JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(processes) + "\n");
+    }
+}

@@ -1,0 +1,67 @@
+package org.calx.venue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.calx.api.client.SigningKey;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.model.SenderRole;
+
+/**
+ * An identity under which a venue's own process sends commands. Each process has its own, because a second user of a sender displaces the
+ * first.
+ *
+ * @param name also the name of its key file, if its role signs
+ */
+public record VenueSender(String name, int id, SenderRole role) {
+    /** The founding operator. */
+    public static final VenueSender OPERATOR = new VenueSender("operator", 1, SenderRole.OPERATOR);
+
+    /** Halts markets and cancels orders. */
+    public static final VenueSender EMERGENCY = new VenueSender("emergency", 90, SenderRole.EMERGENCY);
+
+    /** Marks and risk arrays; shared by the publisher and its standby. */
+    public static final VenueSender PUBLISHER = new VenueSender("publisher", 91, SenderRole.PUBLISHER);
+
+    /** Publishes fixings. */
+    public static final VenueSender INDEX = new VenueSender("index", 92, SenderRole.SERVICE);
+
+    /** The house market maker. */
+    public static final VenueSender MAKER = new VenueSender("maker", 93, SenderRole.PARTICIPANT);
+
+    /** Shared by the day runner and its standby. */
+    public static final VenueSender DAYS = new VenueSender("days", 94, SenderRole.SERVICE);
+
+    /** Ids from here on are for operators and programs that are added later. */
+    public static final int FIRST_FREE_ID = 100;
+
+    private static final int FIRST_GATEWAY_ID = 2;
+
+    /** The gateway beside a node. */
+    public static VenueSender gateway(int node) {
+        return new VenueSender("gateway-" + node, FIRST_GATEWAY_ID + node, SenderRole.GATEWAY);
+    }
+
+    /** Its private key. @throws UserError if the file is missing or damaged */
+    public SigningKey key(VenueFolder folder) {
+        if (!Files.exists(folder.key(name))) {
+            throw new UserError(ExitCode.NOT_FOUND, "the key " + folder.key(name) + " does not exist");
+        }
+        try {
+            return SigningKey.load(folder.key(name));
+        } catch (IOException e) {
+            throw new UserError(ExitCode.USAGE, "the key cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    /** All senders of a venue except the market maker, which needs an account first. The operator comes first. */
+    public static List<VenueSender> of(Deployment deployment) {
+        return Stream.concat(
+                        Stream.of(OPERATOR, EMERGENCY, PUBLISHER, INDEX, DAYS),
+                        IntStream.range(0, deployment.nodes().size()).mapToObj(VenueSender::gateway))
+                .toList();
+    }
+}

@@ -1,0 +1,167 @@
+package org.calx.venue;
+
+import static com.typesafe.config.ConfigUtil.quoteString;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.calx.index.PowerIndex;
+import org.calx.model.Decimals;
+
+/** The text of a new venue's {@code venue.conf}. */
+final class VenueTemplate {
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{([a-z-]+)}}");
+    private static final List<String> USUAL_MODELS = List.of("H100", "H200", "B200", "A100");
+    private static final int MICRO_DIGITS = 6;
+    private static final int PERMILLE_DIGITS = 3;
+    private static final long TICK_MICROS = 10_000;
+    private static final Duration SETTLEMENT_WINDOW = Duration.ofMinutes(15);
+    private static final int BAND_PERCENT = 20;
+    private static final int CALENDAR_CHARGE_PERCENT = 2;
+    private static final int HOURS_PER_MONTH = 730;
+    private static final int MAX_SCAN_PERMILLE = 1_000;
+
+    /**
+     * Defaults of a class of product.
+     *
+     * @param typicalMicros sizes the band and the calendar charge of a product without a history; it is never used as a price
+     * @param minScanPermille a few quiet months of history say nothing about a squeeze, so an estimate never goes below this
+     */
+    private record Defaults(
+            String template, String months, long typicalMicros, int scanPermille, int minScanPermille) {}
+
+    private static final Defaults COMPUTE = new Defaults("compute", "count = 6, units = 730", 3_000_000, 150, 100);
+    private static final Defaults POWER = new Defaults("power", "count = 3, units = hours", 100_000_000, 250, 200);
+
+    private final NewVenue venue;
+    private final PriceHistory history;
+    private final LocalDate firstDate;
+
+    VenueTemplate(NewVenue venue, PriceHistory history, LocalDate firstDate) {
+        this.venue = venue;
+        this.history = history;
+        this.firstDate = firstDate;
+    }
+
+    /** The usual GPU models; if the history has prices of other models only, those. */
+    List<String> models() {
+        List<String> priced = history.indices().stream()
+                .filter(index -> !index.equals(PowerIndex.BASE) && !index.equals(PowerIndex.PEAK))
+                .toList();
+        return priced.isEmpty() || priced.stream().anyMatch(USUAL_MODELS::contains) ? USUAL_MODELS : priced;
+    }
+
+    String text() throws IOException {
+        Map<String, String> values = new HashMap<>();
+        values.put("http", venue.http().toString());
+        values.put(
+                "nodes",
+                venue.nodes().stream()
+                        .map(node -> quoteString(node.toString()))
+                        .toList()
+                        .toString());
+        values.put("sync", venue.nodes().size() == 1 ? "1" : "0");
+        values.put(
+                "start",
+                venue.start()
+                        .map(start ->
+                                "\n# A rehearsal: the venue's clock starts at this time.\nstart = \"" + start + "\"\n")
+                        .orElse(""));
+        values.put("hours", hours());
+        values.put("compute-months", lines(models().stream().map(model -> months(model, COMPUTE))));
+        values.put("power-months", months(PowerIndex.BASE, POWER));
+        values.put(
+                "products",
+                lines(Stream.concat(
+                        models().stream().map(model -> product(model, COMPUTE)),
+                        Stream.of(product(PowerIndex.BASE, POWER)))));
+        values.put("methodology", history.methodology().name());
+        values.put("maker", Boolean.toString(venue.makerCapitalMicros() > 0));
+        values.put("maker-capital", Decimals.format(venue.makerCapitalMicros(), MICRO_DIGITS));
+        values.put("maker-products", String.join(", ", models()));
+        try (InputStream template = VenueTemplate.class.getResourceAsStream(VenueFolder.CONFIG)) {
+            return PLACEHOLDER
+                    .matcher(new String(template.readAllBytes(), StandardCharsets.UTF_8))
+                    .replaceAll(found -> Matcher.quoteReplacement(values.get(found.group(1))));
+        }
+    }
+
+    private String hours() {
+        NewVenue.Hours hours = venue.hours();
+        long sessionSeconds = Math.floorMod(
+                Duration.between(hours.opens(), hours.closes()).toSeconds() - 1,
+                Duration.ofDays(1).toSeconds());
+        LocalTime settlement = hours.closes()
+                .minusSeconds(Math.min(SETTLEMENT_WINDOW.toSeconds(), sessionSeconds))
+                .plusSeconds(1)
+                .truncatedTo(ChronoUnit.MINUTES);
+        return lines(Stream.of(
+                "    time-zone = " + quoteString(hours.zone().getId()),
+                "    opens = \"%s\", settlement = \"%s\", closes = \"%s\""
+                        .formatted(hours.opens(), settlement, hours.closes()),
+                "    days = [monday, tuesday, wednesday, thursday, friday"
+                        + (hours.everyDay() ? ", saturday, sunday]" : "]"),
+                "    holidays = []"));
+    }
+
+    private String months(String code, Defaults defaults) {
+        return "      " + code + " { " + defaults.months()
+                + price(code)
+                        .map(micros -> ", reference-price = " + money(micros))
+                        .orElse("") + " }";
+    }
+
+    private String product(String code, Defaults defaults) {
+        long priceMicros = price(code).orElse(defaults.typicalMicros());
+        OptionalInt estimate = history.scanPermille(code, firstDate);
+        int scanPermille = estimate.isPresent()
+                ? Math.clamp(estimate.getAsInt(), defaults.minScanPermille(), MAX_SCAN_PERMILLE)
+                : defaults.scanPermille();
+        String source = estimate.isEmpty()
+                ? ""
+                : "   # 99 %% of two-day moves in the history are within %s; the floor is %s"
+                        .formatted(share(estimate.getAsInt()), share(defaults.minScanPermille()));
+        return """
+                  %s = ${templates.%s} {
+                    limits { price-band = %s }
+                    margin { scan-range = %s, calendar-charge = %s }%s
+                  }\
+                """.formatted(
+                        code,
+                        defaults.template(),
+                        money(priceMicros * BAND_PERCENT / 100),
+                        share(scanPermille),
+                        money(priceMicros * HOURS_PER_MONTH * CALENDAR_CHARGE_PERCENT / 100),
+                        source);
+    }
+
+    private Optional<Long> price(String code) {
+        return history.priceMicros(code, firstDate).filter(micros -> micros > 0);
+    }
+
+    /** Rounded to a tick, and at least one. */
+    private static String money(long micros) {
+        return Decimals.format(Math.max(1, Decimals.divideHalfUp(micros, TICK_MICROS)) * TICK_MICROS, MICRO_DIGITS, 2);
+    }
+
+    private static String share(int permille) {
+        return Decimals.format(permille, PERMILLE_DIGITS, 2);
+    }
+
+    private static String lines(Stream<String> lines) {
+        return lines.collect(Collectors.joining("\n"));
+    }
+}

@@ -1,0 +1,134 @@
+package org.calx.venue;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.calx.api.client.CommandOutcome;
+import org.calx.model.OperatorCommand;
+import org.calx.model.ProposalTerms;
+import org.calx.model.ProtocolVersion;
+import org.calx.model.RejectReason;
+import org.calx.operations.OperatorError;
+import org.calx.operations.day.VenueTime;
+import org.calx.operations.manual.OperatorClient;
+import org.calx.view.VenueMirror;
+
+/** Brings a venue to its definition, as one operator. Every step may be interrupted and repeated. */
+public final class VenueUpdate {
+    private final VenueFolder folder;
+    private final VenueDefinition wanted;
+    private final OperatorClient operator;
+
+    /**
+     * What an update did.
+     *
+     * @param applied the changes that are in force now
+     * @param proposals the changes that wait for a second operator, by the number of their proposal
+     * @param restarted the processes whose configuration changed
+     */
+    public record Result(List<String> applied, Map<Long, String> proposals, List<String> restarted) {}
+
+    /** @param operator its mirror keeps accounts */
+    public VenueUpdate(VenueFolder folder, VenueDefinition wanted, OperatorClient operator) {
+        this.folder = folder;
+        this.wanted = wanted;
+        this.operator = operator;
+    }
+
+    /** One line for each difference between the file and the venue. */
+    public List<String> differences() {
+        List<String> lines = new ArrayList<>();
+        changes().forEach(change -> lines.add(change.text()));
+        files().changedRules().forEach(rule -> lines.add(ruleText(rule)));
+        return lines;
+    }
+
+    /**
+     * Submits the differences. Rules outside the core take effect only when no proposal is left, so that a listing never runs ahead of its
+     * fees and limits.
+     *
+     * @throws OperatorError if the venue rejects a command; the changes before it stay
+     */
+    public Result apply() {
+        if (operator.venue().listings().markets().isEmpty()) {
+            found();
+        }
+        List<String> applied = new ArrayList<>();
+        Map<Long, String> proposals = new TreeMap<>();
+        for (VenueChange change : changes()) {
+            long reference = ownProposal(change.command())
+                    .map(number -> -number)
+                    .orElseGet(() -> submit(change.subject(), change.command()));
+            if (reference < 0) {
+                proposals.put(-reference, change.text());
+            } else {
+                applied.add(change.text());
+            }
+        }
+        if (!proposals.isEmpty()) {
+            return new Result(applied, proposals, List.of());
+        }
+        ProcessFiles files = files();
+        files.changedRules().forEach(rule -> applied.add(ruleText(rule)));
+        files.writeRules();
+        return new Result(applied, proposals, files.writeProcesses());
+    }
+
+    /** The operator's key comes first: until it is set, the venue accepts unsigned commands. */
+    private void found() {
+        VenueSender founder = VenueSender.OPERATOR;
+        VenueMirror venue = operator.venue();
+        if (venue.senders().find(founder.id()).filter(known -> known.hasKey()).isEmpty()) {
+            submit(
+                    "the operator's key",
+                    new OperatorCommand.SetOperatorKey(
+                            founder.id(), founder.role(), founder.key(folder).publicKey()));
+        }
+        int newest = ProtocolVersion.newest().number();
+        for (int version = venue.venue().protocolVersion() + 1; version <= newest; version++) {
+            submit("protocol version " + version, new OperatorCommand.SetProtocolVersion(version));
+        }
+        wanted.start()
+                .ifPresent(start -> submit(
+                        "the clock",
+                        new OperatorCommand.SetVenueClock(VenueTime.epochNs(start), venue.logNowNs(), 1, 1)));
+    }
+
+    private Optional<Long> ownProposal(OperatorCommand command) {
+        return operator.venue().senders().proposals().stream()
+                .filter(proposal -> proposal.senderId() == operator.client().senderId())
+                .map(proposal -> proposal.proposalId())
+                .filter(number -> operator.venue()
+                        .senders()
+                        .order(number)
+                        .map(ProposalTerms::command)
+                        .filter(command::equals)
+                        .isPresent())
+                .findFirst();
+    }
+
+    /** @return minus the number of the proposal if the command waits for a second operator */
+    private long submit(String subject, OperatorCommand command) {
+        CommandOutcome outcome = operator.outcome(operator.client().order(command));
+        if (outcome.reason() != RejectReason.NONE) {
+            throw new OperatorError(
+                    OperatorError.Kind.FAILED,
+                    "the venue rejected " + subject + ": " + outcome.reason().text());
+        }
+        return outcome.reference();
+    }
+
+    private List<VenueChange> changes() {
+        return VenueChanges.between(folder, wanted, operator.venue());
+    }
+
+    private ProcessFiles files() {
+        return new ProcessFiles(folder, wanted, Deployment.inForce(folder));
+    }
+
+    private static String ruleText(String rule) {
+        return "~ " + rule.replace('-', ' ');
+    }
+}

@@ -1,0 +1,195 @@
+package org.calx.venue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.calx.api.client.SigningKey;
+import org.calx.index.methodology.Methodology;
+import org.calx.index.push.IndexService;
+import org.calx.model.Fixing;
+import org.calx.model.FixingStatus;
+import org.calx.model.RejectReason;
+import org.calx.operations.calendar.VenueCalendar;
+import org.calx.operations.day.DayListener;
+import org.calx.operations.day.DayPlan;
+import org.calx.operations.day.DayRunner;
+import org.calx.operations.day.DayStep;
+import org.calx.operations.day.VenueTime;
+import org.calx.operations.duty.DutyTiers;
+import org.calx.operations.manual.OperatorClient;
+import org.calx.view.InstrumentView;
+import org.calx.view.ProductView;
+import org.calx.view.PublishedFixing;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The index and the day runner of a new venue, from Sunday 28 June 2026 at noon. */
+class FixingPublisherTest implements DayListener {
+    @TempDir
+    Path temp;
+
+    private final List<String> log = new ArrayList<>();
+    private FolderVenue venue;
+    private OperatorClient operator;
+    private OperatorClient index;
+    private OperatorClient days;
+    private FixingPublisher publisher;
+    private DayRunner runner;
+
+    @BeforeEach
+    void open() throws IOException {
+        venue = new FolderVenue(temp.resolve("venue"));
+        operator = venue.connect(VenueSender.OPERATOR);
+        venue.update(operator).apply();
+        days = venue.connect(VenueSender.DAYS);
+        DayPlan plan = new DayPlan(days.venue(), calendar(), new DutyTiers(days.venue(), null));
+        runner = new DayRunner(days.client(), days.venue(), plan, VenueTime::instant, this);
+        startIndex();
+        run();
+    }
+
+    private VenueCalendar calendar() {
+        return VenueFile.read(venue.folder).calendar();
+    }
+
+    private void startIndex() throws IOException {
+        index = venue.connect(VenueSender.INDEX);
+        Path folder = temp.resolve("index");
+        IndexService service =
+                new IndexService(folder, Methodology.CALX_1, List.of(), SigningKey.open(folder.resolve("key.pem")));
+        publisher = new FixingPublisher(
+                service, venue.folder.prices(), calendar(), index.client(), index.venue(), log::add);
+    }
+
+    @Test
+    void aFirstFixingListsItsProductWhileTheMarketIsOpen() throws IOException {
+        assertThat(operator.venue().listings().live()).isEmpty();
+        publishByHand(28, 3_100_000);
+        run();
+        assertThat(operator.venue().listings().live())
+                .hasSize(6)
+                .allMatch(month -> month.product == product("H100") && month.markMicros() == 3_100_000);
+    }
+
+    @Test
+    void aMonthExpiresAtTheMeanOfTheVenuesOwnIndex() throws IOException {
+        FlatPrices.gpu(venue.folder.prices().resolve("june.csv"), 6, 1, 30, day -> day <= 20 ? "2.50" : "2.65");
+        run();
+        assertThat(fixing("H100", 26)).map(Fixing::status).contains(FixingStatus.FINAL);
+        assertThat(fixing("H100", 27)).map(Fixing::status).contains(FixingStatus.PRELIMINARY);
+        assertThat(fixing("H100", 28)).as("not before 20:00").isEmpty();
+        InstrumentView june =
+                operator.venue().listings().bySymbol("H100-30JUN26").orElseThrow();
+
+        runUntil("2026-07-01T19:00:00Z");
+        assertThat(june.isExpired()).as("the last fixing is preliminary").isFalse();
+        runUntil("2026-07-02T01:00:00Z");
+        assertThat(june.isExpired()).isTrue();
+        assertThat(june.lastSettlementMicros()).isEqualTo((20 * 2_500_000 + 10 * 2_650_000) / 30);
+    }
+
+    @Test
+    void aRestartAfterATornWritePublishesNothingTwice() throws IOException {
+        FlatPrices.gpu(venue.folder.prices().resolve("june.csv"), 6, 20, 28, _ -> "2.50");
+        run();
+        assertThat(log).hasSize(8);
+        Path prints = temp.resolve("index/out/prints.tsv");
+        String whole = Files.readString(prints);
+        Files.writeString(prints, whole.substring(0, whole.length() - 40));
+
+        startIndex();
+        run();
+        assertThat(log).hasSize(8);
+        runUntil("2026-06-28T21:00:00Z");
+        assertThat(fixing("H100", 28)).isPresent();
+    }
+
+    @Test
+    void aBrokenFileIsReportedAndKeepsPreliminaryFixingsOpen() throws IOException {
+        FlatPrices.gpu(venue.folder.prices().resolve("june.csv"), 6, 20, 27, _ -> "2.50");
+        run();
+        Path broken = Files.writeString(venue.folder.prices().resolve("correction.csv"), "name,colour\nsky,blue\n");
+        runUntil("2026-06-28T21:00:00Z");
+        assertThat(publisher.status(venue.nowNs).get("problem")).asString().contains("correction.csv");
+        assertThat(fixing("H100", 27)).map(Fixing::status).contains(FixingStatus.PRELIMINARY);
+
+        Files.delete(broken);
+        run();
+        assertThat(publisher.status(venue.nowNs)).isEmpty();
+        assertThat(fixing("H100", 27)).map(Fixing::status).contains(FixingStatus.FINAL);
+    }
+
+    @Test
+    void anOperatorsFixingBecomesFinalAfterTheCorrectionWindow() throws IOException {
+        publishByHand(28, 3_100_000);
+        runUntil("2026-06-29T19:00:00Z");
+        assertThat(fixing("H100", 28)).map(Fixing::status).contains(FixingStatus.PRELIMINARY);
+        runUntil("2026-06-29T21:00:00Z");
+        assertThat(fixing("H100", 28))
+                .contains(new Fixing(product("H100").spec.productId(), day(28), 3_100_000, 1, FixingStatus.FINAL));
+    }
+
+    @Test
+    void powerIsFixedAtTheMeanOfItsHours() throws IOException {
+        FlatPrices.power(venue.folder.powerPrices().resolve("28.csv"), 28);
+        run();
+        assertThat(fixing("DEBASE", 28))
+                .contains(new Fixing(product("DEBASE").spec.productId(), day(28), 80_000_000, 24, FixingStatus.FINAL));
+    }
+
+    private void publishByHand(int dayOfJune, long micros) {
+        operator.outcome(operator.client()
+                .publishFixing(new Fixing(
+                        product("H100").spec.productId(), day(dayOfJune), micros, 1, FixingStatus.PRELIMINARY)));
+    }
+
+    private void runUntil(String time) throws IOException {
+        while (VenueTime.instant(venue.nowNs).isBefore(Instant.parse(time))) {
+            venue.pass(Duration.ofHours(1));
+            run();
+        }
+    }
+
+    /** Some rounds of each process, a second apart. */
+    private void run() throws IOException {
+        for (int round = 0; round < 20; round++) {
+            venue.pass(Duration.ofSeconds(1));
+            publisher.doWork(venue.nowNs);
+            publisher.refresh();
+            runner.doWork(venue.nowNs);
+            for (OperatorClient client : List.of(index, days, operator)) {
+                int work = 1;
+                while (work > 0) {
+                    work = client.client().poll();
+                }
+            }
+        }
+    }
+
+    private ProductView product(String code) {
+        return operator.venue().listings().productByCode(code).orElseThrow();
+    }
+
+    private Optional<Fixing> fixing(String code, int dayOfJune) {
+        return product(code).fixings.on(day(dayOfJune)).map(PublishedFixing::fixing);
+    }
+
+    private static int day(int dayOfJune) {
+        return (int) LocalDate.of(2026, 6, dayOfJune).toEpochDay();
+    }
+
+    @Override
+    public void onDone(DayStep step, Instant now) {}
+
+    @Override
+    public void onRefused(DayStep step, RejectReason reason) {}
+}

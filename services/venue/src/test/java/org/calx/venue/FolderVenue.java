@@ -1,0 +1,89 @@
+package org.calx.venue;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.calx.api.client.SigningKey;
+import org.calx.app.config.HostPort;
+import org.calx.cluster.InProcessExchange;
+import org.calx.operations.day.VenueTime;
+import org.calx.operations.manual.OperatorClient;
+import org.calx.view.Detail;
+import org.calx.view.VenueMirror;
+
+/** A venue's folder with the real core in this process, on a virtual clock. */
+final class FolderVenue {
+    static final Instant START = Instant.parse("2026-06-28T12:00:00Z");
+
+    final VenueFolder folder;
+    final List<String> notices = new ArrayList<>();
+    long nowNs = VenueTime.epochNs(START);
+    private final InProcessExchange exchange = new InProcessExchange(() -> this.nowNs);
+    private int epoch;
+
+    FolderVenue(Path path, Path... prices) throws IOException {
+        this(path, choices(NewVenue.Hours.always(ZoneOffset.UTC), prices));
+    }
+
+    FolderVenue(Path path, NewVenue choices) throws IOException {
+        folder = new VenueFolder(path);
+        new VenueCreation(choices, FolderVenue::writeMasterKey, notices::add).create(path, START);
+    }
+
+    static NewVenue choices(NewVenue.Hours hours, Path... prices) {
+        return new NewVenue(
+                new HostPort("127.0.0.1", 0),
+                List.of(new HostPort("127.0.0.1", 20_000)),
+                false,
+                hours,
+                Optional.empty(),
+                List.of(prices),
+                0);
+    }
+
+    private static void writeMasterKey(Path file) {
+        try {
+            Files.writeString(file, "master");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    OperatorClient connect(VenueSender sender) {
+        return connect(sender.id(), sender.key(folder));
+    }
+
+    OperatorClient connect(int senderId, SigningKey key) {
+        return OperatorClient.open(
+                exchange.client(senderId, ++epoch, key),
+                new VenueMirror(Detail.ORDERS),
+                VenueFile.read(folder).limits());
+    }
+
+    /** As a new {@code calx operate apply} of the founding operator. */
+    VenueUpdate update() {
+        return update(connect(VenueSender.OPERATOR));
+    }
+
+    VenueUpdate update(OperatorClient operator) {
+        return new VenueUpdate(folder, VenueFile.read(folder), operator);
+    }
+
+    /** Replaces the first occurrence of a text in {@code venue.conf}. */
+    void edit(String from, String to) throws IOException {
+        String text = Files.readString(folder.config());
+        int at = text.indexOf(from);
+        Files.writeString(folder.config(), text.substring(0, at) + to + text.substring(at + from.length()));
+    }
+
+    void pass(Duration time) {
+        nowNs += time.toNanos();
+    }
+}

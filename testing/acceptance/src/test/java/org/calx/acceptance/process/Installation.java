@@ -1,0 +1,60 @@
+package org.calx.acceptance.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.agrona.IoUtil;
+import org.calx.testkit.process.Launcher;
+import org.calx.testkit.process.Running;
+
+/** The archive of {@code calx package}, built and unpacked once for all tests of a JVM. */
+final class Installation {
+    private static Path home;
+
+    private Installation() {}
+
+    /** The unpacked folder. */
+    static synchronized Path home() throws IOException {
+        Launcher.assumePackaged();
+        assumeTrue(
+                "Linux".equals(System.getProperty("os.name")) && "amd64".equals(System.getProperty("os.arch")),
+                "packages are for Linux on x86-64");
+        if (home == null) {
+            Path folder = Files.createTempDirectory("calx-installed");
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> IoUtil.delete(folder.toFile(), true)));
+            String archive;
+            try (Running packing = Launcher.start("package", "--out", folder.toString())) {
+                assertThat(packing.exitCode()).as("%s", packing.errors()).isZero();
+                archive = packing.output().getFirst();
+            }
+            assertThat(archive).matches(".*/calx-[^/]*-linux-x64\\.tar\\.gz");
+            try (Running tar = run(folder, Map.of(), Path.of("/bin/tar"), "-xzf", archive)) {
+                assertThat(tar.exitCode()).as("%s", tar.errors()).isZero();
+            }
+            home = Path.of(archive.replaceFirst("\\.tar\\.gz$", ""));
+        }
+        return home;
+    }
+
+    /** Starts a program in a folder that is also its home. It sees no other environment than the system's programs and what is given. */
+    static Running run(Path folder, Map<String, String> environment, Path program, String... arguments) {
+        List<String> command = new ArrayList<>(List.of(program.toString()));
+        command.addAll(List.of(arguments));
+        ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
+        builder.environment().clear();
+        builder.environment().putAll(Map.of("PATH", "/usr/bin:/bin", "HOME", folder.toString()));
+        builder.environment().putAll(environment);
+        try {
+            return new Running(builder.start());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
