@@ -13,6 +13,7 @@
     <dependency><groupId>org.calx</groupId><artifactId>api</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>view</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>service</artifactId></dependency>
+    <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

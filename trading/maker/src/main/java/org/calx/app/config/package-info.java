@@ -1,0 +1,2 @@
+/** The market maker's configuration file. These classes keep their released package. */
+package org.calx.app.config;
