@@ -88,17 +88,22 @@ final class ChaosCommand implements Callable<Integer> {
                 folder,
                 new ChaosPlan(kills, Duration.ofMinutes(minutes), faults(), pause, clients, seed),
                 ChaosTrader::new,
-                what -> System.err.println("calx: chaos: " + what));
+                what -> System.err.println("calx: chaos: " + what),
+                () -> removeIfTemporary(folder));
         System.out.println(JSON.writeValueAsString(outcome));
         outcome.findings().forEach(finding -> System.err.println("calx: chaos: " + finding));
         if (!outcome.findings().isEmpty()) {
             System.err.println("calx: chaos: the cluster is kept in " + folder);
             return ExitCode.FAILED;
         }
+        removeIfTemporary(folder);
+        return ExitCode.OK;
+    }
+
+    private void removeIfTemporary(Path folder) {
         if (dir == null) {
             IoUtil.delete(folder.toFile(), true);
         }
-        return ExitCode.OK;
     }
 
     private List<Fault> faults() {

@@ -10,6 +10,7 @@ import org.calx.lab.demo.DemoGuests;
 import org.calx.lab.local.ClusterFolder;
 import org.calx.lab.local.ClusterPlan;
 import org.calx.lab.local.LocalCluster;
+import org.calx.lab.local.LocalProcess;
 import org.calx.lab.local.Network;
 
 /** The cluster that chaos is let loose on: three members, two gateways and the demo market. */
@@ -32,35 +33,50 @@ public final class ChaosCluster {
      */
     public static ChaosRun.Outcome run(
             Path folder, ChaosPlan plan, ChaosRun.TraderMaker maker, Consumer<String> progress) {
-        try (Namespaces apart = plan.faults().stream().anyMatch(Fault::isPartition) ? Namespaces.open(MEMBERS) : null) {
-            Network network = apart == null ? Network.LOOPBACK : apart;
-            ClusterFolder made = new ClusterFolder(folder);
-            made.createOnce(
-                    new ClusterPlan(
-                            MEMBERS,
-                            GATEWAYS,
-                            0,
-                            true,
-                            DAY,
-                            plan.seed(),
-                            HEARTBEAT_TIMEOUT,
-                            IdleMode.SPARING,
-                            COMMANDS_PER_SECOND),
-                    network);
-            try (SmallDisks disks = plan.faults().contains(Fault.FULL_DISKS) ? disks(made) : null;
-                    LocalCluster cluster = new LocalCluster(made, network)) {
-                int account = DemoGuests.FIRST_ACCOUNT;
-                return run(new ChaosRun(cluster, made.demoSecrets(), account, plan, disks, maker, progress), cluster);
-            }
+        return run(folder, plan, maker, progress, () -> {});
+    }
+
+    /**
+     * Like {@link #run(Path, ChaosPlan, ChaosRun.TraderMaker, Consumer)}. SIGTERM and SIGINT also end the cluster and remove its network and disks.
+     *
+     * @param afterSignal runs after that cleanup, before this process ends
+     */
+    public static ChaosRun.Outcome run(
+            Path folder, ChaosPlan plan, ChaosRun.TraderMaker maker, Consumer<String> progress, Runnable afterSignal) {
+        Teardown teardown = new Teardown(afterSignal);
+        try (teardown) {
+            return run(folder, plan, maker, progress, teardown);
+        } catch (RuntimeException e) {
+            // Whatever fails after a signal fails because the cluster is gone.
+            teardown.checkSignal();
+            throw e;
         }
     }
 
-    private static SmallDisks disks(ClusterFolder made) {
-        return new SmallDisks(IntStream.range(0, MEMBERS).mapToObj(made::data).toList());
-    }
-
-    private static ChaosRun.Outcome run(ChaosRun run, LocalCluster cluster) {
-        try {
+    private static ChaosRun.Outcome run(
+            Path folder, ChaosPlan plan, ChaosRun.TraderMaker maker, Consumer<String> progress, Teardown teardown) {
+        Network network = plan.faults().stream().anyMatch(Fault::isPartition)
+                ? teardown.acquire(() -> Namespaces.open(MEMBERS), Namespaces::close)
+                : Network.LOOPBACK;
+        ClusterFolder made = new ClusterFolder(folder);
+        made.createOnce(
+                new ClusterPlan(
+                        MEMBERS,
+                        GATEWAYS,
+                        0,
+                        true,
+                        DAY,
+                        plan.seed(),
+                        HEARTBEAT_TIMEOUT,
+                        IdleMode.SPARING,
+                        COMMANDS_PER_SECOND),
+                network);
+        SmallDisks disks = plan.faults().contains(Fault.FULL_DISKS)
+                ? teardown.acquire(() -> disks(made), SmallDisks::close)
+                : null;
+        try (LocalCluster cluster = teardown.acquire(() -> new LocalCluster(made, network), ChaosCluster::end)) {
+            ChaosRun run =
+                    new ChaosRun(cluster, made.demoSecrets(), DemoGuests.FIRST_ACCOUNT, plan, disks, maker, progress);
             cluster.start();
             if (!cluster.awaitReady(READY_PATIENCE)) {
                 throw new LabException(
@@ -68,9 +84,17 @@ public final class ChaosCluster {
                         "the cluster is not ready; see " + cluster.folder().directory() + "/log");
             }
             return run.run();
-        } finally {
-            cluster.stop();
-            cluster.members().forEach(member -> ClusterFolder.removeDriver(member.data()));
         }
+    }
+
+    private static SmallDisks disks(ClusterFolder made) {
+        return new SmallDisks(IntStream.range(0, MEMBERS).mapToObj(made::data).toList());
+    }
+
+    /** After a signal the run goes on in its own thread, and would restart what ends. */
+    private static void end(LocalCluster cluster) {
+        cluster.processes().forEach(LocalProcess::retire);
+        cluster.stop();
+        cluster.members().forEach(member -> ClusterFolder.removeDriver(member.data()));
     }
 }

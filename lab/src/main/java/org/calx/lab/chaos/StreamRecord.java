@@ -23,6 +23,16 @@ import org.calx.model.Side;
  * not explain.
  */
 final class StreamRecord implements EventReader {
+    /** Results of commands that the core neither executed nor remembers, so that each resend gets a result of its own. */
+    private static final Set<RejectReason> NOT_ADMITTED = Set.of(
+            RejectReason.VENUE_NOT_OPEN,
+            RejectReason.UNKNOWN_SENDER,
+            RejectReason.STALE_EPOCH,
+            RejectReason.COMMAND_TOO_OLD,
+            RejectReason.SIGNATURE_MISSING,
+            RejectReason.SIGNATURE_INVALID,
+            RejectReason.OUTCOME_UNKNOWN);
+
     /** A ledger account in a currency. */
     private record Purse(int accountId, Currency currency) {}
 
@@ -69,9 +79,9 @@ final class StreamRecord implements EventReader {
         }
     }
 
-    /** A search for a sender's epoch has no number of a command, and an unknown outcome says that nothing was done now. */
+    /** A search for a sender's epoch has no number of a command. */
     private void onResult(ExchangeEvent.CommandResult result) {
-        if (result.sequence() <= 0 || result.reason() == RejectReason.OUTCOME_UNKNOWN) {
+        if (result.sequence() <= 0 || NOT_ADMITTED.contains(result.reason())) {
             return;
         }
         Command command = new Command(result.senderId(), result.epoch(), result.sequence());

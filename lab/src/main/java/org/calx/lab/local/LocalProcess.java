@@ -24,6 +24,7 @@ public final class LocalProcess {
     private final String name;
     private final List<String> prefix;
     private final List<String> command;
+    private boolean isRetired;
 
     /**
      * @param prefix a command in front of Java's, to start it elsewhere
@@ -40,9 +41,14 @@ public final class LocalProcess {
         return name;
     }
 
-    /** Starts it, unless it runs. */
-    public void start() {
-        if (running().isPresent()) {
+    /** Makes later calls of {@link #start} do nothing; waits for one that another thread has begun. */
+    public synchronized void retire() {
+        isRetired = true;
+    }
+
+    /** Starts it, unless it runs or is retired. */
+    public synchronized void start() {
+        if (isRetired || running().isPresent()) {
             return;
         }
         try {

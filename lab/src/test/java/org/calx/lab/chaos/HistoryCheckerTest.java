@@ -69,6 +69,25 @@ class HistoryCheckerTest {
         assertThat(log.faults()).isEmpty();
     }
 
+    /** A gateway starts before the venue is open and before it is registered, and resends its first command until it is taken. */
+    @Test
+    void aCommandThatTheCoreDidNotAdmitMayBeSentAgain() {
+        for (RejectReason reason :
+                List.of(RejectReason.VENUE_NOT_OPEN, RejectReason.UNKNOWN_SENDER, RejectReason.STALE_EPOCH)) {
+            emit(new ExchangeEvent.CommandResult(2, 1, 1, reason, 0, false));
+            emit(new ExchangeEvent.CommandResult(2, 1, 1, reason, 0, false));
+        }
+        emit(new ExchangeEvent.CommandResult(2, 1, 1, RejectReason.NONE, 0, false));
+        assertThat(log.faults()).isEmpty();
+    }
+
+    @Test
+    void findsARejectedCommandThatWasJudgedAgain() {
+        emit(new ExchangeEvent.CommandResult(2, 1, 1, RejectReason.NOT_AUTHORISED, 0, false));
+        emit(new ExchangeEvent.CommandResult(2, 1, 1, RejectReason.NONE, 0, false));
+        assertThat(log.faults()).singleElement().asString().contains("was done twice");
+    }
+
     @Test
     void findsAGapInTheStream() {
         sequence++;
