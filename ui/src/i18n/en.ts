@@ -6,17 +6,14 @@ import { halt, operate } from './operate/en';
 
 export const en = {
   app: { loading: 'Loading', name: 'Calx', tagline: 'Compute exchange', title: '{{instrument}} {{price}} · Calx' },
-  skip: {
-    toTicket: 'Skip to the order ticket',
-    toBook: 'Skip to the order book',
-    toWish: 'Skip to what you need',
-    toOffer: 'Skip to the price',
-    toMarkets: 'Skip to the markets',
-    toContracts: 'Skip to the contracts',
-    toFills: 'Skip to fills and hedges',
-    toParameters: 'Skip to the parameters',
+  sections: {
+    label: 'Sections',
+    notOffered: 'This venue does not offer this section.',
+    needsKey: 'Log in with an API key that has the scope for this section.',
+    needsOperator: 'This section is for operators. Sign in with an operator key first.',
+    unavailable: 'The service behind this section is not available. It appears here as soon as it is back.',
+    operatorSignIn: 'Operator sign-in',
   },
-  doors: { label: 'Doors', hedge: 'Hedge', trade: 'Trade', maker: 'Maker', operate: 'Operate' },
   link: {
     label: 'Connection',
     connecting: 'Connecting',

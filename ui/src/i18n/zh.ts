@@ -7,17 +7,14 @@ import { ticket } from './zh.ticket';
 
 export const zh: Messages = {
   app: { loading: '加载中', name: 'Calx', tagline: '算力交易所', title: '{{instrument}} {{price}} · Calx' },
-  skip: {
-    toTicket: '跳到下单',
-    toBook: '跳到盘口',
-    toWish: '跳到需求',
-    toOffer: '跳到价格',
-    toMarkets: '跳到市场',
-    toContracts: '跳到合约',
-    toFills: '跳到成交与对冲',
-    toParameters: '跳到参数',
+  sections: {
+    label: '栏目',
+    notOffered: '本交易所不提供此栏目。',
+    needsKey: '请使用具有相应权限的 API 密钥登录。',
+    needsOperator: '此栏目仅供运营人员使用，请先用运营密钥登录。',
+    unavailable: '此栏目的服务暂不可用，恢复后将自动显示。',
+    operatorSignIn: '运营人员登录',
   },
-  doors: { label: '入口', hedge: '锁价', trade: '交易', maker: '做市', operate: '运营' },
   link: {
     label: '连接状态',
     connecting: '连接中',

@@ -1,8 +1,7 @@
 export const en = {
   title: 'Market maker',
   token: 'Token',
-  tokenHint:
-    'The page.token of the maker’s configuration file. For the demo’s maker, open the link that the demo has printed.',
+  tokenHint: 'The page.token of the maker’s configuration file.',
   tokenStays:
     'The page.token of your maker’s file. It stays in this tab and is sent to this address alone. If you do not trust this exchange’s page with it, open the address itself.',
   address: 'Address of your maker',

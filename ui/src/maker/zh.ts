@@ -3,7 +3,7 @@ import type { en } from './en';
 export const zh: typeof en = {
   title: '做市商',
   token: '令牌',
-  tokenHint: '做市程序配置文件中的 page.token。演示中的做市商请打开演示程序打印的链接。',
+  tokenHint: '做市程序配置文件中的 page.token。',
   tokenStays:
     '做市程序配置文件中的 page.token。令牌只保存在此标签页，只发往该地址。如不信任本交易所的页面，请直接打开该地址。',
   address: '做市程序地址',

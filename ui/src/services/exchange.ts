@@ -20,6 +20,7 @@ import { createOptionsService } from './options/optionsService';
 import { createQuotesService } from './quotes/quotesService';
 import { createTickersService } from './tickers/tickersService';
 import { createTradesService } from './trades/tradesService';
+import { createServicesStore } from './venue/servicesStore';
 import { createVenueService, stageOf, venueNow } from './venue/venueService';
 
 export interface LinkInfo {
@@ -81,6 +82,9 @@ export function createExchange(url: string) {
 
   return {
     link,
+    services: createServicesStore(hub),
+    /** For sections that talk to a service of their own. */
+    api: { call: rpc.call.bind(rpc), subscribe: hub.subscribe.bind(hub) },
     instruments,
     tickers,
     book,

@@ -30,6 +30,22 @@ describe('who comes without a key', () => {
     await page.getByTestId('account').waitFor();
     await eventually(() => page.getByTestId('way-in').count()).toBe(0);
   });
+
+  it('reads nothing of a demo at a real venue, and finds the way in for operators', async () => {
+    fake.venue.isDemo = false;
+    await open();
+    expect(await page.getByTestId('door-operate').count()).toBe(0);
+    for (const language of ['zh', 'en'] as const) {
+      await speak(language);
+      await page.getByTestId('submit').click();
+      await page.getByTestId('operator-sign-in').waitFor();
+      expect(await page.locator('body').innerText()).not.toMatch(/demo|演示/i);
+      await page.keyboard.press('Escape');
+    }
+    await page.getByTestId('submit').click();
+    await page.getByTestId('operator-sign-in').click();
+    await page.getByTestId('operator-key').waitFor({ state: 'attached' });
+  });
 });
 
 describe('the size of an order', () => {

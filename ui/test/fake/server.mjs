@@ -109,13 +109,14 @@ function authenticate(venue, peer, { client_id, client_secret }) {
     refresh_token: 'fake',
     expires_in: 900,
     token_type: 'bearer',
-    scope: 'trade:read_write',
+    scope: 'account:read trade:read_write',
   };
 }
 
 function subscribe(venue, peer, channels) {
   for (const channel of channels) {
     peer.channels.add(channel);
+    if (channel === 'calx.services') queueMicrotask(() => notify(peer, channel, []));
     const book = /^book\.(.+)\.100ms$/.exec(channel);
     if (book) queueMicrotask(() => notify(peer, channel, venue.markets.get(book[1]).snapshot()));
     const ticker = /^ticker\.(.+)\.100ms$/.exec(channel);

@@ -10,6 +10,7 @@ const DEMO_DAY_MS = 10_000;
 
 /** Markets, accounts and the venue's clock; `publish(channel, data, account?)` is how it speaks. */
 export class Venue {
+  isDemo = true;
   constructor({ seed = 7, keys = { demo: 'demo-secret' }, strikes = 0, still = false } = {}) {
     const random = createRandom(seed);
     this.markets = new Map(listing.map((listed, at) => [listed.wire.instrument_name, new Market(listed, seed + at)]));
@@ -45,8 +46,11 @@ export class Venue {
       phases: { COMPUTE: this.halts.COMPUTE ? 'HALTED' : 'OPEN', POWER: 'OPEN' },
       market_ids: { COMPUTE: 1, POWER: 2 },
       halts: this.halts,
-      notice: 'Demo market: simulated participants, replayed prices, no real money.',
-      notice_translations: { zh: '演示市场：参与者为模拟，价格为回放，不涉及真实资金。' },
+      ...(this.isDemo && {
+        demo_clock: { day_ms: DEMO_DAY_MS, paused: this.still, skipping: false },
+        notice: 'Demo market: simulated participants, replayed prices, no real money.',
+        notice_translations: { zh: '演示市场：参与者为模拟，价格为回放，不涉及真实资金。' },
+      }),
       attribution: [
         'GPU rental price data by gpurentalprices.com, CC BY 4.0',
         'Power prices: Bundesnetzagentur | SMARD.de, CC BY 4.0',

@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
+import { useIsDemo } from '../../sections/useVisitor';
 import { useExchange, useLinkState } from '../../services/context';
 import { onOwnMachine } from '../../services/ownMachine';
 import css from './desk.module.css';
@@ -12,7 +13,8 @@ export function WayIn() {
   const { t } = useTranslation();
   const live = useLinkState() === 'live';
   const signedOut = useStore(useExchange().session.store, (state) => state.status === 'signedOut');
-  if (!live || !signedOut || !onOwnMachine()) return null;
+  const isDemo = useIsDemo();
+  if (!isDemo || !live || !signedOut || !onOwnMachine()) return null;
   return (
     <aside className={css.wayIn} aria-label={t('session.wayIn')} data-testid="way-in">
       <b>{t('session.watching')}</b> {t('session.openLink')}

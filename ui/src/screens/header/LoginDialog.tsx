@@ -2,6 +2,7 @@ import { useEffect, useRef, useState, type FormEvent } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useErrorText } from '../../format/useErrorText';
+import { useIsDemo } from '../../sections/useVisitor';
 import { useExchange } from '../../services/context';
 import { onOwnMachine } from '../../services/ownMachine';
 import button from '../shared/button.module.css';
@@ -13,6 +14,7 @@ export function LoginDialog({ onClose }: { onClose: () => void }) {
   const { session } = useExchange();
   const error = useStore(session.store, (state) => state.error);
   const errorText = useErrorText();
+  const isDemo = useIsDemo();
   const dialog = useRef<HTMLDialogElement>(null);
   const [clientId, setClientId] = useState('');
   const [secret, setSecret] = useState('');
@@ -52,8 +54,13 @@ export function LoginDialog({ onClose }: { onClose: () => void }) {
             onChange={(event) => setSecret(event.target.value)}
           />
         </label>
-        {onOwnMachine() && <p>{t('session.demoKeys')}</p>}
+        {isDemo && onOwnMachine() && <p>{t('session.demoKeys')}</p>}
         <p className="muted">{t('session.hint')}</p>
+        <p>
+          <a href="#operate" data-testid="operator-sign-in" onClick={() => dialog.current?.close()}>
+            {t('sections.operatorSignIn')}
+          </a>
+        </p>
         {error && (
           <p className={css.error} role="alert">
             {t('session.refused', { message: errorText(error), code: error.code })}

@@ -2,16 +2,21 @@ import { createStore } from 'zustand/vanilla';
 import type { ChannelHub } from '../rpc/ChannelHub';
 import type { RpcClient } from '../rpc/RpcClient';
 import { asRpcError, NOT_CONNECTED, TIMED_OUT, type RpcError } from '../rpc/RpcError';
-import { isWire, num } from '../wire';
+import { isWire, num, str } from '../wire';
 
 export interface Key {
   clientId: string;
   secret: string;
 }
 
+const SCOPES = { read: 'account:read', trade: 'trade:read_write', withdraw: 'wallet:read_write' } as const;
+type Scope = keyof typeof SCOPES;
+
 export interface SessionState {
   status: 'signedOut' | 'signingIn' | 'signedIn';
   clientId: string | null;
+  /** What the key allows; kept while the connection is being restored. */
+  scopes: Scope[];
   error: RpcError | null;
 }
 
@@ -24,6 +29,7 @@ export function createSession(rpc: RpcClient, hub: ChannelHub, onSignedIn: () =>
   const store = createStore<SessionState>(() => ({
     status: storedKey() ? 'signingIn' : 'signedOut',
     clientId: null,
+    scopes: [],
     error: null,
   }));
   let renewal: ReturnType<typeof setTimeout> | undefined;
@@ -38,7 +44,7 @@ export function createSession(rpc: RpcClient, hub: ChannelHub, onSignedIn: () =>
         client_id: key.clientId,
         client_secret: key.secret,
       });
-      store.setState({ status: 'signedIn', clientId: key.clientId, error: null });
+      store.setState({ status: 'signedIn', clientId: key.clientId, scopes: scopesOf(answer), error: null });
       scheduleRenewal(key, answer);
       if (renewing) return;
       hub.signedIn();
@@ -51,7 +57,7 @@ export function createSession(rpc: RpcClient, hub: ChannelHub, onSignedIn: () =>
   const refused = (error: RpcError) => {
     const unreachable = error.code === NOT_CONNECTED || error.code === TIMED_OUT;
     if (!unreachable) sessionStorage.removeItem(STORED_AS);
-    store.setState({ status: 'signedOut', clientId: null, error });
+    store.setState({ status: 'signedOut', clientId: null, scopes: [], error });
   };
 
   const scheduleRenewal = (key: Key, answer: unknown) => {
@@ -70,7 +76,7 @@ export function createSession(rpc: RpcClient, hub: ChannelHub, onSignedIn: () =>
     signOut(): void {
       clearTimeout(renewal);
       sessionStorage.removeItem(STORED_AS);
-      store.setState({ status: 'signedOut', clientId: null, error: null });
+      store.setState({ status: 'signedOut', clientId: null, scopes: [], error: null });
       rpc.reconnect();
     },
     /** Called when the link is open: signs in with the key of this tab, if it has one. */
@@ -83,6 +89,11 @@ export function createSession(rpc: RpcClient, hub: ChannelHub, onSignedIn: () =>
       if (store.getState().status === 'signedIn') store.setState({ status: 'signingIn' });
     },
   };
+}
+
+function scopesOf(answer: unknown): Scope[] {
+  const granted = ((isWire(answer) && str(answer.scope)) || '').split(' ');
+  return (Object.keys(SCOPES) as Scope[]).filter((scope) => granted.includes(SCOPES[scope]));
 }
 
 function storedKey(): Key | null {

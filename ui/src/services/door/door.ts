@@ -1,8 +1,10 @@
 import { createStore } from 'zustand/vanilla';
+import { SECTIONS } from '../../sections/registry';
 
-/** The ways into the page, in the order in which the header shows them. */
-export const DOORS = ['hedge', 'trade', 'maker', 'operate'] as const;
-export type Door = (typeof DOORS)[number];
+const DOORS = [...SECTIONS.keys()];
+
+/** The name of a section. */
+export type Door = string;
 
 const STORED_AS = 'calx.door';
 /** Kept in the browser since before there were doors: who has them knows the trading view. */

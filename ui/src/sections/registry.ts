@@ -1,0 +1,27 @@
+import type { Section, Visitor } from './section';
+
+const modules = import.meta.glob<Section>('./*/section.ts', { eager: true, import: 'default' });
+
+/** Every section by the name of its folder, in the order of the navigation. */
+export const SECTIONS: ReadonlyMap<string, Section> = new Map(
+  Object.entries(modules)
+    .map(([path, section]) => [path.split('/')[1]!, section] as const)
+    .sort(([, a], [, b]) => a.order - b.order),
+);
+
+export type Obstacle = 'loading' | 'notOffered' | 'needsOperator' | 'needsKey' | 'unavailable';
+
+/** Why the visitor cannot use a section now; null if nothing is in the way. */
+export function obstacleOf({ service, role }: Section, { services, roles }: Visitor): Obstacle | null {
+  if (service && !services) return 'loading';
+  const available = service ? services?.[service] : true;
+  if (available === undefined) return 'notOffered';
+  if (role && !roles.includes(role)) return role === 'operator' ? 'needsOperator' : 'needsKey';
+  return available ? null : 'unavailable';
+}
+
+/** Whether the navigation shows a section. A service that is down keeps its link, so the navigation does not jump. */
+export function isListed(section: Section, visitor: Visitor): boolean {
+  const obstacle = obstacleOf(section, visitor);
+  return (obstacle === null || obstacle === 'unavailable') && (section.listed?.(visitor) ?? true);
+}

@@ -1,0 +1,42 @@
+import type { ComponentType } from 'react';
+import { useSettings } from '../services/context';
+
+/** One value for each language of the page. */
+export interface Translated<T> {
+  en: T;
+  zh: NoInfer<T>;
+}
+
+/** What the API key allows, or `operator` once an operator's key has signed in. */
+export type Role = 'read' | 'trade' | 'withdraw' | 'operator';
+
+/** Who looks at the page, and what the venue offers. */
+export interface Visitor {
+  roles: readonly Role[];
+  /** Whether each of the venue's services is available; null until the gateway has said. */
+  services: Readonly<Record<string, boolean>> | null;
+  isDemo: boolean;
+  hasMaker: boolean;
+}
+
+/**
+ * A section of the page: the default export of `src/sections/NAME/section.ts`, opened by `#NAME`. That file is part of the
+ * first load, so it imports types only; everything else comes with `load`.
+ */
+export interface Section {
+  /** Its position in the navigation, lowest first. */
+  order: number;
+  title: Translated<string>;
+  load: () => Promise<ComponentType>;
+  /** The service whose methods it calls. A venue without that service does not show it. */
+  service?: string;
+  /** The role that it needs. The gateway enforces access; this only hides what would be rejected. */
+  role?: Role;
+  /** A further condition for its link in the navigation. Its address works regardless. */
+  listed?: (visitor: Visitor) => boolean;
+  /** Keyboard shortcuts: link texts by element id. */
+  skipLinks?: Record<string, Translated<string>>;
+}
+
+/** A section's own texts in the user's language. */
+export const useTranslated = <T>(texts: Translated<T>): T => texts[useSettings().language];

@@ -1,0 +1,19 @@
+import { useStore } from 'zustand';
+import { useExchange } from '../services/context';
+import type { Visitor } from './section';
+
+/** Whether the gateway offers what only a demo has. The demo's maker flag outlives a lost connection; its clock does not. */
+export const useIsDemo = (): boolean =>
+  useStore(useExchange().venue.store, ({ pace, maker }) => !!pace || !!maker?.demo);
+
+export function useVisitor(): Visitor {
+  const { session, operator, services, venue } = useExchange();
+  const scopes = useStore(session.store, (state) => state.scopes);
+  const isOperator = useStore(operator.store, (state) => state.operator !== null);
+  return {
+    roles: isOperator ? [...scopes, 'operator'] : scopes,
+    services: useStore(services, (state) => state.available),
+    isDemo: useIsDemo(),
+    hasMaker: useStore(venue.store, ({ maker }) => !!maker && (maker.demo || maker.pages.length > 0)),
+  };
+}
