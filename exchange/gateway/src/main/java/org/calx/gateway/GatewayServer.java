@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.calx.api.client.ExchangeClient;
+import org.calx.gateway.apidoc.ApiRoutes;
 import org.calx.gateway.auth.Authenticator;
 import org.calx.gateway.channel.ChannelHub;
 import org.calx.gateway.forward.Services;
@@ -105,7 +106,7 @@ public final class GatewayServer implements AutoCloseable {
                 () -> connect(dispatcher, limits),
                 waiting));
         address = config.host();
-        server = webServer(config, entrance);
+        server = webServer(config, entrance, new ApiRoutes(methods.names(), services::declarations));
     }
 
     /** The others, and this gateway itself. */
@@ -116,11 +117,12 @@ public final class GatewayServer implements AutoCloseable {
         return all;
     }
 
-    private static WebServer webServer(GatewayConfig config, Entrance entrance) {
+    private static WebServer webServer(GatewayConfig config, Entrance entrance, ApiRoutes documents) {
         int maxMessage = config.limits().maxMessageBytes();
         HttpRouting.Builder http = HttpRouting.builder()
                 .register("/api/v2", new HttpRpc(entrance, maxMessage))
                 .register("/", new Health(entrance));
+        documents.route(http);
         Terminal.route(http, config.terminalFolder(), config.notes().get().makerPages());
         WsConfig webSockets = WsConfig.create();
         return WebServer.builder()

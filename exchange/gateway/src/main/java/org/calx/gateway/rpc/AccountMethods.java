@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import org.calx.gateway.json.Json;
-import org.calx.gateway.rpc.Method.Access;
 import org.calx.gateway.shape.AccountShape;
 import org.calx.gateway.shape.DutyShape;
 import org.calx.gateway.shape.FeeShape;
@@ -29,33 +28,13 @@ final class AccountMethods {
     }
 
     void register(MethodRegistry methods) {
-        methods.query(
-                        "private/get_positions",
-                        Access.READ,
-                        "Positions that are not flat: `currency`, `kind`.",
-                        this::positions)
-                .query("private/get_position", Access.READ, "One position: `instrument_name`.", this::position)
-                .query(
-                        "private/get_account_summary",
-                        Access.READ,
-                        "Money in a settlement `currency`; none in any other.",
-                        this::summary)
-                .query("private/get_account_summaries", Access.READ, "Money in all currencies in use.", this::summaries)
-                .query(
-                        "private/calx.get_duties",
-                        Access.READ,
-                        "What the account owes as a market maker, and what is left to do today.",
-                        this::duties)
-                .query(
-                        "public/calx.get_market_makers",
-                        Access.PUBLIC,
-                        "Who owes quotes in what, and how far they are kept today.",
-                        call -> context.loop().ask(this::makers))
-                .query(
-                        "private/calx.get_order_to_trade",
-                        Access.READ,
-                        "Orders and trades of the present business date by instrument, with their ratio.",
-                        this::traffic);
+        methods.bind("private/get_positions", this::positions)
+                .bind("private/get_position", this::position)
+                .bind("private/get_account_summary", this::summary)
+                .bind("private/get_account_summaries", this::summaries)
+                .bind("private/calx.get_duties", this::duties)
+                .bind("public/calx.get_market_makers", call -> context.loop().ask(this::makers))
+                .bind("private/calx.get_order_to_trade", this::traffic);
     }
 
     private CompletionStage<ArrayNode> duties(Call call) {

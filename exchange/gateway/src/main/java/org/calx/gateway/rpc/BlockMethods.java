@@ -6,7 +6,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.calx.api.client.CommandOutcome;
 import org.calx.gateway.json.Json;
-import org.calx.gateway.rpc.Method.Access;
 import org.calx.gateway.shape.BlockShape;
 import org.calx.model.BlockKind;
 import org.calx.model.BlockTerms;
@@ -37,39 +36,17 @@ final class BlockMethods {
     }
 
     void register(MethodRegistry methods) {
-        methods.order(
-                        "private/verify_block_trade",
-                        "Enters one side of a trade agreed outside the book: `trades` of one `instrument_name`,"
-                                + " `price`, `amount` and the maker's `direction`; `role`, `nonce`,"
-                                + " `exchange_for_physical` or `swap_months`. Answers with the `signature` for the other"
-                                + " side.",
-                        this::verify)
-                .order(
-                        "private/execute_block_trade",
-                        "Enters the other side, with the same parameters and `counterparty_signature`: the trade is"
-                                + " cleared.",
-                        this::execute)
-                .cancel(
-                        "private/invalidate_block_trade_signature",
-                        "Withdraws a side that nobody has confirmed: `signature`.",
-                        this::withdraw)
-                .query(
-                        "private/get_pending_block_trades",
-                        Access.READ,
-                        "The account's sides that wait for the other one.",
-                        call -> context.loop().ask(() -> pending(call.identity().accountId())))
-                .query("private/get_block_trade", Access.READ, "One that was cleared: `id`.", call -> context.loop()
+        methods.bind("private/verify_block_trade", this::verify)
+                .bind("private/execute_block_trade", this::execute)
+                .bind("private/invalidate_block_trade_signature", this::withdraw)
+                .bind("private/get_pending_block_trades", call -> context.loop()
+                        .ask(() -> pending(call.identity().accountId())))
+                .bind("private/get_block_trade", call -> context.loop()
                         .ask(() -> one(call, call.params().whole("id"))))
-                .query(
-                        "private/get_last_block_trades_by_currency",
-                        Access.READ,
-                        "The account's last ones, newest first: `currency`, `count`.",
-                        call -> context.loop().ask(() -> last(call)))
-                .query(
-                        "public/calx.get_block_trades",
-                        Access.PUBLIC,
-                        "Everybody's last ones without their sides, newest first: `currency`, `kind`, `count`.",
-                        call -> context.loop().ask(() -> last(call.params(), _ -> true, BlockShape::published)));
+                .bind("private/get_last_block_trades_by_currency", call -> context.loop()
+                        .ask(() -> last(call)))
+                .bind("public/calx.get_block_trades", call -> context.loop()
+                        .ask(() -> last(call.params(), _ -> true, BlockShape::published)));
     }
 
     private CompletionStage<JsonNode> verify(Call call) {

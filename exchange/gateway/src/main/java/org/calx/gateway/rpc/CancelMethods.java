@@ -22,23 +22,11 @@ final class CancelMethods {
     }
 
     void register(MethodRegistry methods) {
-        methods.cancel("private/cancel", "Cancels one order: `order_id`.", this::cancel)
-                .cancel(
-                        "private/cancel_all",
-                        "Cancels all orders, or those of `type`, `side` and `session_id`; answers with how many.",
-                        this::cancelSelected)
-                .cancel(
-                        "private/cancel_all_by_instrument",
-                        "Cancels those of `instrument_name`, `type` and `side`.",
-                        call -> cancelSelected(call, "instrument_name"))
-                .cancel(
-                        "private/cancel_all_by_currency",
-                        "Cancels those of `currency`, which must be given, `kind`, `type` and `side`.",
-                        call -> cancelSelected(call, "currency"))
-                .cancel(
-                        "private/cancel_by_label",
-                        "Cancels those of `label` and `currency`; answers with how many.",
-                        call -> cancelSelected(call, "label"));
+        methods.bind("private/cancel", this::cancel)
+                .bind("private/cancel_all", this::cancelSelected)
+                .bind("private/cancel_all_by_instrument", call -> cancelSelected(call, "instrument_name"))
+                .bind("private/cancel_all_by_currency", call -> cancelSelected(call, "currency"))
+                .bind("private/cancel_by_label", call -> cancelSelected(call, "label"));
     }
 
     private CompletionStage<? extends JsonNode> cancel(Call call) {

@@ -6,7 +6,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.calx.gateway.channel.InstrumentFilter;
 import org.calx.gateway.json.Json;
-import org.calx.gateway.rpc.Method.Access;
 import org.calx.gateway.shape.ComboShape;
 import org.calx.model.RejectReason;
 import org.calx.view.InstrumentView;
@@ -22,17 +21,9 @@ final class ComboMethods {
     }
 
     void register(MethodRegistry methods) {
-        methods.query(
-                        "public/get_combos",
-                        Access.PUBLIC,
-                        "Spreads that trade, with their legs: `currency`.",
-                        call -> list(call, ComboShape::combo))
-                .query(
-                        "public/get_combo_ids",
-                        Access.PUBLIC,
-                        "Their names: `currency`.",
-                        call -> list(call, combo -> Json.text(combo.spec.symbol())))
-                .query("public/get_combo_details", Access.PUBLIC, "One of them: `combo_id`.", this::details);
+        methods.bind("public/get_combos", call -> list(call, ComboShape::combo))
+                .bind("public/get_combo_ids", call -> list(call, combo -> Json.text(combo.spec.symbol())))
+                .bind("public/get_combo_details", this::details);
     }
 
     private CompletionStage<ArrayNode> list(Call call, Function<InstrumentView, JsonNode> shape) {

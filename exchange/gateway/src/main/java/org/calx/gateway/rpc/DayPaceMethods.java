@@ -3,7 +3,6 @@ package org.calx.gateway.rpc;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.calx.gateway.rpc.Method.Access;
 import org.calx.gateway.shape.DayPace;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -16,11 +15,7 @@ final class DayPaceMethods {
     }
 
     void register(MethodRegistry methods) {
-        methods.query(
-                "private/calx.set_demo_clock",
-                Access.TRADE,
-                "How fast the demo's days pass: `day_ms` (2,000 to 86,400,000), `paused`, `skip_to_expiry`.",
-                this::set);
+        methods.bind("private/calx.set_demo_clock", this::set);
     }
 
     private CompletionStage<ObjectNode> set(Call call) {

@@ -2,7 +2,6 @@ package org.calx.gateway.rpc;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.calx.gateway.rpc.Method.Access;
 import org.calx.gateway.shape.DemoMaker;
 import tools.jackson.databind.JsonNode;
 
@@ -17,16 +16,8 @@ final class DemoMakerMethods {
     }
 
     void register(MethodRegistry methods) {
-        methods.query(
-                "public/calx.get_demo_maker",
-                Access.PUBLIC,
-                "What the trader of the demo's market maker sees.",
-                _ -> CompletableFuture.completedFuture(maker.desks()));
-        methods.query(
-                "private/calx.set_demo_maker",
-                Access.TRADE,
-                "Changes `parameters` of the demo's market maker, all or none.",
-                this::set);
+        methods.bind("public/calx.get_demo_maker", _ -> CompletableFuture.completedFuture(maker.desks()));
+        methods.bind("private/calx.set_demo_maker", this::set);
     }
 
     private CompletionStage<JsonNode> set(Call call) {

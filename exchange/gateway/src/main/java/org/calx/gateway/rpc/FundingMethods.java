@@ -5,7 +5,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.calx.api.event.ExchangeEvent.FundingPaid;
 import org.calx.gateway.json.Json;
-import org.calx.gateway.rpc.Method.Access;
 import org.calx.gateway.shape.FundingShape;
 import org.calx.view.InstrumentView;
 import tools.jackson.databind.JsonNode;
@@ -21,15 +20,9 @@ final class FundingMethods {
     }
 
     void register(MethodRegistry methods) {
-        methods.query(
-                        "public/get_funding_rate_history",
-                        Access.PUBLIC,
-                        "Fundings of a perpetual, oldest first: `instrument_name`, `start_timestamp`, `end_timestamp`.",
-                        call -> fundings(call, FundingShape::history))
-                .query(
+        methods.bind("public/get_funding_rate_history", call -> fundings(call, FundingShape::history))
+                .bind(
                         "public/get_funding_rate_value",
-                        Access.PUBLIC,
-                        "Their sum as a part of the index: `instrument_name`, `start_timestamp`, `end_timestamp`.",
                         call -> fundings(call, paid -> Json.number(FundingShape.sum(paid))));
     }
 

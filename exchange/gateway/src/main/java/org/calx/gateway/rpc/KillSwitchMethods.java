@@ -2,7 +2,6 @@ package org.calx.gateway.rpc;
 
 import java.util.concurrent.CompletionStage;
 import org.calx.gateway.json.Json;
-import org.calx.gateway.rpc.Method.Access;
 import org.calx.view.KillSwitchView;
 import tools.jackson.databind.JsonNode;
 
@@ -19,14 +18,9 @@ final class KillSwitchMethods {
     }
 
     void register(MethodRegistry methods) {
-        methods.cancel(
-                        "private/calx.set_kill_switch",
-                        "Cancels all orders and takes none from now on: `pulled` true; false lifts it.",
-                        this::set)
-                .query(
+        methods.bind("private/calx.set_kill_switch", this::set)
+                .bind(
                         "private/calx.get_kill_switch",
-                        Access.READ,
-                        "Whether the account takes no orders, and who has stopped it.",
                         call -> context.readAccount(call.identity(), account -> state(account.killSwitch())));
     }
 

@@ -10,7 +10,6 @@ import java.util.function.Supplier;
 import org.calx.api.client.CommandOutcome;
 import org.calx.gateway.guard.Guard;
 import org.calx.gateway.json.Json;
-import org.calx.gateway.rpc.Method.Access;
 import org.calx.gateway.session.Session;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -30,30 +29,11 @@ final class LivenessMethods {
     }
 
     void register(MethodRegistry methods) {
-        methods.cancel(
-                        "private/enable_cancel_on_disconnect",
-                        "Cancels what is entered from now on when this connection is gone: `scope` connection"
-                                + " (default), or account for connections that sign in later; `grace` in ms (0 to"
-                                + " 60,000).",
-                        this::enable)
-                .cancel(
-                        "private/disable_cancel_on_disconnect",
-                        "No more of that: `scope` connection (default) or account.",
-                        this::disable)
-                .query(
-                        "private/get_cancel_on_disconnect",
-                        Access.READ,
-                        "Whether it is enabled: `scope` connection (default) or account.",
-                        this::get)
-                .cancel(
-                        "private/calx.resume_session",
-                        "Goes on with the orders of a lost connection: `session_id`, told by get_cancel_on_disconnect.",
-                        this::resume)
-                .cancel(
-                        "private/cancel_all_after",
-                        "Cancels all orders unless called again within `timeout` ms (1,000 to 86,400,000, or 0 for"
-                                + " never).",
-                        this::cancelAllAfter);
+        methods.bind("private/enable_cancel_on_disconnect", this::enable)
+                .bind("private/disable_cancel_on_disconnect", this::disable)
+                .bind("private/get_cancel_on_disconnect", this::get)
+                .bind("private/calx.resume_session", this::resume)
+                .bind("private/cancel_all_after", this::cancelAllAfter);
     }
 
     private CompletionStage<JsonNode> enable(Call call) {

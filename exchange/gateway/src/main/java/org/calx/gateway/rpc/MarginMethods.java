@@ -9,7 +9,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.calx.gateway.json.Json;
-import org.calx.gateway.rpc.Method.Access;
 import org.calx.gateway.shape.AccountShape;
 import org.calx.gateway.shape.MarginShape;
 import org.calx.gateway.shape.Prices;
@@ -40,23 +39,9 @@ final class MarginMethods {
     }
 
     void register(MethodRegistry methods) {
-        methods.query(
-                        "private/get_margins",
-                        Access.READ,
-                        "What an order would add: `instrument_name`, `amount`, `price`.",
-                        this::margins)
-                .query(
-                        "private/simulate_portfolio",
-                        Access.READ,
-                        "Money in `currency` with `simulated_positions`, on top of the account's own unless"
-                                + " `add_positions` is false.",
-                        this::simulate)
-                .query(
-                        "private/calx.what_if",
-                        Access.READ,
-                        "Margin in all its parts with `orders` and `simulated_positions`, on top of the account's own"
-                                + " unless `add_positions` is false.",
-                        this::whatIf);
+        methods.bind("private/get_margins", this::margins)
+                .bind("private/simulate_portfolio", this::simulate)
+                .bind("private/calx.what_if", this::whatIf);
     }
 
     private CompletionStage<ObjectNode> margins(Call call) {

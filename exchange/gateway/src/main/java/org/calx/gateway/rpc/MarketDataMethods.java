@@ -3,7 +3,6 @@ package org.calx.gateway.rpc;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import org.calx.gateway.json.Json;
-import org.calx.gateway.rpc.Method.Access;
 import org.calx.gateway.shape.BookShape;
 import org.calx.gateway.shape.Prices;
 import org.calx.gateway.shape.TickerShape;
@@ -29,63 +28,21 @@ final class MarketDataMethods {
     }
 
     void register(MethodRegistry methods) {
-        methods.query(
-                        "public/ticker",
-                        Access.PUBLIC,
-                        "Prices and the day's statistics: `instrument_name`.",
-                        this::ticker)
-                .query(
-                        "public/get_order_book",
-                        Access.PUBLIC,
-                        "The best levels: `instrument_name`, `depth` (1 to 10,000).",
-                        call -> book(call, call.params().instrument(context.listings())))
-                .query(
-                        "public/get_order_book_by_instrument_id",
-                        Access.PUBLIC,
-                        "The same by `instrument_id`.",
-                        call -> book(call, byId(call.params())))
-                .query(
-                        "public/calx.get_orders",
-                        Access.PUBLIC,
-                        "The book order by order, with its digest: `instrument_name`.",
-                        this::orders)
-                .query(
+        methods.bind("public/ticker", this::ticker)
+                .bind("public/get_order_book", call -> book(call, call.params().instrument(context.listings())))
+                .bind("public/get_order_book_by_instrument_id", call -> book(call, byId(call.params())))
+                .bind("public/calx.get_orders", this::orders)
+                .bind(
                         "public/get_book_summary_by_instrument",
-                        Access.PUBLIC,
-                        "A list of one summary: `instrument_name`.",
                         call -> summaries(Selection.byName(call.params(), context.listings()), true))
-                .query(
+                .bind(
                         "public/get_book_summary_by_currency",
-                        Access.PUBLIC,
-                        "Summaries: `currency`, `kind`.",
                         call -> summaries(Selection.byCurrencyAndKind(call.params()), false))
-                .query(
-                        "public/get_last_trades_by_instrument",
-                        Access.PUBLIC,
-                        "Last trades, newest first: `instrument_name`, `count`, `sorting`; from `start_timestamp` or"
-                                + " `start_seq` on, earliest first.",
-                        this::trades)
-                .query(
-                        "public/get_last_trades_by_instrument_and_time",
-                        Access.PUBLIC,
-                        "The same between `start_timestamp` and `end_timestamp`, earliest first.",
-                        this::trades)
-                .query(
-                        "public/get_last_trades_by_currency",
-                        Access.PUBLIC,
-                        "Last trades: `currency`, `kind`, `count`, `sorting`; from `start_timestamp` or `start_id` on,"
-                                + " earliest first.",
-                        this::tradesByCurrency)
-                .query(
-                        "public/get_last_trades_by_currency_and_time",
-                        Access.PUBLIC,
-                        "The same between `start_timestamp` and `end_timestamp`, earliest first.",
-                        this::tradesByCurrency)
-                .query(
-                        "public/get_tradingview_chart_data",
-                        Access.PUBLIC,
-                        "Candles: `instrument_name`, `resolution`, `start_timestamp`, `end_timestamp`.",
-                        this::candles);
+                .bind("public/get_last_trades_by_instrument", this::trades)
+                .bind("public/get_last_trades_by_instrument_and_time", this::trades)
+                .bind("public/get_last_trades_by_currency", this::tradesByCurrency)
+                .bind("public/get_last_trades_by_currency_and_time", this::tradesByCurrency)
+                .bind("public/get_tradingview_chart_data", this::candles);
     }
 
     private CompletionStage<ObjectNode> ticker(Call call) {

@@ -32,11 +32,7 @@ final class MassQuoteMethod {
     }
 
     void register(MethodRegistry methods) {
-        methods.order(
-                "private/mass_quote",
-                "Replaces quotes in place: `mmp_group`, `quotes` of `instrument_name`, `bid` and `ask` with `price`,"
-                        + " `amount` and `post_only`; `detailed`.",
-                this::quote);
+        methods.bind("private/mass_quote", this::quote);
     }
 
     private CompletionStage<? extends JsonNode> quote(Call call) {

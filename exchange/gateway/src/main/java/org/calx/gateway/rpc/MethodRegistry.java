@@ -3,11 +3,14 @@ package org.calx.gateway.rpc;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.calx.gateway.contract.Declarations;
 import org.calx.gateway.forward.Services;
 import org.calx.gateway.rpc.Method.Access;
 import org.calx.gateway.rpc.Method.Handler;
 import org.calx.gateway.rpc.Method.Weight;
+import org.calx.service.method.MethodSpec;
 
 /** All methods by name. Filled before the first request, not changed afterwards. */
 public final class MethodRegistry {
@@ -17,36 +20,20 @@ public final class MethodRegistry {
     /** Also finds the methods of these services, and adds the method that lists them. */
     public MethodRegistry withServices(Services forwarded) {
         services = forwarded;
-        return query(
-                "public/calx.get_services",
-                Access.PUBLIC,
-                "Lists the venue's services and whether each is available.",
-                call -> CompletableFuture.completedFuture(forwarded.status()));
+        return bind("public/calx.get_services", call -> CompletableFuture.completedFuture(forwarded.status()));
     }
 
-    /** Adds a method that asks. */
-    MethodRegistry query(String name, Access access, String summary, Handler handler) {
-        return add(new Method(name, access, Weight.QUERY, summary, handler));
-    }
-
-    /** Adds a method that enters or changes orders; it takes no parameter that it does not know. */
-    MethodRegistry order(String name, String summary, Handler handler) {
-        return add(new Method(name, Access.TRADE, Weight.ORDER, summary, OrderParameters.checked(name, handler)));
-    }
-
-    /** Adds a method that cancels orders; it takes no parameter that it does not know. */
-    MethodRegistry cancel(String name, String summary, Handler handler) {
-        return add(new Method(name, Access.TRADE, Weight.CANCEL, summary, OrderParameters.checked(name, handler)));
-    }
-
-    /** Adds a method by which those who run the venue act; it has the rate of cancellations, so that no question holds up a halt. */
-    MethodRegistry operate(String name, String summary, Handler handler) {
-        return add(new Method(name, Access.PUBLIC, Weight.CANCEL, summary, handler));
-    }
-
-    private MethodRegistry add(Method method) {
-        if (methods.put(method.name(), method) != null) {
-            throw new IllegalArgumentException("method twice: " + method.name());
+    /** Gives a declared method its handler. @throws IllegalArgumentException if it is not declared, or has one already */
+    MethodRegistry bind(String name, Handler handler) {
+        MethodSpec<?, ?> spec = Declarations.of(name);
+        Method method = new Method(
+                name,
+                Access.of(spec.access(), spec.isWebSocketOnly()),
+                Weight.valueOf(spec.rate().name()),
+                spec.description(),
+                new DeclaredParams(spec, handler));
+        if (methods.put(name, method) != null) {
+            throw new IllegalArgumentException("method twice: " + name);
         }
         return this;
     }
@@ -57,8 +44,13 @@ public final class MethodRegistry {
         return own != null || services == null ? own : ForwardedMethod.find(services, name);
     }
 
-    /** All methods in the order of the documentation. */
+    /** The gateway's own methods. */
     public Collection<Method> all() {
         return methods.values();
+    }
+
+    /** The names of the gateway's own methods. */
+    public Set<String> names() {
+        return Set.copyOf(methods.keySet());
     }
 }

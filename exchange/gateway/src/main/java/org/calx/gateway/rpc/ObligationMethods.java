@@ -10,7 +10,6 @@ import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.event.ExchangeEvent.AccountAssigned;
 import org.calx.gateway.json.Json;
-import org.calx.gateway.rpc.Method.Access;
 import org.calx.gateway.shape.ObligationShape;
 import org.calx.model.Currency;
 import org.calx.model.ProtocolVersion;
@@ -36,63 +35,30 @@ final class ObligationMethods {
     }
 
     void register(MethodRegistry methods) {
-        methods.query(
-                        "private/get_subaccounts",
-                        Access.READ,
-                        "The account and those that it stands for as a clearing member, with their money.",
-                        call -> list(call, this::subaccounts))
-                .query(
-                        "private/submit_transfer_between_subaccounts",
-                        Access.WITHDRAW,
-                        "Moves cash between accounts of a member: `currency`, `amount`, `destination`, `source`, `purpose`.",
-                        this::transfer)
-                .order(
-                        "private/calx.give_up",
-                        "Offers another account lots of a position: `instrument_name`, `amount`, `destination`.",
-                        this::giveUp)
-                .order(
-                        "private/calx.take_up",
-                        "Takes such lots, or with `accepted` false does away with the offer: `give_up_id`.",
-                        this::takeUp)
-                .query(
+        methods.bind("private/get_subaccounts", call -> list(call, this::subaccounts))
+                .bind("private/submit_transfer_between_subaccounts", this::transfer)
+                .bind("private/calx.give_up", this::giveUp)
+                .bind("private/calx.take_up", this::takeUp)
+                .bind(
                         "private/calx.get_give_ups",
-                        Access.READ,
-                        "What the account offers or is offered today.",
                         call -> list(call, id -> obligations().giveUps(id).stream()
                                 .map(offer -> ObligationShape.giveUp(offer, listings()))));
         registerPositions(methods);
     }
 
     private void registerPositions(MethodRegistry methods) {
-        methods.order(
-                        "private/calx.exercise",
-                        "Exercises an American option at once: `instrument_name`, `amount`.",
-                        this::exercise)
-                .order(
-                        "private/calx.instruct_exercise",
-                        "Says what is exercised at expiry: `instrument_name`, `amount`; without it, what is in the money.",
-                        this::instruct)
-                .query(
+        methods.bind("private/calx.exercise", this::exercise)
+                .bind("private/calx.instruct_exercise", this::instruct)
+                .bind(
                         "private/calx.get_exercise_instructions",
-                        Access.READ,
-                        "What the account has said so.",
                         call -> list(call, id -> obligations().instructions(id).stream()
                                 .map(given -> ObligationShape.instruction(given, listings()))))
-                .order(
-                        "private/calx.set_backstop",
-                        "Offers to take positions of accounts without margin: `product`, `amount`, `discount`.",
-                        this::setBackstop)
-                .query(
+                .bind("private/calx.set_backstop", this::setBackstop)
+                .bind(
                         "private/calx.get_backstops",
-                        Access.READ,
-                        "What is left of these offers.",
                         call -> list(call, id -> obligations().backstops(id).stream()
                                 .map(offer -> ObligationShape.backstop(offer, listings()))))
-                .query(
-                        "private/calx.get_deliveries",
-                        Access.READ,
-                        "The GPU-hours that the account delivers or takes.",
-                        call -> list(call, this::deliveries));
+                .bind("private/calx.get_deliveries", call -> list(call, this::deliveries));
     }
 
     private Stream<ObjectNode> subaccounts(int accountId) {

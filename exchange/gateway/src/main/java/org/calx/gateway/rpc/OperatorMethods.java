@@ -8,7 +8,6 @@ import java.util.concurrent.CompletionStage;
 import org.calx.api.client.SignedCommand;
 import org.calx.api.client.SigningKey;
 import org.calx.gateway.json.Json;
-import org.calx.gateway.rpc.Method.Access;
 import org.calx.gateway.session.Session;
 import org.calx.gateway.shape.Prices;
 import org.calx.model.PublicKey;
@@ -32,16 +31,7 @@ final class OperatorMethods {
     }
 
     void register(MethodRegistry methods) {
-        methods.operate(
-                        "public/calx.operate",
-                        "Passes an operator's signed `command` on, in hexadecimal; with that of a halt its `reason` and"
-                                + " `reason_signature`.",
-                        this::operate)
-                .query(
-                        "public/calx.sign_in_operator",
-                        Access.PUBLIC_WEBSOCKET,
-                        "Lets an operator read here: `public_key`, `timestamp`, `nonce`, `signature`.",
-                        this::signIn);
+        methods.bind("public/calx.operate", this::operate).bind("public/calx.sign_in_operator", this::signIn);
     }
 
     /** Refuses a connection at which no operator has signed in, or one whose key has been replaced or revoked since. */

@@ -3,7 +3,6 @@ package org.calx.gateway.rpc;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import org.calx.gateway.json.Json;
-import org.calx.gateway.rpc.Method.Access;
 import org.calx.gateway.shape.OrderShape;
 import org.calx.gateway.shape.Prices;
 import org.calx.gateway.shape.TradeShape;
@@ -24,58 +23,17 @@ final class OrderQueryMethods {
     }
 
     void register(MethodRegistry methods) {
-        methods.query(
-                        "private/get_open_orders",
-                        Access.READ,
-                        "Working orders, oldest first.",
-                        call -> open(call, byCurrency(call)))
-                .query(
-                        "private/get_open_orders_by_currency",
-                        Access.READ,
-                        "Those of `currency` and `kind`.",
-                        call -> open(call, byCurrency(call)))
-                .query(
-                        "private/get_open_orders_by_instrument",
-                        Access.READ,
-                        "Those of `instrument_name`.",
-                        call -> open(call, byName(call)))
-                .query("private/get_order_state", Access.READ, "One order: `order_id`.", this::state)
-                .query(
-                        "private/get_order_history_by_currency",
-                        Access.READ,
-                        "Closed orders, newest first: `currency`, `kind`, `count`, `offset`, `include_unfilled`.",
-                        call -> history(call, byCurrency(call)))
-                .query(
-                        "private/get_order_history_by_instrument",
-                        Access.READ,
-                        "Those of `instrument_name`.",
-                        call -> history(call, byName(call)))
-                .query(
-                        "private/get_user_trades_by_currency",
-                        Access.READ,
-                        "Own trades, newest first: `currency`, `kind`, `count`, `sorting`; from `start_timestamp` or"
-                                + " `start_id` on, earliest first.",
-                        call -> trades(call, byCurrency(call)))
-                .query(
-                        "private/get_user_trades_by_currency_and_time",
-                        Access.READ,
-                        "The same between `start_timestamp` and `end_timestamp`, earliest first.",
-                        call -> trades(call, byCurrency(call)))
-                .query(
-                        "private/get_user_trades_by_instrument",
-                        Access.READ,
-                        "Those of `instrument_name`.",
-                        call -> trades(call, byName(call)))
-                .query(
-                        "private/get_user_trades_by_instrument_and_time",
-                        Access.READ,
-                        "The same between `start_timestamp` and `end_timestamp`, earliest first.",
-                        call -> trades(call, byName(call)))
-                .query(
-                        "private/get_user_trades_by_order",
-                        Access.READ,
-                        "A list of an order's trades: `order_id`.",
-                        this::tradesOfOrder);
+        methods.bind("private/get_open_orders", call -> open(call, byCurrency(call)))
+                .bind("private/get_open_orders_by_currency", call -> open(call, byCurrency(call)))
+                .bind("private/get_open_orders_by_instrument", call -> open(call, byName(call)))
+                .bind("private/get_order_state", this::state)
+                .bind("private/get_order_history_by_currency", call -> history(call, byCurrency(call)))
+                .bind("private/get_order_history_by_instrument", call -> history(call, byName(call)))
+                .bind("private/get_user_trades_by_currency", call -> trades(call, byCurrency(call)))
+                .bind("private/get_user_trades_by_currency_and_time", call -> trades(call, byCurrency(call)))
+                .bind("private/get_user_trades_by_instrument", call -> trades(call, byName(call)))
+                .bind("private/get_user_trades_by_instrument_and_time", call -> trades(call, byName(call)))
+                .bind("private/get_user_trades_by_order", this::tradesOfOrder);
     }
 
     private Predicate<InstrumentView> byCurrency(Call call) {

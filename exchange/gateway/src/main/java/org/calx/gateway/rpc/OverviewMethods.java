@@ -12,7 +12,6 @@ import org.calx.api.event.ExchangeEvent.ProposalChanged;
 import org.calx.api.wire.CommandEncoder;
 import org.calx.api.wire.OperatorMessages;
 import org.calx.gateway.json.Json;
-import org.calx.gateway.rpc.Method.Access;
 import org.calx.gateway.shape.AccountShape;
 import org.calx.gateway.shape.ListingShape;
 import org.calx.gateway.shape.Prices;
@@ -38,30 +37,13 @@ final class OverviewMethods {
     }
 
     void register(MethodRegistry methods) {
-        methods.query(
-                        "private/calx.get_accounts",
-                        Access.OPERATOR_WEBSOCKET,
-                        "Money and positions of all accounts, those with the largest part of their equity bound first:"
-                                + " `count` (1 to 1,000).",
-                        call -> {
-                            int count = call.params().count("count", DEFAULT_ACCOUNTS, MOST_ACCOUNTS);
-                            return context.read(() -> accounts(count));
-                        })
-                .query(
-                        "private/calx.get_proposals",
-                        Access.OPERATOR_WEBSOCKET,
-                        "What waits for a second operator, oldest first.",
-                        call -> context.read(this::proposals))
-                .query(
-                        "private/calx.get_senders",
-                        Access.OPERATOR_WEBSOCKET,
-                        "Who may send commands.",
-                        call -> context.read(this::senders))
-                .query(
-                        "private/calx.get_listings",
-                        Access.OPERATOR_WEBSOCKET,
-                        "What listing a month needs: the next instrument id, and each product's months.",
-                        call -> context.read(() -> ListingShape.of(context.mirror())));
+        methods.bind("private/calx.get_accounts", call -> {
+                    int count = call.params().count("count", DEFAULT_ACCOUNTS, MOST_ACCOUNTS);
+                    return context.read(() -> accounts(count));
+                })
+                .bind("private/calx.get_proposals", call -> context.read(this::proposals))
+                .bind("private/calx.get_senders", call -> context.read(this::senders))
+                .bind("private/calx.get_listings", call -> context.read(() -> ListingShape.of(context.mirror())));
     }
 
     private ArrayNode accounts(int count) {

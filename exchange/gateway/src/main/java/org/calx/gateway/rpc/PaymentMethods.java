@@ -6,7 +6,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.calx.api.client.CommandOutcome;
 import org.calx.gateway.json.Json;
-import org.calx.gateway.rpc.Method.Access;
 import org.calx.gateway.shape.PaymentShape;
 import org.calx.model.Currency;
 import org.calx.model.PaymentReference;
@@ -34,32 +33,11 @@ final class PaymentMethods {
     }
 
     void register(MethodRegistry methods) {
-        methods.query(
-                        "private/withdraw",
-                        Access.WITHDRAW,
-                        "Asks to have money paid out, which is held back at once: `currency`, `amount`, `address`, the"
-                                + " bank account.",
-                        this::withdraw)
-                .query(
-                        "private/cancel_withdrawal",
-                        Access.WITHDRAW,
-                        "Takes back one that is not paid yet: `id`.",
-                        this::cancel)
-                .query(
-                        "private/get_withdrawals",
-                        Access.READ,
-                        "The account's withdrawals, newest first: `currency`, `count`, `offset`.",
-                        this::withdrawals)
-                .query(
-                        "private/get_deposits",
-                        Access.READ,
-                        "Deposits that were booked, newest first: `currency`, `count`, `offset`.",
-                        this::deposits)
-                .query(
-                        "private/get_current_deposit_address",
-                        Access.READ,
-                        "The reference that a bank transfer to the venue must have: `currency`.",
-                        this::address);
+        methods.bind("private/withdraw", this::withdraw)
+                .bind("private/cancel_withdrawal", this::cancel)
+                .bind("private/get_withdrawals", this::withdrawals)
+                .bind("private/get_deposits", this::deposits)
+                .bind("private/get_current_deposit_address", this::address);
     }
 
     private CompletionStage<JsonNode> withdraw(Call call) {

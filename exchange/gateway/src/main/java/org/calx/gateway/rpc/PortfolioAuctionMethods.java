@@ -2,7 +2,6 @@ package org.calx.gateway.rpc;
 
 import java.util.concurrent.CompletionStage;
 import org.calx.gateway.json.Json;
-import org.calx.gateway.rpc.Method.Access;
 import org.calx.gateway.shape.PortfolioAuctionShape;
 import org.calx.view.AccountView;
 import org.calx.view.PortfolioAuctionView;
@@ -22,16 +21,10 @@ final class PortfolioAuctionMethods {
     }
 
     void register(MethodRegistry methods) {
-        methods.query(
+        methods.bind(
                         "private/calx.get_portfolio_auctions",
-                        Access.READ,
-                        "Auctions of defaulters' positions in which the account may bid, newest first.",
                         call -> context.readAccount(call.identity(), this::auctions))
-                .order(
-                        "private/calx.bid_for_portfolio",
-                        "Bids for all positions of an auction, in place of the account's earlier bid: `auction_id`,"
-                                + " `amount`, below zero for what it wants to be paid.",
-                        this::bid);
+                .bind("private/calx.bid_for_portfolio", this::bid);
     }
 
     private ArrayNode auctions(AccountView account) {

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.ToLongFunction;
 import org.calx.gateway.json.Json;
-import org.calx.gateway.rpc.Method.Access;
 import org.calx.gateway.shape.ProcessState;
 import org.calx.gateway.shape.ProcessState.Report;
 import tools.jackson.databind.node.ArrayNode;
@@ -20,10 +19,8 @@ final class ProcessMethods {
     }
 
     void register(MethodRegistry methods) {
-        methods.query(
+        methods.bind(
                 "private/calx.get_processes",
-                Access.OPERATOR_WEBSOCKET,
-                "Members and gateways: who leads, who is ready, how far each is behind.",
                 // Others are asked over the network.
                 call -> CompletableFuture.supplyAsync(
                         () -> shape(context.processes().get()), Thread::startVirtualThread));

@@ -4,7 +4,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.calx.api.client.CommandOutcome;
 import org.calx.gateway.json.Json;
-import org.calx.gateway.rpc.Method.Access;
 import org.calx.gateway.shape.Prices;
 import org.calx.model.Decimals;
 import org.calx.model.QuoteGroupLimits;
@@ -38,22 +37,14 @@ final class QuoteGroupMethods {
     }
 
     void register(MethodRegistry methods) {
-        methods.order(
-                        "private/set_mmp_config",
-                        "Protects orders of a group: `index_name` or `mmp_group`, `interval` and `frozen_time` in s,"
-                                + " `quantity_limit`, `delta_limit`, `vega_limit`, `trade_limit`, `max_quote_quantity`.",
-                        this::set)
-                .query(
+        methods.bind("private/set_mmp_config", this::set)
+                .bind(
                         "private/get_mmp_config",
-                        Access.READ,
-                        "The groups and their limits, or that of `index_name` or `mmp_group`.",
                         call -> context.readAccount(call.identity(), account -> configs(call.params(), account)))
-                .query(
+                .bind(
                         "private/get_mmp_status",
-                        Access.READ,
-                        "The groups that are frozen, likewise.",
                         call -> context.readAccount(call.identity(), account -> frozen(call.params(), account)))
-                .cancel("private/reset_mmp", "Lets a group begin anew: `index_name` or `mmp_group`.", this::reset);
+                .bind("private/reset_mmp", this::reset);
     }
 
     private CompletionStage<JsonNode> set(Call call) {

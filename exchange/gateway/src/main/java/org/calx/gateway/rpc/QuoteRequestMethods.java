@@ -4,7 +4,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.calx.gateway.json.Json;
-import org.calx.gateway.rpc.Method.Access;
 import org.calx.gateway.shape.QuoteRequestShape;
 import org.calx.model.OrderSelection;
 import org.calx.view.InstrumentView;
@@ -26,16 +25,8 @@ final class QuoteRequestMethods {
     }
 
     void register(MethodRegistry methods) {
-        methods.order(
-                        "private/calx.request_quote",
-                        "Asks everybody for prices: `instrument_name`, `amount`, `side` buy or sell, `timeout` in ms"
-                                + " (1,000 to 3,600,000), `anonymous` true unless said.",
-                        this::ask)
-                .query(
-                        "public/calx.get_quote_requests",
-                        Access.PUBLIC,
-                        "The requests that stand: `instrument_name`, or `currency` and `kind`.",
-                        call -> context.loop().ask(() -> standing(call.params())));
+        methods.bind("private/calx.request_quote", this::ask)
+                .bind("public/calx.get_quote_requests", call -> context.loop().ask(() -> standing(call.params())));
     }
 
     private CompletionStage<JsonNode> ask(Call call) {

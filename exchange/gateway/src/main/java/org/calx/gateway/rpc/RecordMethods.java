@@ -8,7 +8,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.calx.gateway.json.Json;
 import org.calx.gateway.rpc.Continuation.Rows;
-import org.calx.gateway.rpc.Method.Access;
 import org.calx.gateway.shape.Prices;
 import org.calx.gateway.shape.TransactionShape;
 import org.calx.view.InstrumentView;
@@ -30,40 +29,23 @@ final class RecordMethods {
     }
 
     void register(MethodRegistry methods) {
-        methods.query(
-                        "private/get_transaction_log",
-                        Access.READ,
-                        "What changed cash and positions, newest first: `currency`, `start_timestamp`, `end_timestamp`,"
-                                + " `query`, `count`, `continuation`.",
-                        this::transactions)
-                .query(
+        methods.bind("private/get_transaction_log", this::transactions)
+                .bind(
                         "private/get_settlement_history_by_currency",
-                        Access.READ,
-                        "What settlements and expiries have paid, newest first: `currency`, `type`, `count`,"
-                                + " `continuation`, `search_start_timestamp`.",
                         call -> paid(call, Selection.byCurrencyAndKind(call.params())))
-                .query(
+                .bind(
                         "private/get_settlement_history_by_instrument",
-                        Access.READ,
-                        "Those of `instrument_name`.",
                         call -> paid(call, Selection.byName(call.params(), context.listings())))
-                .query(
+                .bind(
                         "public/get_last_settlements_by_currency",
-                        Access.PUBLIC,
-                        "Settlement prices and expiries, newest first: `currency`, `type`, `count`, `continuation`,"
-                                + " `search_start_timestamp`.",
                         call -> settlements(
                                 call,
                                 Selection.byCurrencyAndKind(call.params()),
                                 context.listings()::settlementsNewestFirst))
-                .query(
-                        "public/get_last_settlements_by_instrument",
-                        Access.PUBLIC,
-                        "Those of `instrument_name`.",
-                        call -> {
-                            InstrumentView instrument = call.params().instrument(context.listings());
-                            return settlements(call, any -> true, instrument::settlementsNewestFirst);
-                        });
+                .bind("public/get_last_settlements_by_instrument", call -> {
+                    InstrumentView instrument = call.params().instrument(context.listings());
+                    return settlements(call, any -> true, instrument::settlementsNewestFirst);
+                });
     }
 
     private CompletionStage<ObjectNode> transactions(Call call) {

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.calx.gateway.contract.Contract;
 import org.calx.gateway.json.Json;
-import org.calx.gateway.rpc.Method.Access;
 import org.calx.gateway.shape.InstrumentShape;
 import org.calx.model.Currency;
 import org.calx.view.InstrumentView;
@@ -22,7 +22,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** What is listed, and simple questions about the gateway itself. */
 final class ReferenceMethods {
-    private static final String VERSION = "1.0.0";
 
     private final RpcContext context;
 
@@ -31,45 +30,23 @@ final class ReferenceMethods {
     }
 
     void register(MethodRegistry methods) {
-        methods.query(
-                        "public/get_time",
-                        Access.PUBLIC,
-                        "The gateway's wall clock, milliseconds since 1970-01-01.",
-                        call -> completedFuture(Json.number(System.currentTimeMillis())))
-                .query("public/test", Access.PUBLIC, "Whether the gateway answers; its version.", this::test)
-                .query("public/hello", Access.PUBLIC, "Introduces a client; answers with the version.", this::test)
-                .query("public/status", Access.PUBLIC, "Whether trading is locked.", this::status)
-                .query(
-                        "public/get_currencies",
-                        Access.PUBLIC,
-                        "Settlement currencies and, as base currencies, products.",
-                        this::currencies)
-                .query(
-                        "public/get_instruments",
-                        Access.PUBLIC,
-                        "Listed contracts: `currency`, `kind`, `expired`.",
-                        this::instruments)
-                .query(
+        methods.bind("public/get_time", call -> completedFuture(Json.number(System.currentTimeMillis())))
+                .bind("public/test", this::test)
+                .bind("public/hello", this::test)
+                .bind("public/status", this::status)
+                .bind("public/get_currencies", this::currencies)
+                .bind("public/get_instruments", this::instruments)
+                .bind(
                         "public/get_instrument",
-                        Access.PUBLIC,
-                        "One contract: `instrument_name`.",
                         call -> context.read(
                                 () -> InstrumentShape.instrument(call.params().instrument(context.listings()))))
-                .query(
-                        "public/get_contract_size",
-                        Access.PUBLIC,
-                        "Units in a lot: `instrument_name`.",
-                        this::contractSize)
-                .query(
-                        "public/get_index_price",
-                        Access.PUBLIC,
-                        "The latest fixing of an index: `index_name`.",
-                        this::indexPrice)
-                .query("public/get_index_price_names", Access.PUBLIC, "Names of the indices.", this::indexNames);
+                .bind("public/get_contract_size", this::contractSize)
+                .bind("public/get_index_price", this::indexPrice)
+                .bind("public/get_index_price_names", this::indexNames);
     }
 
     private CompletionStage<JsonNode> test(Call call) {
-        return completedFuture(Json.object().put("version", VERSION));
+        return completedFuture(Json.object().put("version", Contract.VERSION));
     }
 
     private CompletionStage<JsonNode> status(Call call) {

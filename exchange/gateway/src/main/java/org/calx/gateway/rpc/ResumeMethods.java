@@ -8,7 +8,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.calx.gateway.json.Json;
-import org.calx.gateway.rpc.Method.Access;
 import org.calx.gateway.shape.AccountShape;
 import org.calx.gateway.shape.OrderShape;
 import org.calx.gateway.shape.TradeShape;
@@ -28,16 +27,7 @@ final class ResumeMethods {
     }
 
     void register(MethodRegistry methods) {
-        methods.order(
-                        "private/calx.resolve_order",
-                        "What became of an order: `client_order_id`. Asks through the log, so the answer is not older "
-                                + "than the question.",
-                        this::resolve)
-                .query(
-                        "private/calx.get_changes",
-                        Access.READ,
-                        "Orders, trades and positions that changed after the event `since`.",
-                        this::changes);
+        methods.bind("private/calx.resolve_order", this::resolve).bind("private/calx.get_changes", this::changes);
     }
 
     /** A question of the gateway's own goes through the log first: what came before it is then in the views. */

@@ -10,7 +10,6 @@ import org.calx.gateway.auth.Authenticator;
 import org.calx.gateway.auth.Identity;
 import org.calx.gateway.channel.Subscriber;
 import org.calx.gateway.json.Json;
-import org.calx.gateway.rpc.Method.Access;
 import org.calx.gateway.session.Session;
 import org.calx.model.SessionEnd;
 import tools.jackson.databind.JsonNode;
@@ -29,40 +28,16 @@ final class SessionMethods {
     }
 
     void register(MethodRegistry methods) {
-        methods.query(
-                        "public/auth",
-                        Access.PUBLIC,
-                        "Signs in: `grant_type` client_credentials, client_signature or refresh_token.",
-                        this::auth)
-                .query(
-                        "private/logout",
-                        Access.READ_WEBSOCKET,
-                        "Ends all tokens and connections of this signing in.",
-                        this::logout)
-                .query(
-                        "public/set_heartbeat",
-                        Access.PUBLIC_WEBSOCKET,
-                        "Heartbeats every `interval` seconds (10 to 3,600).",
-                        this::setHeartbeat)
-                .query(
-                        "public/disable_heartbeat",
-                        Access.PUBLIC_WEBSOCKET,
-                        "No more heartbeats.",
-                        call -> heartbeat(call, 0))
-                .query(
-                        "public/subscribe",
-                        Access.PUBLIC_WEBSOCKET,
-                        "Subscribes to public `channels`; answers with those that exist.",
-                        call -> subscribe(call, null))
-                .query(
-                        "private/subscribe",
-                        Access.READ_WEBSOCKET,
-                        "Subscribes to `channels`, the account's too.",
-                        this::subscribePrivately)
-                .query("public/unsubscribe", Access.PUBLIC_WEBSOCKET, "Ends `channels`.", this::unsubscribe)
-                .query("private/unsubscribe", Access.READ_WEBSOCKET, "Ends `channels`.", this::unsubscribe)
-                .query("public/unsubscribe_all", Access.PUBLIC_WEBSOCKET, "Ends all channels.", this::unsubscribeAll)
-                .query("private/unsubscribe_all", Access.READ_WEBSOCKET, "Ends all channels.", this::unsubscribeAll);
+        methods.bind("public/auth", this::auth)
+                .bind("private/logout", this::logout)
+                .bind("public/set_heartbeat", this::setHeartbeat)
+                .bind("public/disable_heartbeat", call -> heartbeat(call, 0))
+                .bind("public/subscribe", call -> subscribe(call, null))
+                .bind("private/subscribe", this::subscribePrivately)
+                .bind("public/unsubscribe", this::unsubscribe)
+                .bind("private/unsubscribe", this::unsubscribe)
+                .bind("public/unsubscribe_all", this::unsubscribeAll)
+                .bind("private/unsubscribe_all", this::unsubscribeAll);
     }
 
     private CompletionStage<JsonNode> auth(Call call) {

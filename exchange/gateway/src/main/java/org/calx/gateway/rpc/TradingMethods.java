@@ -32,21 +32,9 @@ final class TradingMethods {
     }
 
     void register(MethodRegistry methods) {
-        methods.order(
-                        "private/buy",
-                        "Buys: `instrument_name`, `amount` in lots, `type` limit, market or market_limit, or"
-                                + " stop_limit, stop_market, take_limit or take_market with `trigger_price`, or"
-                                + " trailing_stop with `trigger_offset`, `trigger`, `price`, `time_in_force`, `post_only`,"
-                                + " `reject_post_only`, `label`, `client_order_id`; `minimum_amount` that must trade at"
-                                + " once; `display_amount`; `reduce_only`; `good_til`; `auction`; `self_match`; `mmp` or"
-                                + " `mmp_group`; `linked_order_type` one_cancels_other with `linked_order_id`, or"
-                                + " one_triggers_other or one_triggers_one_cancels_other with exits in `otoco_config`.",
-                        call -> enter(call, Side.BUY))
-                .order("private/sell", "Sells, likewise.", call -> enter(call, Side.SELL))
-                .order(
-                        "private/edit",
-                        "Changes an order: `order_id`, `amount` with fills included, `price`, `post_only`.",
-                        this::edit);
+        methods.bind("private/buy", call -> enter(call, Side.BUY))
+                .bind("private/sell", call -> enter(call, Side.SELL))
+                .bind("private/edit", this::edit);
     }
 
     private CompletionStage<? extends JsonNode> enter(Call call, Side side) {

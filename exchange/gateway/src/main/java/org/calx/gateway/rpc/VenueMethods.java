@@ -2,7 +2,6 @@ package org.calx.gateway.rpc;
 
 import java.util.concurrent.CompletionStage;
 import org.calx.gateway.json.Json;
-import org.calx.gateway.rpc.Method.Access;
 import org.calx.gateway.shape.VenueShape;
 import org.calx.view.FixingHistory;
 import org.calx.view.ProductView;
@@ -19,17 +18,11 @@ final class VenueMethods {
     }
 
     void register(MethodRegistry methods) {
-        methods.query(
+        methods.bind(
                         "public/calx.get_venue",
-                        Access.PUBLIC,
-                        "Venue time, business dates, phases, notice and attribution.",
                         call -> context.read(() -> VenueShape.venue(
                                 context.mirror(), context.mirror().estimatedLogNs(), context.notes())))
-                .query(
-                        "public/calx.get_index_history",
-                        Access.PUBLIC,
-                        "Fixings, oldest first: `index_name`, `count` (1 to 4,000).",
-                        this::history);
+                .bind("public/calx.get_index_history", this::history);
     }
 
     private CompletionStage<ArrayNode> history(Call call) {

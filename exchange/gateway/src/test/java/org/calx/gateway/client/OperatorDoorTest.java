@@ -159,6 +159,10 @@ class OperatorDoorTest {
 
     /** The bytes that a client of this sender would put into the log. */
     private String signed(int sender, SigningKey key, Consumer<ExchangeClient> order) {
+        return signed(sender, ++epoch, key, order);
+    }
+
+    static String signed(int sender, int epoch, SigningKey key, Consumer<ExchangeClient> order) {
         String[] sent = new String[1];
         CommandLog log = (buffer, offset, length) -> {
             byte[] bytes = new byte[length];
@@ -166,7 +170,7 @@ class OperatorDoorTest {
             sent[0] = HEX.formatHex(bytes);
             return true;
         };
-        try (ExchangeClient client = new SequencedClient(sender, ++epoch, key, log, new Silence())) {
+        try (ExchangeClient client = new SequencedClient(sender, epoch, key, log, new Silence())) {
             order.accept(client);
         }
         return sent[0];

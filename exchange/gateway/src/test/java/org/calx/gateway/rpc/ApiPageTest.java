@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.calx.model.RejectReason;
@@ -18,25 +17,6 @@ import org.junit.jupiter.api.Test;
 /** The page that describes the API says what the code does. */
 class ApiPageTest {
     private static final Path PAGE = Path.of("..", "..", "docs", "reference", "api.md");
-
-    private static List<String> rows(String first) throws IOException {
-        return Files.readAllLines(PAGE).stream()
-                .filter(line -> line.startsWith(first))
-                .toList();
-    }
-
-    @Test
-    void thePageListsEveryMethodWithItsAccess() throws IOException {
-        List<String> expected = new ArrayList<>();
-        RpcContext nothing = new RpcContext(null, null, null, null, null, null, null, null);
-        for (Method method : Dispatcher.methods(nothing).all()) {
-            String access = method.access().name().toLowerCase(Locale.ROOT).replace("_websocket", ", WebSocket");
-            expected.add("| `%s` | %s | %s |".formatted(method.name(), access, method.summary()));
-        }
-        List<String> listed = new ArrayList<>(rows("| `public/"));
-        listed.addAll(rows("| `private/"));
-        assertThat(listed).containsExactlyInAnyOrderElementsOf(expected);
-    }
 
     @Test
     void thePageListsEveryErrorOfTheEdge() throws IOException {

@@ -1,0 +1,198 @@
+package org.calx.gateway.contract;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.calx.service.method.Field;
+
+/** Positions, balances and margin. */
+final class AccountTypes {
+    private AccountTypes() {}
+
+    record Position(
+            @Field("Instrument.") String instrumentName,
+            @Field("`future` or `option`.") String kind,
+
+            @Field(
+                    value = "Long, short or flat.",
+                    values = {"buy", "sell", "zero"})
+            String direction,
+
+            @Field(value = "Position; negative if short.", unit = Units.LOTS)
+            long size,
+
+            @Field("The position in units of the underlying.")
+            long sizeCurrency,
+
+            @Field(value = "Average cost of the open lots.", unit = Units.PRICE)
+            BigDecimal averageEntryPrice,
+
+            @Field(value = "Average price since the last settlement.", unit = Units.PRICE)
+            BigDecimal averagePrice,
+
+            @Field(value = "Mark price.", unit = Units.PRICE)
+            BigDecimal markPrice,
+
+            @Field(value = "Latest daily settlement price.", unit = Units.PRICE, nullable = true)
+            BigDecimal settlementPrice,
+
+            @Field(value = "Latest index fixing.", unit = Units.PRICE)
+            Optional<BigDecimal> indexPrice,
+
+            @Field(value = "Unrealised P&L since the last settlement.", unit = Units.MONEY)
+            BigDecimal floatingProfitLoss,
+
+            @Field(value = "Same as `floating_profit_loss`.", unit = Units.MONEY)
+            BigDecimal totalProfitLoss,
+
+            @Field(value = "Unrealised P&L against the average cost.", unit = Units.MONEY)
+            BigDecimal profitLossSinceEntry,
+
+            @Field(
+                    value = "P&L of closed lots, before fees and funding; null after expiry.",
+                    unit = Units.MONEY,
+                    nullable = true)
+            BigDecimal realizedProfitLoss,
+
+            @Field(value = "P&L paid in cash so far; null after expiry.", unit = Units.MONEY, nullable = true)
+            BigDecimal settledProfitLoss,
+
+            @Field(value = "In units of the underlying; null for options.", nullable = true)
+            BigDecimal delta,
+
+            @Field(value = "Perpetuals only: the last funding payment.", unit = Units.MONEY, nullable = true)
+            Optional<BigDecimal> realizedFunding) {}
+
+    record Balances(
+            @Field("Currency.") String currency,
+            @Field(value = "Cash.", unit = Units.MONEY) BigDecimal balance,
+
+            @Field(value = "Cash plus unrealised P&L.", unit = Units.MONEY)
+            BigDecimal equity,
+
+            @Field(value = "Equity plus the value of collateral.", unit = Units.MONEY)
+            BigDecimal marginBalance,
+
+            @Field(value = "The margin requirement, open orders included.", unit = Units.MONEY)
+            BigDecimal initialMargin,
+
+            @Field(value = "Same as `initial_margin`.", unit = Units.MONEY)
+            BigDecimal maintenanceMargin,
+
+            @Field(value = "Same as `initial_margin`.", unit = Units.MONEY)
+            BigDecimal projectedInitialMargin,
+
+            @Field(value = "Same as `initial_margin`.", unit = Units.MONEY)
+            BigDecimal projectedMaintenanceMargin,
+
+            @Field(value = "Margin balance less the requirement.", unit = Units.MONEY)
+            BigDecimal availableFunds,
+
+            @Field(value = "Cash that can be withdrawn now.", unit = Units.MONEY)
+            BigDecimal availableWithdrawalFunds,
+
+            @Field(value = "Unrealised P&L since the last settlement.", unit = Units.MONEY)
+            BigDecimal sessionUpl,
+
+            @Field(value = "Same as `session_upl`.", unit = Units.MONEY)
+            BigDecimal futuresSessionUpl,
+
+            @Field(value = "Same as `session_upl`.", unit = Units.MONEY)
+            BigDecimal futuresPl,
+
+            @Field(value = "Same as `session_upl`.", unit = Units.MONEY)
+            BigDecimal totalPl,
+
+            @Field(value = "Value of options at the mark; not part of equity.", unit = Units.MONEY)
+            BigDecimal optionsValue,
+
+            @Field("Always true.") boolean portfolioMarginingEnabled,
+            @Field("Whether any collateral counts.") boolean crossCollateralEnabled) {}
+
+    record AccountSummary(
+            @JsonUnwrapped Balances balances,
+
+            @Field(value = "The open margin call, if any.", nullable = true)
+            Optional<MarginCall> marginCall,
+
+            @Field("Collateral that covers this currency.") Optional<List<Collateral>> collateral) {}
+
+    record MarginCall(
+            @Field(value = "Amount called.", unit = Units.MONEY)
+            BigDecimal amount,
+
+            @Field(value = "When it was issued.", unit = Units.VENUE_TIME)
+            long issuedTimestamp,
+
+            @Field(value = "When it is due.", unit = Units.VENUE_TIME)
+            long dueTimestamp,
+
+            @Field("Whether it is overdue.") boolean missed) {}
+
+    record Collateral(
+            @Field("Kind of collateral.") String name,
+            @Field("Face amount.") BigDecimal amount,
+            @Field("Currency of the face amount.") String currency,
+
+            @Field(value = "Its latest price.", nullable = true)
+            BigDecimal price,
+
+            @Field(value = "Haircut.", unit = Units.FRACTION)
+            BigDecimal haircut,
+
+            @Field(value = "Value before caps; 0 if the price is stale.", unit = Units.MONEY)
+            BigDecimal value) {}
+
+    record AccountInfo(
+            @Field("The account's id.") Optional<Integer> id,
+            @Field("Its name.") Optional<String> username,
+            @Field("Same as `username`.") Optional<String> systemName,
+            @Field("Always `main`.") Optional<String> type,
+            @Field("Always true.") Optional<Boolean> loginEnabled,
+
+            @Field("Its fees in products where it has a fee tier.")
+            Optional<List<FeeTier>> fees) {}
+
+    record FeeTier(
+            @Field("The product's code.") String currency,
+            @Field("The tier.") int tier,
+            @Field("Always `fixed`.") String feeType,
+            @Field(value = "Per lot.", unit = Units.MONEY) BigDecimal makerFee,
+            @Field(value = "Per lot.", unit = Units.MONEY) BigDecimal takerFee) {}
+
+    record SummaryQuery(
+            @Field("A settlement currency. Any other gives zeros.")
+            String currency,
+
+            @Field(value = "Add the account's id, name and fees.", byDefault = "false")
+            boolean extended) {}
+
+    record ExtendedSummary(
+            @JsonUnwrapped AccountSummary accountSummary,
+            @JsonUnwrapped AccountInfo accountInfo) {}
+
+    record AccountSummaries(
+            @JsonUnwrapped AccountInfo accountInfo,
+            @Field("One for each currency in use.") List<AccountSummary> summaries) {}
+
+    record OrderToTradeRatio(
+            @Field("Instrument.") String instrumentName,
+            @Field("Business date.") LocalDate date,
+            @Field("Order messages.") long orders,
+
+            @Field(value = "Size ordered.", unit = Units.LOTS)
+            long orderAmount,
+
+            @Field("Fills.") long trades,
+
+            @Field(value = "Size filled.", unit = Units.LOTS)
+            long tradeAmount,
+
+            @Field(value = "(orders − trades) / trades; null before the first trade.", nullable = true)
+            BigDecimal ratio,
+
+            @Field(value = "The same ratio by size.", nullable = true)
+            BigDecimal amountRatio) {}
+}

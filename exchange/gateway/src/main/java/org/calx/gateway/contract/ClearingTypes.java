@@ -1,0 +1,177 @@
+package org.calx.gateway.contract;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.calx.gateway.contract.AccountTypes.AccountSummary;
+import org.calx.gateway.contract.FundsTypes.SettlementCurrency;
+import org.calx.gateway.contract.InstrumentTypes.ByInstrument;
+import org.calx.gateway.contract.OrderEntryTypes.Size;
+import org.calx.service.method.Field;
+
+/** Clearing members, give-ups, exercise, default management and delivery. */
+final class ClearingTypes {
+    private ClearingTypes() {}
+
+    record Subaccount(
+            @Field("The account's id.") int id,
+            @Field("Its name.") String username,
+
+            @Field(
+                    value = "`subaccount` for a clearing member's client or house account.",
+                    values = {"main", "subaccount"})
+            String type,
+
+            @Field("Its clearing member.") Optional<Integer> memberId,
+            @Field("How its money is held.") Optional<String> segregation,
+
+            @Field(value = "The most that its member may take as fees in a day.", unit = Units.MONEY)
+            Optional<BigDecimal> dailyFeeLimit,
+
+            @Field("Balances by lower-case currency.") Map<String, AccountSummary> portfolio) {}
+
+    record TransferRequest(
+            @JsonUnwrapped SettlementCurrency settlementCurrency,
+
+            @Field(value = "Amount, with at most six decimals.", unit = Units.MONEY)
+            BigDecimal amount,
+
+            @Field("The receiving account.") int destination,
+
+            @Field("The paying account; by default the caller's.")
+            Optional<Integer> source,
+
+            @Field(
+                    value = "What it is for, which decides whether client money may move.",
+                    byDefault = "other",
+                    values = {"fees", "margin", "settlement", "other"})
+            String purpose) {}
+
+    record TransferReceipt(
+            @Field("Currency.") String currency,
+            @Field(value = "Amount.", unit = Units.MONEY) BigDecimal amount,
+            @Field("Always `subaccount`.") String type,
+            @Field("Always `confirmed`.") String state) {}
+
+    record GiveUpRequest(
+            @JsonUnwrapped ByInstrument byInstrument,
+            @JsonUnwrapped Size size,
+            @Field("The account that is to take the lots.") int destination) {}
+
+    record GiveUpId(@Field("The offer's id.") long giveUpId) {}
+
+    record TakeUpRequest(
+            @JsonUnwrapped GiveUpId giveUpId,
+
+            @Field(value = "False declines the offer, or withdraws it.", byDefault = "true")
+            boolean accepted) {}
+
+    record GiveUp(
+            @JsonUnwrapped GiveUpId giveUpId,
+            @Field("Instrument.") String instrumentName,
+            @Field("The offering account.") int source,
+            @Field("The account that is to take the lots.") int destination,
+
+            @Field(
+                    value = "The taker's side.",
+                    values = {"buy", "sell"})
+            String direction,
+
+            @Field(value = "Size.", unit = Units.LOTS) long amount,
+
+            @Field(value = "The price at which the lots move.", unit = Units.PRICE)
+            BigDecimal price) {}
+
+    record ExerciseRequest(
+            @JsonUnwrapped ByInstrument byInstrument,
+            @JsonUnwrapped Size size) {}
+
+    record InstructionRequest(
+            @JsonUnwrapped ByInstrument byInstrument,
+
+            @Field(
+                    value = "How much to exercise. Leave it out to return to automatic exercise.",
+                    unit = Units.LOTS,
+                    min = 0)
+            Optional<Long> amount) {}
+
+    record ExerciseInstruction(
+            @Field("The option.") String instrumentName,
+
+            @Field(value = "How much is exercised at expiry.", unit = Units.LOTS)
+            long amount) {}
+
+    record Backstop(
+            @Field("The product's code.") String product,
+
+            @Field(value = "How much the account takes.", unit = Units.LOTS, min = 0)
+            long amount,
+
+            @Field(
+                    value = "Its discount on the mark, with at most four decimals.",
+                    unit = Units.FRACTION,
+                    min = 0,
+                    max = 1)
+            BigDecimal discount) {}
+
+    record Delivery(
+            @Field("The delivery's id.") long deliveryId,
+            @Field("The forward.") String instrumentName,
+            @Field("The buyer's account.") int buyer,
+            @Field("The seller's account.") int seller,
+            @Field("GPUs to deliver each hour.") long gpus,
+            @Field(value = "Price.", unit = Units.PRICE) BigDecimal price,
+            @Field("Hours metered so far.") long meteredHours,
+
+            @Field(value = "Delivered so far.", unit = Units.GPU_HOURS)
+            long delivered,
+
+            @JsonProperty("short") @Field(value = "Missed and not yet made up.", unit = Units.GPU_HOURS)
+            long shortfall,
+
+            @Field(value = "Missed and settled in cash.", unit = Units.GPU_HOURS)
+            long settledInCash,
+
+            @Field(value = "Payment and bonds still held.", unit = Units.MONEY)
+            BigDecimal escrow,
+
+            @Field("State.") String state) {}
+
+    record PortfolioBid(
+            @Field("The auction's id.") long auctionId,
+
+            @Field(value = "What the account pays for all positions; negative if it is to be paid.", unit = Units.MONEY)
+            BigDecimal amount) {}
+
+    record PortfolioAuction(
+            @Field("The auction's id.") long auctionId,
+            @Field("Currency of bids.") String currency,
+
+            @Field(value = "When bidding ends.", unit = Units.TIMESTAMP)
+            long endsTimestamp,
+
+            @Field("`running`, `sold`, `unsold` or `cancelled`.")
+            String state,
+
+            @Field("While it runs: the portfolio.") Optional<List<AuctionedPosition>> positions,
+
+            @Field(value = "Afterwards: the account's own bid.", unit = Units.MONEY)
+            Optional<BigDecimal> bid,
+
+            @Field("Afterwards: the result of that bid.") Optional<String> outcome,
+
+            @Field(value = "Afterwards: the winning bid.", unit = Units.MONEY)
+            Optional<BigDecimal> soldFor) {}
+
+    record AuctionedPosition(
+            @Field("Instrument.") String instrumentName,
+
+            @Field(value = "Position; negative if short.", unit = Units.LOTS)
+            long size,
+
+            @Field(value = "Valuation price.", unit = Units.PRICE)
+            BigDecimal markPrice) {}
+}
