@@ -20,5 +20,6 @@
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>operations</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>risk</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

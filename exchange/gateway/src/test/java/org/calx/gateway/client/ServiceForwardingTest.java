@@ -3,14 +3,17 @@ package org.calx.gateway.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.math.BigDecimal;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.calx.gateway.apidoc.ApiDocument;
 import org.calx.gateway.forward.ServiceEndpoint;
 import org.calx.model.ApiKey;
 import org.calx.service.method.Access;
@@ -56,7 +59,7 @@ class ServiceForwardingTest {
         ServiceApi api = new ServiceApi("grid");
         Channel<Receipt> own = api.channel(new ChannelSpec<>("user.grid.bids", "The account's bids.", Receipt.class));
         Channel<BigDecimal> prices = api.channel(new ChannelSpec<>("grid.prices.{model}", "Prices.", BigDecimal.class));
-        MethodSpec<Bid, Receipt> bid = MethodSpec.command(BID, Access.TRADE, "Bids.")
+        MethodSpec<Bid, Receipt> bid = MethodSpec.command(BID, Access.TRADE, "Bids <b>once.")
                 .params(Bid.class)
                 .returns(Receipt.class)
                 .errors(TOO_HIGH)
@@ -195,6 +198,22 @@ class ServiceForwardingTest {
                 .get("error");
         assertThat(error.get("message").asString()).isEqualTo("timed_out");
         assertThat(error.at("/data/reason").asString()).contains("grid service", "may still take effect");
+    }
+
+    @Test
+    void theContractListsAServiceOnceItHasConnected() throws IOException {
+        assertThat(page(ApiDocument.OPENAPI)).contains("private/buy").doesNotContain("grid.", "set_demo_clock");
+        activate(0);
+        for (ApiDocument document : ApiDocument.values()) {
+            assertThat(page(document)).contains(document == ApiDocument.ASYNCAPI ? "grid.prices.{model}" : BID);
+        }
+        assertThat(page(ApiDocument.HTML)).contains("Bids &lt;b&gt;once.", "The bid is above 10.");
+    }
+
+    private String page(ApiDocument document) throws IOException {
+        try (InputStream in = URI.create(venue.url() + document.path()).toURL().openStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 
     @Test

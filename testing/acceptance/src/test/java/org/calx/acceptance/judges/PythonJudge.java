@@ -60,6 +60,12 @@ final class PythonJudge {
         return answers;
     }
 
+    /** Runs a script of the judges' folder. @return what it printed if it failed, else nothing */
+    static String complaints(String script, String argument) throws IOException, InterruptedException {
+        install();
+        return run(HOME.resolve("bin/python").toString(), script, argument);
+    }
+
     private static String line(double[] row) {
         return Arrays.stream(row).mapToObj(Double::toString).collect(Collectors.joining(","));
     }
