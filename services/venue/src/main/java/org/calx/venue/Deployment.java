@@ -40,7 +40,9 @@ public record Deployment(List<MemberAddress> nodes, HostPort http, IdleMode idle
         PUBLISHER,
         DAYS,
         INDEX,
-        MAKER
+        MAKER,
+        /** Any {@link RegisteredService}, which knows its own ports. */
+        SERVICE
     }
 
     private static final String FILE = "deployment";

@@ -16,6 +16,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.calx.app.config.HostPort;
 import org.calx.venue.Deployment.Admin;
 
 /**
@@ -25,6 +26,7 @@ import org.calx.venue.Deployment.Admin;
 public final class ProcessFiles {
     private static final String HEADER = "# Generated from venue.conf; edits here are overwritten.\n";
     private static final String CALENDAR = "calendar";
+    private static final String SERVICES = "services";
     private static final String SCAN_RANGES = "scan-ranges";
 
     /** Heartbeats stay in the log, and without a standby nothing waits for them. */
@@ -60,9 +62,26 @@ public final class ProcessFiles {
                 venue.products().stream()
                         .map(product -> "  " + quoteString(product.code()) + " = " + product.scanPermille() + "\n")
                         .collect(Collectors.joining("", "product-scan-permille {\n", "}\n")));
+        if (!venue.services().isEmpty() || Files.exists(folder.runConfig(SERVICES))) {
+            files.put(
+                    SERVICES,
+                    venue.services().stream().map(ProcessFiles::ruleLine).collect(Collectors.joining()));
+        }
         files.put("day-end", venue.dayEndText());
         files.put(CALENDAR, venue.calendarText());
         return files;
+    }
+
+    private static String ruleLine(RegisteredService service) {
+        return service.name() + " = " + service.sender().id() + "\n";
+    }
+
+    /** A service runs only once its sender has been applied: until then it could not start, and the venue would never be ready. */
+    private List<RegisteredService> appliedServices() {
+        String applied = "\n" + inForce(SERVICES);
+        return venue.services().stream()
+                .filter(service -> applied.contains("\n" + ruleLine(service)))
+                .toList();
     }
 
     /** The names of the rules that differ from those in force. */
@@ -87,6 +106,7 @@ public final class ProcessFiles {
         IntStream.range(0, deployment.serviceCopies()).forEach(this::dayRunner);
         venue.index().ifPresent(this::index);
         venue.maker().ifPresent(this::maker);
+        appliedServices().forEach(this::service);
         List<VenueProcess> before = VenueProcess.all(folder);
         VenueProcess.save(folder, processes);
         return Stream.concat(before.stream(), processes.stream())
@@ -138,6 +158,10 @@ public final class ProcessFiles {
                                 deployment.http(node),
                                 admins(deployment, Admin.NODE, -1),
                                 admins(deployment, Admin.GATEWAY, node));
+        for (RegisteredService service : appliedServices()) {
+            service.writeToken(folder);
+            text += service.gatewayText(deployment);
+        }
         add(sender.name(), Admin.GATEWAY, node, text + venue.gatewayText(), List.of("gateway", "--config"));
     }
 
@@ -185,20 +209,30 @@ public final class ProcessFiles {
         add("maker", Admin.MAKER, 0, text, List.of("maker", "--config"));
     }
 
+    private void service(RegisteredService service) {
+        HostPort admin = service.admin(deployment);
+        String text = client(service.sender(), Admin.SERVICE, 0, admin) + service.configText(deployment);
+        add(service.sender().name(), Admin.SERVICE, 0, admin, text, List.of("service", service.name(), "--config"));
+    }
+
     private String client(VenueSender sender, Admin kind, int node) {
+        return client(sender, kind, node, deployment.admin(kind, node));
+    }
+
+    private String client(VenueSender sender, Admin kind, int node, HostPort admin) {
         return "members = %s\nhost = %s\nsender = %d\nops = \"%s\"\nidle = %s\n"
                         .formatted(
                                 deployment.nodesText(),
                                 quoteString(deployment.nodes().get(node).host()),
                                 sender.id(),
-                                deployment.admin(kind, node),
+                                admin,
                                 deployment.idleText())
                 + (kind == Admin.GATEWAY || kind == Admin.MAKER || hasStandby(kind) ? "" : SLOW_BEAT)
                 + (sender.role().signs() ? "key = \"../keys/" + sender.name() + ".pem\"\n" : "");
     }
 
     private boolean hasStandby(Admin kind) {
-        return kind != Admin.INDEX && deployment.serviceCopies() > 1;
+        return kind != Admin.INDEX && kind != Admin.SERVICE && deployment.serviceCopies() > 1;
     }
 
     private static String admins(Deployment deployment, Admin kind, int except) {
@@ -211,6 +245,11 @@ public final class ProcessFiles {
 
     /** @param arguments end with the option that takes the process's file @param rules further files that the process reads at its start */
     private void add(String name, Admin kind, int node, String text, List<String> arguments, String... rules) {
+        add(name, kind, node, deployment.admin(kind, node), text, arguments, rules);
+    }
+
+    private void add(
+            String name, Admin kind, int node, HostPort admin, String text, List<String> arguments, String... rules) {
         VenueFolder.write(folder.runConfig(name), HEADER + text);
         List<String> all = new ArrayList<>(arguments);
         all.add(folder.runConfig(name).toString());
@@ -220,8 +259,7 @@ public final class ProcessFiles {
         }
         String revision = UUID.nameUUIDFromBytes(read.toString().getBytes(StandardCharsets.UTF_8))
                 .toString();
-        processes.add(new VenueProcess(
-                name, kind, node, all, deployment.admin(kind, node).toString(), revision));
+        processes.add(new VenueProcess(name, kind, node, all, admin.toString(), revision));
     }
 
     private String inForce(String rule) {

@@ -50,6 +50,7 @@ public final class VenueChanges {
         plan.marginCallTime();
         plan.products(plan.markets());
         wanted.maker().ifPresent(plan::maker);
+        wanted.services().forEach(plan::service);
         return List.copyOf(plan.changes);
     }
 
@@ -77,6 +78,13 @@ public final class VenueChanges {
                         sender.id(), sender.role(), sender.key(folder).publicKey())
                 : new OperatorCommand.RegisterSender(sender.id(), sender.role(), 0);
         changes.add(VenueChange.adding("sender " + sender.id() + " (" + sender.name() + ")", command));
+    }
+
+    private void service(RegisteredService service) {
+        if (venue.senders().find(service.sender().id()).isEmpty()) {
+            service.createKey(folder);
+            sender(service.sender());
+        }
     }
 
     private void marginCallTime() {

@@ -17,6 +17,7 @@ import org.calx.operations.calendar.VenueCalendar;
  * @param liquidateAfter how long an account may be under-margined; empty if operators liquidate by hand
  * @param dayEndText the {@code day-end} section as a file for the day runner
  * @param gatewayText further keys of each gateway's configuration
+ * @param services the registered services that are enabled
  */
 public record VenueDefinition(
         Deployment deployment,
@@ -30,7 +31,8 @@ public record VenueDefinition(
         String dayEndText,
         String gatewayText,
         Optional<Index> index,
-        Optional<Maker> maker) {
+        Optional<Maker> maker,
+        List<RegisteredService> services) {
     /**
      * The index service.
      *

@@ -9,12 +9,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.calx.app.config.CalendarFile;
 import org.calx.app.config.ConfigFile;
 import org.calx.index.methodology.Methodology;
 import org.calx.model.Currency;
 import org.calx.model.VenueLimits;
 import org.calx.operations.calendar.VenueCalendar;
+import org.calx.service.ServiceProvider;
 
 /** Reads and checks {@code venue.conf}; {@code docs/operating/venue-conf.md} describes it. */
 public final class VenueFile {
@@ -55,7 +57,13 @@ public final class VenueFile {
                 .stream().map(code -> new ProductDefinition(file, code)).toList();
         checkMarkets(calendar, products);
         allow("margin", "call-time", "liquidate-after");
-        allow("services", "gateway", "index", "maker");
+        List<ServiceProvider> providers = ServiceProvider.all();
+        allow(
+                "services",
+                Stream.concat(
+                                Stream.of("gateway", "index", "maker"),
+                                providers.stream().map(ServiceProvider::name))
+                        .toArray(String[]::new));
         allow("services.gateway", GATEWAY_KEYS.toArray(String[]::new));
         return new VenueDefinition(
                 Deployment.read(file),
@@ -69,7 +77,8 @@ public final class VenueFile {
                 dayEndText(calendar),
                 file.has("services.gateway") ? file.render("services.gateway") : "",
                 index(),
-                maker(products));
+                maker(products),
+                RegisteredService.read(file, providers));
     }
 
     private void allow(String section, String... keys) {

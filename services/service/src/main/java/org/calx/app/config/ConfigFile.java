@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigList;
+import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigRenderOptions;
@@ -186,10 +187,18 @@ public final class ConfigFile {
 
     /** A section as the text of a file of its own, without comments. */
     public String render(String key) {
+        return render(key, names(key));
+    }
+
+    /** The same with only these keys of the section. */
+    public String render(String key, Set<String> only) {
+        ConfigObject section = required(key, "keys with values in braces", () -> config.getObject(key));
+        for (String name : names(key)) {
+            section = only.contains(name) ? section : section.withoutKey(name);
+        }
         ConfigRenderOptions options =
                 ConfigRenderOptions.concise().setFormatted(true).setJson(false);
-        return required(
-                key, "keys with values in braces", () -> config.getObject(key).render(options));
+        return section.isEmpty() ? "" : section.render(options);
     }
 
     /** Yes or no. */
