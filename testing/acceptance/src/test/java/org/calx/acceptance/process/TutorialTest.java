@@ -19,6 +19,7 @@ import org.calx.testkit.process.Launcher;
 import org.calx.testkit.process.Running;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -67,6 +68,7 @@ class TutorialTest {
         follow(page, Map.of());
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"docs/trading/hedge.md", "docs/trading/first-program.md", "docs/trading/make-a-market.md"})
     void worksOnTheDemo(String page) throws IOException, InterruptedException {
