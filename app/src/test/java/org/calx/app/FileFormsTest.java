@@ -131,15 +131,15 @@ class FileFormsTest {
     }
 
     @Test
-    void aColumnIsNeverGuessedAmongSeveral() throws IOException {
-        Run several = run("scan-range", "--history", file("h.csv", HISTORY));
+    void volumeIsNeverTakenForPrices() throws IOException {
+        Run several = run("scan-range", "--history", file("h.csv", HISTORY.replace("H200", "Volume")));
         assertThat(several.code()).isEqualTo(ExitCode.USAGE);
-        assertThat(several.error()).contains("day, H100, H200; say which with --column");
+        assertThat(several.error()).contains("day, H100, Volume; say which with --column");
         Run both = run(
                 "scan-range",
                 "--history",
                 file("b.csv", HISTORY.replace("H100", "Price").replace("H200", "Close")));
-        assertThat(both.error()).contains("day, Price, Close; say which with --column");
+        assertThat(both.error()).contains("the last, Close, is used");
         Run levels =
                 run("volatility", "fit", "--model", "garch", "--column", "H100", "--input", file("h.csv", HISTORY));
         assertThat(levels.error()).contains("all values are above 0").contains("--prices");

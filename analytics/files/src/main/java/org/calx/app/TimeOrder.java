@@ -1,13 +1,22 @@
 package org.calx.app;
 
 import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import org.calx.index.forecast.SeriesFile;
+import org.calx.index.times.HeaderClock;
+import org.calx.index.times.RowTimes;
+import org.calx.index.times.SeriesClock;
+import org.calx.table.Columns;
+import org.calx.table.SeriesKeys;
 import org.calx.table.TableTime;
-import org.calx.table.TableTime.Precision;
 import org.calx.table.TimeForm;
 
 /** Puts the rows of a table with a column of times into their order, and tells what it changed. */
@@ -52,19 +61,45 @@ public final class TimeOrder {
             refuseTotals(table, column);
             return table;
         }
-        TimeForm form = TimeForm.of(table.texts(column));
-        List<LocalDateTime> times = new ArrayList<>(table.size());
-        Precision precision = Precision.TIME;
-        boolean isOrdered = true;
-        for (int row = 0; row < table.size(); row++) {
-            TableTime time = time(table, row, column, form);
-            precision = time.precision();
-            times.add(
-                    time.offset() == null
-                            ? time.start()
-                            : time.start().minusSeconds(time.offset().getTotalSeconds()));
-            isOrdered &= row == 0 || times.get(row).isAfter(times.get(row - 1));
+        RowTimes rowTimes = rowTimes(table, column);
+        List<TableTime> written = IntStream.range(0, table.size())
+                .mapToObj(row -> time(table, row, column, rowTimes))
+                .toList();
+        List<LocalDateTime> times = Arrays.stream(
+                        SeriesClock.of(written, zone(table)).seconds())
+                .mapToObj(seconds -> LocalDateTime.ofEpochSecond(seconds, 0, ZoneOffset.UTC))
+                .toList();
+        CsvTable ordered = inOrder(table, column, times);
+        MixedSeries.find(table, SeriesKeys::namesSeries)
+                .ifPresent(
+                        mixed -> table.tell("warning: " + mixed.description() + ", but all rows count as one series"));
+        return ordered;
+    }
+
+    /** Selects the columns that make up the rows' times: a column of times, and the hours beside a column of days. */
+    public static IntPredicate timeColumns(CsvTable table, int column) {
+        return column >= 0 && isTime(table, column) ? rowTimes(table, column)::uses : at -> at == column;
+    }
+
+    private static RowTimes rowTimes(CsvTable table, int column) {
+        String[] first = table.cells(0);
+        Iterable<String[]> rows =
+                () -> IntStream.range(0, table.size()).mapToObj(table::cells).iterator();
+        try {
+            return RowTimes.of(
+                    table.header(), column, RowTimes.hourColumn(table.header(), first), zone(table), first, rows, true);
+        } catch (IllegalArgumentException e) {
+            throw table.headerFault(e.getMessage());
         }
+    }
+
+    private static ZoneId zone(CsvTable table) {
+        return HeaderClock.of(table.header()).map(HeaderClock::zone).orElse(SeriesFile.USUAL_ZONE);
+    }
+
+    private static CsvTable inOrder(CsvTable table, int column, List<LocalDateTime> times) {
+        boolean isOrdered =
+                IntStream.range(1, times.size()).allMatch(row -> times.get(row).isAfter(times.get(row - 1)));
         TimeGaps.tell(table, times);
         if (isOrdered) {
             return table;
@@ -79,30 +114,48 @@ public final class TimeOrder {
             table.tell(
                     "its rows stand " + (newestFirst ? "newest first" : "in no order of time") + "; they are sorted");
         }
-        return table.reordered(withoutRepeats(table, column, order, times, precision != Precision.TIME));
+        return table.reordered(withoutRepeats(table, column, order, times));
     }
 
-    private static int[] withoutRepeats(
-            CsvTable table, int column, int[] order, List<LocalDateTime> times, boolean areDays) {
+    private static int[] withoutRepeats(CsvTable table, int column, int[] order, List<LocalDateTime> times) {
+        boolean areDays =
+                times.stream().map(LocalDateTime::toLocalTime).distinct().count() == 1;
+        int shared = 0;
         List<Integer> kept = new ArrayList<>(order.length);
         for (int row : order) {
             boolean isRepeated = !kept.isEmpty() && times.get(kept.getLast()).equals(times.get(row));
             if (isRepeated && table.line(kept.getLast()).equals(table.line(row))) {
                 table.tell(row, "is left out: the same row stands twice");
-            } else if (isRepeated && areDays) {
-                throw table.refuseRow(row, "'" + table.text(row, column) + "' has another row with other values");
+            } else if (isRepeated && (areDays || isOtherSeries(table, kept.getLast(), row))) {
+                throw table.rejectConflict(
+                        kept.getLast(),
+                        row,
+                        "'" + table.text(row, column) + "' has another row with other values",
+                        at -> at == column);
             } else {
+                shared += isRepeated ? 1 : 0;
                 kept.add(row);
             }
+        }
+        if (shared > 0) {
+            table.tell("warning: " + shared + " rows share their time with another; each counts as a step of its own");
         }
         return kept.stream().mapToInt(Integer::intValue).toArray();
     }
 
-    private static TableTime time(CsvTable table, int row, int column, TimeForm form) {
+    /** Within the day, trades and the hour that the clock repeats share a time and differ only in numbers. */
+    private static boolean isOtherSeries(CsvTable table, int one, int other) {
+        return SeriesKeys.differing(table.header(), table.cells(one), table.cells(other), _ -> false).stream()
+                .anyMatch(at -> SeriesKeys.namesSeries(table.header().get(at))
+                                && !Columns.key(table.header().get(at)).equals("index")
+                        || !table.isNumber(one, at) && !isTime(table, at));
+    }
+
+    private static TableTime time(CsvTable table, int row, int column, RowTimes times) {
         try {
-            return form.read(table.text(row, column));
+            return times.read(table.cells(row));
         } catch (IllegalArgumentException e) {
-            throw table.refuseRow(row, table.header().get(column) + " " + e.getMessage());
+            throw table.refuseRow(row, (times.hasHours() ? "" : table.header().get(column) + " ") + e.getMessage());
         }
     }
 

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,6 +18,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.calx.index.input.Regions;
+import org.calx.index.input.UnusedKeys;
 import org.calx.table.LeftOut;
 import org.calx.table.Row;
 import org.calx.table.TableFault;
@@ -44,7 +46,7 @@ public final class PriceTableReader {
     private static final long MAX_GPU_PRICE_MICROS = 10_000_000_000L;
     private static final long MAX_POWER_PRICE_MICROS = 100_000_000_000L;
     private static final String ATTRIBUTION = "# Attribution: ";
-    private static final Pattern HOUR_START = Pattern.compile("\\d{4}-\\d{2}-\\d{2}T\\d{2}:(00|15|30|45)Z");
+    private static final int QUARTER_SECONDS = 900;
     private static final Pattern MODEL = Pattern.compile("[A-Z][A-Z0-9]{1,11}(\\.[A-Z]{2,4})?");
     private static final Pattern ZONE = Pattern.compile("[A-Z][A-Z0-9-]{1,15}");
     private static final Pattern SOURCE = Pattern.compile("[a-z0-9][a-z0-9._-]{0,39}");
@@ -58,6 +60,7 @@ public final class PriceTableReader {
     private final Map<String, long[]> otherZones = new TreeMap<>();
     private final Consumer<String> notices;
     private int[] places;
+    private UnusedKeys unusedKeys;
     private long line;
 
     private PriceTableReader(String file, Consumer<String> notices) {
@@ -120,6 +123,7 @@ public final class PriceTableReader {
     private void findColumns(TableRows rows) {
         try {
             places = COLUMNS.stream().mapToInt(rows.columns()::needed).toArray();
+            unusedKeys = new UnusedKeys(rows.columns().names(), places);
             List<String> others = new ArrayList<>(rows.columns().names());
             Arrays.stream(places).mapToObj(rows.columns().names()::get).forEach(others::remove);
             if (!others.isEmpty()) {
@@ -167,6 +171,11 @@ public final class PriceTableReader {
             columns[at] = cells[places[at]];
         }
         columns[3] = rows.decimals().cell(columns[3]);
+        try {
+            unusedKeys.check(columns[1], cells);
+        } catch (IllegalArgumentException e) {
+            throw refuse(e.getMessage());
+        }
         acceptRow(columns);
     }
 
@@ -200,7 +209,7 @@ public final class PriceTableReader {
             throw refuse("price " + columns[3] + " is not within -100000 and 100000 " + POWER_UNIT);
         }
         Instant start = hour(columns[0]);
-        if (!hoursSeen.add(columns[0] + columns[1])) {
+        if (!hoursSeen.add(start + columns[1])) {
             throw refuse("second price for " + columns[1] + " at " + columns[0]);
         }
         hours.add(new PowerHour(start, columns[1], priceMicros));
@@ -223,8 +232,9 @@ public final class PriceTableReader {
 
     private Instant hour(String text) {
         try {
-            if (HOUR_START.matcher(text).matches()) {
-                return Instant.parse(text.replace("Z", ":00Z"));
+            Instant start = OffsetDateTime.parse(text.replace(' ', 'T')).toInstant();
+            if (start.getNano() == 0 && start.getEpochSecond() % QUARTER_SECONDS == 0) {
+                return start;
             }
         } catch (DateTimeParseException _) {
             // falls through to the same refusal

@@ -11,8 +11,10 @@ import java.util.regex.Pattern;
  * @param offset from universal time where the text says one; else null
  */
 public record ClockText(long nanoOfDay, ZoneOffset offset) {
-    private static final Pattern FORM = Pattern.compile("([0-9]{1,2}):([0-9]{2})(?::([0-9]{2})(?:[.,]([0-9]{1,9}))?)?"
-            + "(?: ?([AaPp])\\.?[Mm]\\.?)?(?: ?(Z|UTC|GMT|CET|CEST|[+-][0-9]{2}(?::?[0-9]{2})?))?");
+    private static final Pattern FORM = Pattern.compile(
+            "([0-9]{1,2}):([0-9]{2})(?::([0-9]{2})(?:[.,]([0-9]{1,9}))?)?"
+                    + "(?: ?([AaPp])\\.?[Mm]\\.?)?"
+                    + "(?: ?\\(?(Z|UTC|GMT|[CEW]ES?T|[+-][0-9]{2}(?::?[0-9]{2})?|(?:UTC|GMT)[+-][0-9]{1,2}(?::[0-9]{2})?)\\)?)?");
     private static final int NOON = 12;
     private static final int MINUTE = 60;
     /** The day on which the clock goes back has 25 hours, which some sources count through. */
@@ -22,7 +24,7 @@ public record ClockText(long nanoOfDay, ZoneOffset offset) {
         return FORM.matcher(text).matches();
     }
 
-    /** Reads {@code 0:00}, {@code 13:15:00}, {@code 1:15 PM}, {@code 13:15Z}. @throws IllegalArgumentException if it is none */
+    /** Reads {@code 0:00}, {@code 13:15:00}, {@code 1:15 PM}, {@code 13:15Z}, {@code 02:00 (CEST)}. @throws IllegalArgumentException if it is none */
     public static ClockText of(String text) {
         Matcher clock = FORM.matcher(text);
         if (clock.matches()) {
@@ -54,10 +56,11 @@ public record ClockText(long nanoOfDay, ZoneOffset offset) {
     private static ZoneOffset offset(String zone) {
         return switch (zone) {
             case null -> null;
-            case "Z", "UTC", "GMT" -> ZoneOffset.UTC;
-            case "CET" -> ZoneOffset.ofHours(1);
-            case "CEST" -> ZoneOffset.ofHours(2);
-            default -> ZoneOffset.of(zone);
+            case "Z", "UTC", "GMT", "WET" -> ZoneOffset.UTC;
+            case "CET", "WEST" -> ZoneOffset.ofHours(1);
+            case "CEST", "EET" -> ZoneOffset.ofHours(2);
+            case "EEST" -> ZoneOffset.ofHours(3);
+            default -> ZoneOffset.of(zone.replaceFirst("^(UTC|GMT)", "").replaceFirst("^([+-])([0-9]:)", "$10$2"));
         };
     }
 }

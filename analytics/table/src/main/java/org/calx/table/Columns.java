@@ -73,7 +73,8 @@ public final class Columns {
                         .equals(names.stream().map(Columns::key).toList());
     }
 
-    private static String key(String name) {
+    /** A name as it is compared: in lower case, without blanks, hyphens and underscores. */
+    public static String key(String name) {
         StringBuilder key = new StringBuilder(name.length());
         name.codePoints()
                 .filter(letter -> !Character.isWhitespace(letter)

@@ -38,6 +38,11 @@ public final class TimeForm {
         return new TimeForm(order);
     }
 
+    /** This form, or the other if this one's cells did not show whether day or month comes first. */
+    public TimeForm orElse(TimeForm other) {
+        return order == DayOrder.UNKNOWN ? other : this;
+    }
+
     /** Whether a text is a time in some form, whatever the order of day and month. */
     public static boolean isTime(String text) {
         try {
@@ -69,11 +74,11 @@ public final class TimeForm {
             TableTime start = moment(period.group(1));
             boolean onlyClock = ClockText.isClock(period.group(2));
             TableTime end = moment(onlyClock ? start.day() + " " + period.group(2) : period.group(2));
+            TableTime whole = start.until(end);
             // 23:00 - 00:00 ends on the next day.
-            LocalDateTime until = onlyClock && !end.start().isAfter(start.start())
-                    ? end.start().plusDays(1)
-                    : end.start();
-            return new TableTime(start.start(), until, start.offset(), Precision.TIME);
+            return onlyClock && !whole.end().isAfter(whole.start())
+                    ? new TableTime(whole.start(), whole.end().plusDays(1), whole.offset(), Precision.TIME)
+                    : whole;
         } catch (DateTimeException e) {
             throw new IllegalArgumentException("'" + text + "' is no day or time of the calendar", e);
         }

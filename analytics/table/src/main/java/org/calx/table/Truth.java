@@ -5,10 +5,34 @@ import java.util.Set;
 
 /** Yes and no as programs, spreadsheets and people write them. */
 public final class Truth {
-    private static final Set<String> YES =
-            Set.of("1", "1.0", "true", "t", "yes", "y", "x", "wahr", "ja", "vrai", "oui");
-    private static final Set<String> NO =
-            Set.of("", "0", "0.0", "false", "f", "no", "n", "falsch", "nein", "faux", "non");
+    private static final Set<String> YES = Set.of(
+            "1",
+            "1.0",
+            "true",
+            "t",
+            "yes",
+            "y",
+            "x",
+            "wahr",
+            "ja",
+            "vrai",
+            "oui",
+            "on",
+            "j",
+            "si",
+            "sí",
+            "sì",
+            "sim",
+            "verdadero",
+            "vero",
+            "waar",
+            "是",
+            "真",
+            "对",
+            "有");
+    private static final Set<String> NO = Set.of(
+            "", "0", "0.0", "false", "f", "no", "n", "falsch", "nein", "faux", "non", "off", "nee", "não", "falso",
+            "onwaar", "否", "假", "不是", "无");
 
     private Truth() {}
 

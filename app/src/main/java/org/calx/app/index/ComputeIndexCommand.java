@@ -62,8 +62,8 @@ public final class ComputeIndexCommand implements Callable<Integer> {
         SigningKey key = key();
         IndexRun.Summary summary = IndexInputs.refusing(inputs, () -> {
             IndexRun.Summary done = parallel
-                    ? VersionedRun.compute(inputs, versions, out)
-                    : IndexRun.compute(inputs, versions.getFirst(), out);
+                    ? VersionedRun.compute(inputs, versions, out, IndexInputs::tell)
+                    : IndexRun.compute(inputs, versions.getFirst(), out, IndexInputs::tell);
             Instant when = time == null ? PrintLog.whenFinal(done.lastDay()) : time;
             for (Methodology rules : versions) {
                 Path folder = parallel ? VersionedRun.folder(out, rules) : out;

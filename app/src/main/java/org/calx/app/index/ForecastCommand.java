@@ -2,7 +2,6 @@ package org.calx.app.index;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.calx.app.ExitCode;
+import org.calx.app.FitWarnings;
 import org.calx.app.UserError;
 import org.calx.index.forecast.ArimaFit;
 import org.calx.index.forecast.ArimaOrder;
@@ -42,7 +42,10 @@ public final class ForecastCommand implements Callable<Integer> {
     @Option(names = "--horizon", required = true, paramLabel = "N", description = "Steps ahead.")
     private int horizon;
 
-    @Option(names = "--column", paramLabel = "NAME", description = "Column of the values.")
+    @Option(
+            names = "--column",
+            paramLabel = "NAME",
+            description = "Column of the values (default: one named value or price, else the last).")
     private String column;
 
     @Option(names = "--series", paramLabel = "NAME", description = "One series of a file that has several.")
@@ -77,8 +80,15 @@ public final class ForecastCommand implements Callable<Integer> {
     @Option(
             names = "--time-zone",
             paramLabel = "NAME",
-            description = "Local time that the series lives by (${DEFAULT-VALUE}).")
-    private String timeZone = SeriesFile.USUAL_ZONE.getId();
+            description = "Local time that the series lives by (default: what the header names, else Europe/Berlin).")
+    private String timeZone;
+
+    @Option(
+            names = "--series-column",
+            split = ",",
+            paramLabel = "COLUMN",
+            description = "Columns that tell series apart, besides those with a known name.")
+    private List<String> seriesColumns = List.of();
 
     @Option(names = "--log", description = "Forecast the logarithm of the values.")
     private boolean logarithm;
@@ -95,8 +105,10 @@ public final class ForecastCommand implements Callable<Integer> {
                     ExitCode.USAGE,
                     "--factors and --known-factors are at most " + MOST_FACTORS + " columns, each once");
         }
+        ZoneId zone = IndexInputs.timeZone(timeZone, input);
         Map<String, SeriesFile.Series> all = IndexInputs.refusing(
-                List.of(input), () -> SeriesFile.read(input, column, columns, zone(), horizon, IndexInputs::tell));
+                List.of(input),
+                () -> SeriesFile.read(input, column, columns, seriesColumns, zone, horizon, IndexInputs::tell));
         if (only != null && !all.containsKey(only)) {
             throw new UserError(
                     ExitCode.USAGE, "there is no series '" + only + "'; there are " + String.join(", ", all.keySet()));
@@ -125,6 +137,8 @@ public final class ForecastCommand implements Callable<Integer> {
         try {
             int last = series.steps().place(horizon);
             SeriesForecast forecast = SeriesForecast.of(values, last, candidate, arimaOrder(), factors(series));
+            FitWarnings.ofForecast(values, forecast.forecasts().get(SeriesForecast.CHOSEN)[0], forecast.season())
+                    .ifPresent(warning -> IndexInputs.tell(input + ": " + name(node) + warning));
             node.put("values", values.length).put("season", forecast.season());
             addArima(node.putObject("arima"), forecast.arima());
             addForecasts(node.putArray("forecasts"), forecast, series.steps());
@@ -147,14 +161,6 @@ public final class ForecastCommand implements Callable<Integer> {
     private static String name(ObjectNode series) {
         String name = series.path("name").asString();
         return name.isEmpty() ? "" : name + ": ";
-    }
-
-    private ZoneId zone() {
-        try {
-            return ZoneId.of(timeZone);
-        } catch (DateTimeException e) {
-            throw new UserError(ExitCode.USAGE, "--time-zone '" + timeZone + "' is not known", e);
-        }
     }
 
     private ArimaOrder arimaOrder() {

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
@@ -36,8 +35,18 @@ public final class PowerIndexCommand implements Callable<Integer> {
     @Option(names = "--zone", paramLabel = "NAME", description = "Zone of files that name none (${DEFAULT-VALUE}).")
     private String zone = "DE-LU";
 
-    @Option(names = "--time-zone", paramLabel = "NAME", description = "Local time of the zones (${DEFAULT-VALUE}).")
-    private String timeZone = "Europe/Berlin";
+    @Option(
+            names = "--time-zone",
+            paramLabel = "NAME",
+            description = "Local time of the zones (default: what the header names, else Europe/Berlin).")
+    private String timeZone;
+
+    @Option(
+            names = "--series-column",
+            split = ",",
+            paramLabel = "COLUMN",
+            description = "Columns that tell series apart, besides those with a known name.")
+    private List<String> seriesColumns = List.of();
 
     @Option(names = "--holidays", paramLabel = "C", description = "Whose holidays are no peak days (${DEFAULT-VALUE}).")
     private String holidays = "none";
@@ -59,15 +68,25 @@ public final class PowerIndexCommand implements Callable<Integer> {
         if (compute != null && usdPerEur == null) {
             throw new UserError(ExitCode.USAGE, "--compute needs --usd-per-eur");
         }
-        PowerAverages averages = new PowerAverages(zoneId(), calendar());
+        ZoneId time = IndexInputs.timeZone(timeZone, inputs.getFirst());
+        PowerAverages averages = new PowerAverages(time, calendar());
         long[] counts = new long[2];
         IndexInputs.refusing(inputs, () -> {
             for (Path input : inputs) {
                 PowerPriceReader.read(
-                        input, zone, zoneId(), price -> counts[averages.add(price) ? 0 : 1]++, IndexInputs::tell);
+                        input,
+                        zone,
+                        time,
+                        seriesColumns,
+                        price -> counts[averages.add(price) ? 0 : 1]++,
+                        IndexInputs::tell);
             }
             return null;
         });
+        if (counts[1] > 0 && inputs.size() > 1) {
+            IndexInputs.tell(
+                    counts[1] + " prices are for a zone and time that an earlier row or file has; the first counts");
+        }
         Files.createDirectories(out);
         List<PowerAverages.Average> all = averages.all();
         writeAverages(all);
@@ -75,14 +94,6 @@ public final class PowerIndexCommand implements Callable<Integer> {
         System.out.println("{\"prices\":" + counts[0] + ",\"repeated\":" + counts[1] + ",\"averages\":" + all.size()
                 + ",\"spreads\":" + spreads + "}");
         return ExitCode.OK;
-    }
-
-    private ZoneId zoneId() {
-        try {
-            return ZoneId.of(timeZone);
-        } catch (DateTimeException e) {
-            throw new UserError(ExitCode.USAGE, "--time-zone '" + timeZone + "' is not known", e);
-        }
     }
 
     private Holidays calendar() {

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.calx.app.ExitCode;
+import org.calx.app.FitWarnings;
 import org.calx.app.UserError;
 import org.calx.pricing.futures.FuturesDate;
 import org.calx.pricing.futures.SchwartzSmith;
@@ -75,6 +76,8 @@ public final class CurveCommand implements Runnable {
             put(summary, "errorDeviation", found.errorDeviation());
             put(summary, "milliseconds", Math.rint(milliseconds));
             System.out.println(JSON.writeValueAsString(summary));
+            FitWarnings.ofCurve(found.errorDeviation())
+                    .ifPresent(warning -> System.err.println("calx: " + input + ": " + warning));
             return ExitCode.OK;
         }
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.calx.app.ExitCode;
+import org.calx.app.FitWarnings;
 import org.calx.app.UserError;
 import org.calx.pricing.surface.ArbitrageCheck;
 import org.calx.pricing.surface.ExpiryQuotes;
@@ -38,6 +39,9 @@ public final class SurfaceCommand implements Runnable {
         @Option(names = "--chain", required = true, paramLabel = "FILE", description = "CSV file, .gz if compressed.")
         private Path chain;
 
+        @Option(names = "--underlying", paramLabel = "NAME", description = "The one to fit, if the chain has several.")
+        private String underlying;
+
         @Option(
                 names = "--model",
                 paramLabel = "NAME",
@@ -54,7 +58,7 @@ public final class SurfaceCommand implements Runnable {
                 throw new UserError(ExitCode.NOT_FOUND, "--out: there is no folder " + folder);
             }
             SurfaceModel family = family(model);
-            List<ExpiryQuotes> expiries = OptionChain.read(chain);
+            List<ExpiryQuotes> expiries = OptionChain.read(chain, underlying);
             long startNs = System.nanoTime();
             VolatilitySurface surface = family.fit(expiries);
             double milliseconds = (System.nanoTime() - startNs) / 1e6;
@@ -71,6 +75,8 @@ public final class SurfaceCommand implements Runnable {
                     arbitrage.butterflyViolations(),
                     arbitrage.calendarViolations(),
                     milliseconds);
+            FitWarnings.ofSurface(report.insideSpread(), report.rmseVolPoints())
+                    .ifPresent(warning -> System.err.println("calx: " + chain + ": " + warning));
             return ExitCode.OK;
         }
 

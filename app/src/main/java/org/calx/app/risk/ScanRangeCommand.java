@@ -16,7 +16,10 @@ public final class ScanRangeCommand implements Callable<Integer> {
     @Option(names = "--history", required = true, paramLabel = "FILE", description = "CSV with a column of prices.")
     private Path history;
 
-    @Option(names = "--column", paramLabel = "NAME", description = "Column of the prices, if several hold numbers.")
+    @Option(
+            names = "--column",
+            paramLabel = "NAME",
+            description = "Column of the prices (default: one named price or close, else the last).")
     private String column;
 
     @Option(names = "--confidence", description = "Share of moves covered (default ${DEFAULT-VALUE}).")

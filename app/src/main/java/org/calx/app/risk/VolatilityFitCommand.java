@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.calx.app.ExitCode;
+import org.calx.app.FitWarnings;
 import org.calx.app.UserError;
 import org.calx.risk.volatility.ErrorDistribution;
 import org.calx.risk.volatility.StandardErrors;
@@ -30,7 +31,10 @@ final class VolatilityFitCommand implements Callable<Integer> {
     @Option(names = "--input", required = true, paramLabel = "FILE", description = "CSV file with the returns.")
     private Path input;
 
-    @Option(names = "--column", paramLabel = "NAME", description = "Column of the returns, if several hold numbers.")
+    @Option(
+            names = "--column",
+            paramLabel = "NAME",
+            description = "Column of the returns (default: one named return, else the last).")
     private String column;
 
     @Option(names = "--prices", description = "The column holds prices; their log returns in percent are taken.")
@@ -48,7 +52,10 @@ final class VolatilityFitCommand implements Callable<Integer> {
                     "--input: " + input + ": all values are above 0, so they are no returns; prices need --prices");
         }
         try {
-            JsonOutput.write(json(VolatilityFitter.fit(prices ? percentReturns(values) : values, model, errors)), out);
+            VolatilityFit fit = VolatilityFitter.fit(prices ? percentReturns(values) : values, model, errors);
+            JsonOutput.write(json(fit), out);
+            FitWarnings.ofConvergence(fit.converged(), fit.iterations())
+                    .ifPresent(warning -> System.err.println("calx: " + input + ": " + warning));
         } catch (IllegalArgumentException e) {
             throw new UserError(ExitCode.USAGE, "--input: " + input + ": " + e.getMessage(), e);
         }

@@ -7,12 +7,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.calx.model.SpreadsheetCell;
 import org.calx.table.Columns;
 import org.calx.table.Decimals;
 import org.calx.table.LeftOut;
 import org.calx.table.Row;
+import org.calx.table.SeriesKeys;
 import org.calx.table.TableFault;
 import org.calx.table.TableRows;
 import org.calx.table.Truth;
@@ -167,6 +169,23 @@ public final class CsvTable {
         List<String> cells = new ArrayList<>(rows.cells(row));
         cells.replaceAll(source.decimals()::cell);
         return CsvText.line(cells);
+    }
+
+    /** The cells of a row from 0, as the file writes them. */
+    public String[] cells(int row) {
+        return rows.cells(row).toArray(String[]::new);
+    }
+
+    /**
+     * The rejection of a row that gives another price for what an earlier row priced; it names the columns in which they differ.
+     *
+     * @param isValue selects the columns of prices, which are named only if no other differs
+     */
+    public UserError rejectConflict(int earlier, int row, String reason, IntPredicate isValue) {
+        return refuseRow(
+                row,
+                reason + " in line " + rows.line(earlier) + "; "
+                        + SeriesKeys.difference(header(), cells(earlier), cells(row), isValue));
     }
 
     public String text(int row, int column) {

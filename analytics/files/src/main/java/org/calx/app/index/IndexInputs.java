@@ -3,11 +3,16 @@ package org.calx.app.index;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.ZoneId;
 import java.util.List;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.index.forecast.SeriesFile;
 import org.calx.index.input.InputException;
+import org.calx.index.input.UserTable;
 import org.calx.index.methodology.Methodology;
+import org.calx.index.times.HeaderClock;
 
 /** What the commands of the benchmarks have in common: names and files that the user gives. */
 final class IndexInputs {
@@ -23,6 +28,24 @@ final class IndexInputs {
                 .orElseThrow(() -> new UserError(
                         ExitCode.USAGE,
                         "there is no methodology '" + name + "'; there are " + String.join(", ", Methodology.names())));
+    }
+
+    /**
+     * The local time of a file's days.
+     *
+     * @param given the value of {@code --time-zone}; if null, the zone that the file's header names, else Berlin's
+     */
+    static ZoneId timeZone(String given, Path file) throws IOException {
+        if (given == null) {
+            return refusing(List.of(file), () -> UserTable.read(file, table -> HeaderClock.of(table.header())))
+                    .map(HeaderClock::zone)
+                    .orElse(SeriesFile.USUAL_ZONE);
+        }
+        try {
+            return ZoneId.of(given);
+        } catch (DateTimeException e) {
+            throw new UserError(ExitCode.USAGE, "--time-zone '" + given + "' is not known", e);
+        }
     }
 
     /** Tells the user what was sorted, left out or bridged. */

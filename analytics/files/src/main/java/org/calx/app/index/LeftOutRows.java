@@ -15,7 +15,7 @@ final class LeftOutRows implements RowLog.Teller {
     /** A log that tells the first 20. */
     static RowLog log(List<Path> inputs) {
         LeftOutRows teller = new LeftOutRows();
-        teller.log = RowLog.telling(inputs, teller);
+        teller.log = RowLog.telling(inputs, teller).warningTo(IndexInputs::tell);
         return teller.log;
     }
 

@@ -14,7 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.calx.app.CsvTable;
@@ -33,6 +35,11 @@ final class CboeChain {
     private static final DateTimeFormatter EXPIRY = DateTimeFormatter.ofPattern("EEE MMM dd uuuu", Locale.ENGLISH);
     private static final ZoneId NEW_YORK = ZoneId.of("America/New_York");
     private static final LocalTime CLOSE = LocalTime.of(16, 0);
+    private static final LocalTime OPEN = LocalTime.of(9, 30);
+    /** Roots that settle at the open, on days on which a weekly root (SPXW) settles at the close. */
+    private static final Set<String> SETTLED_AT_OPEN = Set.of("SPX", "NDX", "RUT");
+
+    private static final Pattern ROOT_END = Pattern.compile("[0-9]{6}[CP][0-9]{8}.*");
     private static final int LINES_ABOVE = 5;
     private static final int FEWEST_STRIKES = 5;
     private static final int MOST_STRIKES = 40;
@@ -47,16 +54,42 @@ final class CboeChain {
         return header.contains("Calls") && header.contains("Puts") && header.contains("Strike");
     }
 
+    /** {@code SPXW} of the symbol {@code SPXW250902C06400000}; empty if the row has no such symbol. */
+    static String root(CsvTable table, int row) {
+        String symbol = table.text(row, table.header().indexOf("Calls"));
+        Matcher end = ROOT_END.matcher(symbol);
+        return end.find() ? symbol.substring(0, end.start()) : "";
+    }
+
+    /** The rows by maturity. Two roots of one day are two maturities if one settles at the open; otherwise they are rejected. */
+    private static Map<Instant, List<Integer>> maturities(CsvTable table) {
+        Map<LocalDate, Set<String>> roots = new TreeMap<>();
+        for (int row = 0; row < table.size(); row++) {
+            roots.computeIfAbsent(expiry(table, row), _ -> new TreeSet<>()).add(root(table, row));
+        }
+        Map<Instant, List<Integer>> rows = new TreeMap<>();
+        for (int row = 0; row < table.size(); row++) {
+            LocalDate day = expiry(table, row);
+            boolean isAtOpen = roots.get(day).size() > 1 && SETTLED_AT_OPEN.contains(root(table, row));
+            List<Integer> same = rows.computeIfAbsent(
+                    day.atTime(isAtOpen ? OPEN : CLOSE).atZone(NEW_YORK).toInstant(), _ -> new ArrayList<>());
+            if (!same.isEmpty() && !root(table, same.getFirst()).equals(root(table, row))) {
+                throw table.refuseRow(
+                        row,
+                        "column Calls has the roots " + String.join(", ", roots.get(day)) + " on " + day
+                                + "; choose one with --underlying");
+            }
+            same.add(row);
+        }
+        return rows;
+    }
+
     static List<ExpiryQuotes> read(Path path, CsvTable table) throws IOException {
         Instant asOf = time(path, table);
-        Map<LocalDate, List<Integer>> rows = new TreeMap<>();
-        for (int row = 0; row < table.size(); row++) {
-            rows.computeIfAbsent(expiry(table, row), _ -> new ArrayList<>()).add(row);
-        }
         ChainBook book = new ChainBook(table);
         int fitted = 0;
-        for (Map.Entry<LocalDate, List<Integer>> one : rows.entrySet()) {
-            Instant maturity = one.getKey().atTime(CLOSE).atZone(NEW_YORK).toInstant();
+        for (Map.Entry<Instant, List<Integer>> one : maturities(table).entrySet()) {
+            Instant maturity = one.getKey();
             fitted += maturity.isAfter(asOf) && add(table, one.getValue(), asOf, maturity, book) ? 1 : 0;
         }
         if (fitted == 0) {

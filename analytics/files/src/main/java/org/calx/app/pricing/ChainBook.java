@@ -1,6 +1,7 @@
 package org.calx.app.pricing;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,9 +15,12 @@ final class ChainBook {
     private final CsvTable table;
     private final Map<Double, Double> forwards = new TreeMap<>();
     private final Map<Double, List<ChainQuote>> quotes = new TreeMap<>();
+    private final Map<List<Object>, Quoted> firstQuotes = new HashMap<>();
     private int oneSided;
     private int crossed;
     private int firstLeftOut = Integer.MAX_VALUE;
+
+    private record Quoted(int row, double bid, double ask) {}
 
     ChainBook(CsvTable table) {
         this.table = table;
@@ -46,6 +50,22 @@ final class ChainBook {
             throw table.refuseRow(row, "more than " + ExpiryQuotes.MOST_QUOTES + " quotes of one maturity");
         }
         list.add(new ChainQuote(type, strike / forward, bid, ask));
+    }
+
+    /**
+     * Whether a contract is quoted here for the first time.
+     *
+     * @param contract what identifies it, such as maturity, strike and type
+     * @throws org.calx.app.UserError if an earlier row quotes it otherwise
+     */
+    boolean isFirst(int row, double bid, double ask, Object... contract) {
+        Quoted first = firstQuotes.putIfAbsent(List.of(contract), new Quoted(row, bid, ask));
+        if (first != null && (first.bid != bid || first.ask != ask)) {
+            throw table.rejectConflict(first.row, row, "its contract has another quote", at -> table.header()
+                    .get(at)
+                    .matches("(?i)bid|ask"));
+        }
+        return first == null;
     }
 
     /** Counts the option of a row that lacks a side. */

@@ -43,7 +43,13 @@ final class DeribitChain {
                 && table.place("underlying_price") >= 0;
     }
 
-    private static int name(CsvTable table) {
+    /** {@code BTC} or {@code BTC_USDC}; empty for a row that is no option. */
+    static String underlying(CsvTable table, int row) {
+        Matcher option = OPTION.matcher(table.text(row, name(table)));
+        return option.matches() ? option.group(1) : "";
+    }
+
+    static int name(CsvTable table) {
         return Math.max(table.place("instrument_name"), table.place("symbol"));
     }
 

@@ -6,9 +6,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.calx.app.CsvTable;
+import org.calx.app.MixedSeries;
 import org.calx.index.times.RowOrder;
 import org.calx.pricing.futures.FuturesDate;
 import org.calx.pricing.futures.SchwartzSmithFilter;
+import org.calx.table.SeriesKeys;
 import org.calx.table.TimeForm;
 
 /**
@@ -25,6 +27,10 @@ public record FuturesHistory(List<FuturesDate> dates, LocalDate lastDate, int pr
     public static FuturesHistory read(Path file) {
         CsvTable written = CsvTable.read(file);
         written.requireColumns(List.of("date", "expiry", "price"));
+        MixedSeries.find(written, SeriesKeys::namesMarket).ifPresent(mixed -> {
+            throw written.headerFault(
+                    mixed.description() + "; a curve is fitted to the futures of one. Split the file");
+        });
         int rows = written.size();
         if (rows > SchwartzSmithFilter.MOST_PRICES) {
             throw written.refuseRow(
@@ -71,7 +77,11 @@ public record FuturesHistory(List<FuturesDate> dates, LocalDate lastDate, int pr
             for (int other = from; other < row; other++) {
                 if (maturityYears[other - from] == maturityYears[row - from]
                         && logPrices[other - from] != logPrices[row - from]) {
-                    throw table.refuseRow(row, "expiry " + table.text(row, "expiry") + " has another price on " + date);
+                    throw table.rejectConflict(
+                            other,
+                            row,
+                            "expiry " + table.text(row, "expiry") + " has another price on " + date,
+                            at -> at == table.place("price"));
                 }
             }
             if (maturityYears[row - from] < 0) {

@@ -9,9 +9,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.calx.app.CsvTable;
+import org.calx.app.MixedSeries;
 import org.calx.pricing.OptionType;
 import org.calx.pricing.surface.ExpiryQuotes;
+import org.calx.table.SeriesKeys;
 import org.calx.table.TimeForm;
 
 /**
@@ -51,13 +56,31 @@ public final class OptionChain {
 
     /** Reads a chain's expiries, each with a forward. Options without a two-sided quote are left out, which is told. */
     public static List<ExpiryQuotes> read(Path path) throws IOException {
-        CsvTable table = CsvTable.read(path);
-        if (CboeChain.isOne(table)) {
-            return CboeChain.read(path, table);
+        return read(path, null);
+    }
+
+    /**
+     * As {@link #read(Path)}.
+     *
+     * @param underlying whose options are read; null if the chain must have only one
+     */
+    public static List<ExpiryQuotes> read(Path path, String underlying) throws IOException {
+        CsvTable whole = CsvTable.read(path);
+        if (CboeChain.isOne(whole)) {
+            return CboeChain.read(
+                    path,
+                    underlying == null ? whole : select(whole, "Calls", row -> CboeChain.root(whole, row), underlying));
         }
-        if (DeribitChain.isOne(table)) {
-            return DeribitChain.read(table);
+        if (DeribitChain.isOne(whole)) {
+            String column = whole.header().get(DeribitChain.name(whole));
+            return DeribitChain.read(select(whole, column, row -> DeribitChain.underlying(whole, row), underlying));
         }
+        int column = MixedSeries.find(whole, SeriesKeys::namesMarket)
+                .map(MixedSeries::column)
+                .orElse(whole.place("asset"));
+        CsvTable table = column < 0
+                ? whole
+                : select(whole, whole.header().get(column), row -> whole.text(row, column), underlying);
         table.requireColumns(COLUMNS.stream()
                 .filter(name -> !FURTHER.contains(name) || table.place(name) >= 0)
                 .toList());
@@ -66,6 +89,7 @@ public final class OptionChain {
             if (table.text(row, "security_type").equalsIgnoreCase("forward") && chain.isQuoted(row)) {
                 double bid = table.notNegative(row, "bid");
                 double ask = table.notNegative(row, "ask");
+                chain.book.isFirst(row, bid, ask, table.text(row, "maturity"));
                 chain.forwards.put(table.text(row, "maturity"), bid > 0 && ask > 0 ? (bid + ask) / 2 : 0);
             }
         }
@@ -75,6 +99,25 @@ public final class OptionChain {
             }
         }
         return chain.book.expiries();
+    }
+
+    /** The rows of one underlying, and those that name none. */
+    private static CsvTable select(CsvTable table, String column, IntFunction<String> underlyingOf, String wanted) {
+        Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        IntStream.range(0, table.size())
+                .mapToObj(underlyingOf)
+                .filter(name -> !name.isEmpty())
+                .forEach(names::add);
+        if (wanted == null ? names.size() > 1 : !names.contains(wanted)) {
+            throw table.headerFault("column " + column + " has the underlyings " + String.join(", ", names)
+                    + "; a surface is fitted to one. Choose it with --underlying");
+        }
+        return wanted == null
+                ? table
+                : table.reordered(IntStream.range(0, table.size())
+                        .filter(row -> underlyingOf.apply(row).isEmpty()
+                                || underlyingOf.apply(row).equalsIgnoreCase(wanted))
+                        .toArray());
     }
 
     private boolean isQuoted(int row) {
@@ -93,7 +136,7 @@ public final class OptionChain {
             return;
         }
         // A chain that does not say is in coin: premiums in money are what the column was added to tell.
-        double unit = table.text(row, "inverse").equalsIgnoreCase("false") ? forward : 1;
+        double unit = table.text(row, "inverse").isEmpty() || table.truth(row, table.place("inverse")) ? 1 : forward;
         double bid = table.notNegative(row, "bid") / unit;
         double ask = table.notNegative(row, "ask") / unit;
         OptionType type =
@@ -102,7 +145,10 @@ public final class OptionChain {
                     case "put" -> OptionType.PUT;
                     default -> throw table.refuseRow(row, "option_type is not call or put");
                 };
-        book.add(row, years, forward, type, table.positive(row, "strike"), bid, ask);
+        double strike = table.positive(row, "strike");
+        if (book.isFirst(row, bid, ask, maturity, strike, type)) {
+            book.add(row, years, forward, type, strike, bid, ask);
+        }
     }
 
     private double years(int row, String maturity) {
@@ -114,7 +160,7 @@ public final class OptionChain {
     }
 
     /** Years of 365 days from a chain's time to a maturity. @throws org.calx.app.UserError if that is not after it */
-    public static double years(CsvTable table, int row, Instant asOf, Instant maturity) {
+    static double years(CsvTable table, int row, Instant asOf, Instant maturity) {
         Duration left = Duration.between(asOf, maturity);
         if (!left.isPositive()) {
             throw table.refuseRow(row, "maturity '" + maturity + "' is not after as_of");

@@ -3,9 +3,11 @@ package org.calx.app.risk;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.calx.app.CsvTable;
 import org.calx.app.TimeOrder;
+import org.calx.table.LastColumn;
 
 /** One column of numbers of a CSV file, in the order of the times beside it. */
 public final class NumberColumn {
@@ -21,9 +23,9 @@ public final class NumberColumn {
     /**
      * Reads a column.
      *
-     * @param name of the column; null for the only one with numbers, or else the only one with a usual name
+     * @param name of the column; null for the only one with numbers, or the only one with a usual name, or else the last
      * @param usualNames {@link #RETURNS} or {@link #PRICES}
-     * @throws org.calx.app.UserError if there is none, or several and no name tells which
+     * @throws org.calx.app.UserError if there is none, or several and the last holds text or volumes
      */
     public static double[] read(Path file, String name, List<String> usualNames) {
         CsvTable table = CsvTable.read(file);
@@ -49,7 +51,10 @@ public final class NumberColumn {
 
     private static int only(CsvTable table, List<String> usualNames) {
         int columns = table.header().size();
+        int time = TimeOrder.column(table);
+        IntPredicate isTime = TimeOrder.timeColumns(table, time);
         int[] numbers = IntStream.range(0, columns)
+                .filter(at -> at == time || !isTime.test(at))
                 .filter(at -> table.isNumber(0, at) && (at > 0 || columns == 1 || !isTimeOrCount(table)))
                 .toArray();
         if (numbers.length < 2) {
@@ -59,10 +64,17 @@ public final class NumberColumn {
                 .mapToInt(table::place)
                 .filter(at -> IntStream.of(numbers).anyMatch(number -> number == at))
                 .toArray();
-        if (usual.length != 1) {
-            throw table.headerFault("has several columns of numbers, " + String.join(", ", table.header())
-                    + "; say which with --column");
+        if (usual.length == 1) {
+            if (usual[0] != columns - 1) {
+                table.tell("column " + table.header().get(usual[0]) + " is used. Choose another with --column");
+            }
+            return usual[0];
         }
-        return usual[0];
+        try {
+            table.tell(LastColumn.warning(table.header(), table.text(0, columns - 1)));
+            return columns - 1;
+        } catch (IllegalArgumentException e) {
+            throw table.headerFault(e.getMessage());
+        }
     }
 }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.calx.app.CsvTable;
 import org.calx.app.ExitCode;
@@ -37,9 +38,10 @@ public record PastLevels(FactorHistory history, double[] last, List<String> days
         CsvTable written = CsvTable.read(file);
         int day = Math.max(0, TimeOrder.column(written));
         CsvTable table = TimeOrder.sorted(written, day);
+        IntPredicate isTime = TimeOrder.timeColumns(table, day);
         int[] columns = IntStream.range(0, table.header().size())
-                .filter(column ->
-                        column != day && IntStream.range(0, table.size()).anyMatch(row -> table.isNumber(row, column)))
+                .filter(column -> !isTime.test(column)
+                        && IntStream.range(0, table.size()).anyMatch(row -> table.isNumber(row, column)))
                 .toArray();
         if (columns.length == 0) {
             throw table.headerFault("needs a column for the day and then one with numbers for each factor");
@@ -50,7 +52,10 @@ public record PastLevels(FactorHistory history, double[] last, List<String> days
             throw table.headerFault("names a factor twice");
         }
         List<String> others = new ArrayList<>(table.header());
-        others.remove(day);
+        IntStream.range(0, others.size())
+                .filter(isTime)
+                .mapToObj(table.header()::get)
+                .forEach(others::remove);
         others.removeAll(factors);
         table.tellUnused(others);
         double[][] levels = new double[table.size()][];

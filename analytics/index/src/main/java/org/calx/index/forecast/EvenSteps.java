@@ -8,14 +8,16 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.calx.index.input.PriceConflict;
 import org.calx.index.times.RowOrder;
+import org.calx.index.times.SeriesClock;
 import org.calx.index.times.Spacing;
 
 /**
  * The rows of a series on even steps of the clock, the oldest first, so that the place of a value tells its place in the season.
  *
- * <p>A series that stands in universal time is put on the local clock where that changes in the horizon or up to eight days before it. Of rows
- * with the same time the first counts; the hour that the clock shows twice gets the mean of both. A row that is missing is bridged: in a
+ * <p>A series that stands in universal time is put on the local clock where that changes in the horizon or up to eight days before it. A row
+ * that repeats another counts once, and another value for its time is a {@link PriceConflict}; the hour that the clock shows twice gets the mean of both. A row that is missing is bridged: in a
  * series of working days none is.
  */
 final class EvenSteps {
@@ -26,6 +28,7 @@ final class EvenSteps {
 
     private final SeriesRows rows;
     private final ZoneId zone;
+    private final SeriesClock times;
     private final List<String> notes = new ArrayList<>();
     /** Seconds of the clock whose steps are even, by row in order of time. */
     private long[] clock;
@@ -36,6 +39,7 @@ final class EvenSteps {
     private EvenSteps(SeriesRows rows, ZoneId zone) {
         this.rows = rows;
         this.zone = zone;
+        times = rows.clock(zone);
     }
 
     /** The series of rows that all have times. */
@@ -47,8 +51,8 @@ final class EvenSteps {
     }
 
     private void sort() {
-        long[] written = rows.seconds();
-        RowOrder found = RowOrder.of(written, seconds -> !rows.isUniversal() && offsets(seconds) > 1);
+        long[] written = times.seconds();
+        RowOrder found = RowOrder.of(written, seconds -> !times.isUniversal() && offsets(seconds) > 1);
         if (found != RowOrder.OLDEST_FIRST) {
             notes.add(
                     found == RowOrder.NEWEST_FIRST
@@ -72,7 +76,7 @@ final class EvenSteps {
         if (clock.length < 2 || !spacing().isWithinDay()) {
             return;
         }
-        if (!rows.isUniversal()) {
+        if (!times.isUniversal()) {
             // A file that has a time which the clock does not show was made even before.
             isLocal = Arrays.stream(clock).noneMatch(seconds -> offsets(seconds) == 0);
             return;
@@ -118,10 +122,13 @@ final class EvenSteps {
             double[] cells = rows.cells(order[at]);
             String time = rows.time(order[at]);
             if (at > 0 && clock[at] <= bridge.last()) {
-                boolean isSecondRound = isLocal && offsets(clock[at]) > 1;
+                boolean isSecondRound =
+                        (isLocal || !times.isUniversal()) && spacing.isWithinDay() && offsets(clock[at]) > 1;
                 doubled += isSecondRound ? 0 : 1;
                 if (isSecondRound) {
                     bridge.average(cells);
+                } else {
+                    rejectConflict(order[at - 1], order[at]);
                 }
                 continue;
             }
@@ -135,6 +142,13 @@ final class EvenSteps {
         tell(doubled, gaps, firstGap, isEven, spacing);
         return bridge.series(
                 new Steps(spacing, bridge.lastKnown(), isLocal ? zone : null, isOfWorkingDays(spacing)), notes);
+    }
+
+    private void rejectConflict(int before, int row) {
+        if (times.seconds()[before] == times.seconds()[row]
+                && Double.compare(rows.cells(before)[0], rows.cells(row)[0]) != 0) {
+            throw new PriceConflict(rows.time(row), rows.number(before), rows.number(row));
+        }
     }
 
     private void tell(int doubled, int gaps, String firstGap, boolean isEven, Spacing spacing) {

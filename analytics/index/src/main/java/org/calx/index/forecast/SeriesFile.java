@@ -9,11 +9,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 import org.calx.index.input.InputException;
+import org.calx.index.input.PriceConflict;
 import org.calx.index.input.UserTable;
+import org.calx.index.times.RowTimes;
+import org.calx.table.Columns;
 import org.calx.table.Decimals;
+import org.calx.table.SeriesKeys;
 import org.calx.table.TableTime;
-import org.calx.table.TimeForm;
 
 /**
  * The series of a file: a column of values, by the name of the series where a column has one, times, and columns of factors. With factors a
@@ -52,13 +57,20 @@ public final class SeriesFile {
 
     private final Path file;
     private final SeriesColumns columns;
-    private final TimeForm form;
+    /** Null in a file without times. */
+    private final RowTimes times;
+    /** The columns whose cells name a series. */
+    private final List<Integer> keys = new ArrayList<>();
+
     private final Map<String, SeriesRows> series = new LinkedHashMap<>();
 
-    private SeriesFile(Path file, SeriesColumns columns, TimeForm form) {
+    private SeriesFile(Path file, SeriesColumns columns, RowTimes times) {
         this.file = file;
         this.columns = columns;
-        this.form = form;
+        this.times = times;
+        if (columns.name() >= 0) {
+            keys.add(columns.name());
+        }
     }
 
     /** As {@link #read(Path, String, List, ZoneId, int, Consumer)}, to forecast steps before the clock changes next. */
@@ -69,7 +81,7 @@ public final class SeriesFile {
     /**
      * Reads all series of a file in its order.
      *
-     * @param column the column of values; null for {@code value}, a known column of prices, or the only one with numbers
+     * @param column the column of values; null for {@code value}, a known column of prices, the only one with numbers, or the last
      * @param factors columns of factors
      * @param zone whose clock the series lives by
      * @param horizon steps that will be forecast
@@ -78,33 +90,75 @@ public final class SeriesFile {
      */
     public static Map<String, Series> read(
             Path file, String column, List<String> factors, ZoneId zone, int horizon, Consumer<String> notices) {
-        TimeForm form = UserTable.read(file, table -> {
+        return read(file, column, factors, List.of(), zone, horizon, notices);
+    }
+
+    /**
+     * As {@link #read(Path, String, List, ZoneId, int, Consumer)}. Where two rows give one time different values, a column with a known name
+     * in which they differ, such as country or symbol, becomes part of the series' names; without one the file is rejected.
+     *
+     * @param seriesColumns further columns that tell series apart
+     */
+    public static Map<String, Series> read(
+            Path file,
+            String column,
+            List<String> factors,
+            List<String> seriesColumns,
+            ZoneId zone,
+            int horizon,
+            Consumer<String> notices) {
+        SeriesFile reader = UserTable.read(file, table -> {
             String[] first = table.next();
             if (first == null) {
                 throw new InputException(file + " has no rows; it needs a header line and rows after it");
             }
             SeriesColumns columns = SeriesColumns.of(file, table.header(), first, column, factors);
-            if (columns.time() < 0) {
-                return null;
-            }
-            // Only such dates need the whole column to tell day and month apart.
-            return first[columns.time()].matches("[0-9]{1,2}[/-].*")
-                    ? TimeForm.of(() -> table.column(columns.time(), first))
-                    : TimeForm.of(List.of());
-        });
-        return UserTable.read(file, notices, table -> {
-            String[] first = table.next();
-            SeriesFile reader =
-                    new SeriesFile(file, SeriesColumns.of(file, table.header(), first, column, factors), form);
-            reader.rows(table, first);
-            if (form == null && SeriesColumns.isTimeNamed(table.header())) {
+            RowTimes times = columns.time() < 0
+                    ? null
+                    : RowTimes.of(
+                            table.header(), columns.time(), columns.clock(), zone, first, table.rows(first), true);
+            if (times == null && SeriesColumns.isTimeNamed(table.header())) {
                 notices.accept(
                         file + ": its dates are none such as 2026-07-14; each row counts as one step after the last");
             }
-            Map<String, Series> all = new LinkedHashMap<>();
-            reader.series.forEach((name, rows) -> all.put(name, reader.even(rows, zone, horizon)));
-            return all;
+            if (!columns.warning().isEmpty()) {
+                notices.accept(file + ": " + columns.warning());
+            }
+            SeriesFile found = new SeriesFile(file, columns, times);
+            seriesColumns.stream()
+                    .map(name -> SeriesColumns.needed(file, new Columns(table.header()), name))
+                    .filter(at -> at != columns.name())
+                    .forEach(found.keys::add);
+            return found;
         });
+        return reader.all(zone, horizon, notices);
+    }
+
+    private Map<String, Series> all(ZoneId zone, int horizon, Consumer<String> notices) {
+        List<String> leftOut = new ArrayList<>();
+        series.clear();
+        List<String> header = UserTable.read(file, leftOut::add, table -> {
+            rows(table, table.next());
+            return table.header();
+        });
+        try {
+            Map<String, Series> all = new LinkedHashMap<>();
+            series.forEach((name, rows) -> all.put(name, even(rows, zone, horizon)));
+            leftOut.forEach(notices);
+            return all;
+        } catch (PriceConflict conflict) {
+            IntPredicate isValue =
+                    at -> at == columns.value() || columns.factors().contains(at) || times.uses(at);
+            keys.add(conflict.columns(file, isValue).stream()
+                    .filter(at -> SeriesKeys.namesSeries(header.get(at)) && !keys.contains(at))
+                    .findFirst()
+                    .orElseThrow(() -> conflict.rejection(file, isValue)));
+            return all(zone, horizon, notices);
+        }
+    }
+
+    private String name(String[] cells) {
+        return keys.stream().map(at -> cells[at]).collect(Collectors.joining(" "));
     }
 
     private void rows(UserTable table, String[] first) throws IOException {
@@ -114,11 +168,11 @@ public final class SeriesFile {
             if (table.row() > MAX_VALUES) {
                 throw table.fault("more than " + MAX_VALUES + " rows");
             }
-            String name = columns.name() < 0 ? "" : cells[columns.name()];
+            String name = name(cells);
             if (!series.containsKey(name) && series.size() == MAX_SERIES) {
                 throw new InputException(file + " has more than " + MAX_SERIES + " series");
             }
-            if (form != null && names.size() == 1 && UserTable.isAbsent(cells[columns.value()])) {
+            if (times != null && names.size() == 1 && UserTable.isAbsent(cells[columns.value()])) {
                 // Bridged like a row that is not there.
                 continue;
             }
@@ -129,16 +183,16 @@ public final class SeriesFile {
                 row[factor] = number(table, cells[columns.factors().get(factor - 1)]);
             }
             series.computeIfAbsent(name, _ -> new SeriesRows(names))
-                    .add(columns.written(cells), time(table, cells), columns.isUniversal(), row);
+                    .add(times == null ? cells[0] : times.written(cells), time(table, cells), row, table.row());
         }
     }
 
     private TableTime time(UserTable table, String[] cells) {
-        if (form == null) {
+        if (times == null) {
             return null;
         }
         try {
-            return columns.time(cells, form);
+            return times.read(cells);
         } catch (IllegalArgumentException | DateTimeException e) {
             throw table.fault(e.getMessage());
         }
@@ -146,7 +200,7 @@ public final class SeriesFile {
 
     private Series even(SeriesRows rows, ZoneId zone, int horizon) {
         try {
-            if (form != null) {
+            if (times != null) {
                 return EvenSteps.of(rows, zone, horizon);
             }
             Bridge bridge = new Bridge(rows.columns(), 1);
@@ -154,6 +208,8 @@ public final class SeriesFile {
                 bridge.add(rows.cells(row), rows.time(row), row, 1, Steps.UNKNOWN.spacing());
             }
             return bridge.series(Steps.UNKNOWN, List.of());
+        } catch (PriceConflict e) {
+            throw e;
         } catch (IllegalArgumentException e) {
             throw new InputException(file + ": " + e.getMessage(), e);
         }

@@ -1,10 +1,9 @@
 package org.calx.index.forecast;
 
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
+import java.time.ZoneId;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import org.calx.index.times.SeriesClock;
 import org.calx.table.TableTime;
 
 /** The rows of one series as a file has them. */
@@ -12,8 +11,8 @@ final class SeriesRows {
     private final List<String> columns;
     private final List<String> times = new ArrayList<>();
     private final List<double[]> cells = new ArrayList<>();
-    private long[] seconds = new long[64];
-    private boolean isUniversal;
+    private final List<TableTime> moments = new ArrayList<>();
+    private final List<Long> numbers = new ArrayList<>();
 
     /** @param columns the values', then those of the factors */
     SeriesRows(List<String> columns) {
@@ -26,16 +25,11 @@ final class SeriesRows {
      * @param written the time as the file writes it
      * @param time what it means; null in a file without times
      * @param row the value, NaN if it is still to come, and the factors
+     * @param number of the row in the file, from 1
      */
-    void add(String written, TableTime time, boolean isUtc, double[] row) {
-        if (cells.size() == seconds.length) {
-            seconds = Arrays.copyOf(seconds, 2 * seconds.length);
-        }
-        if (time != null) {
-            LocalDateTime start = time.start();
-            seconds[cells.size()] = start.toEpochSecond(time.offset() == null ? ZoneOffset.UTC : time.offset());
-            isUniversal = isUtc || time.offset() != null;
-        }
+    void add(String written, TableTime time, double[] row, long number) {
+        moments.add(time);
+        numbers.add(number);
         times.add(written);
         cells.add(row);
     }
@@ -56,12 +50,12 @@ final class SeriesRows {
         return cells.get(row);
     }
 
-    /** Seconds since 1970 of each row, in universal time or by the local clock. */
-    long[] seconds() {
-        return Arrays.copyOf(seconds, cells.size());
+    /** The number of a row in the file, from 1. */
+    long number(int row) {
+        return numbers.get(row);
     }
 
-    boolean isUniversal() {
-        return isUniversal;
+    SeriesClock clock(ZoneId zone) {
+        return SeriesClock.of(moments, zone);
     }
 }

@@ -26,6 +26,9 @@ public final class Mapping {
     private static final String DAY_OF_FILE = ":day of the file";
     private static final String PROVIDER_OF_FILE = ":provider of the file";
     private static final Pattern NAMED = Pattern.compile("([a-z][a-z0-9]*).*?([0-9]{4}-[0-9]{2}-[0-9]{2}).*");
+    /** Columns that a kind of file does not need, but that tell series apart where a file has them. */
+    private static final Map<String, List<String>> OPTIONAL_COLUMNS =
+            Map.of("region", List.of("region", "country", "location"), "currency", List.of("currency"));
 
     private final String name;
     private final List<String> columns;
@@ -116,6 +119,12 @@ public final class Mapping {
     Field field(String fieldName, List<String> header) {
         String from = fields.getOrDefault(fieldName, ":");
         Map<String, String> words = translations.getOrDefault(fieldName, Map.of());
+        if (from.startsWith(":")) {
+            from = OPTIONAL_COLUMNS.getOrDefault(fieldName, List.of()).stream()
+                    .filter(column -> Columns.place(header, column) >= 0)
+                    .findFirst()
+                    .orElse(from);
+        }
         return from.startsWith(":")
                 ? new Field(-1, from.substring(1), words)
                 : new Field(Columns.place(header, from), "", words);

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.calx.model.SpreadsheetCell;
 import org.calx.table.LeftOut;
 
@@ -22,6 +23,7 @@ public final class RowLog implements AutoCloseable {
     private final Teller teller;
     private final TreeMap<String, Long> counts = new TreeMap<>();
     private final long[] linesAbove;
+    private Consumer<String> warnings = _ -> {};
 
     /** Is told each row that is refused or adjusted. */
     public interface Teller {
@@ -61,6 +63,16 @@ public final class RowLog implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Sends the warnings about rows that take part unchanged to a consumer; without one they are dropped. */
+    public RowLog warningTo(Consumer<String> consumer) {
+        warnings = consumer;
+        return this;
+    }
+
+    void warn(int file, long row, String warning) {
+        warnings.accept(place(file, row) + ": " + warning);
     }
 
     /** Keeps the reason for which a row takes no part. */

@@ -1,10 +1,12 @@
 package org.calx.index.input;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.calx.index.DecimalMicros;
 import org.calx.table.TimeForm;
@@ -16,6 +18,7 @@ final class RowParser {
     static final int MAX_GPUS = 100_000;
 
     private static final int DATE_LENGTH = "2026-07-31".length();
+    private static final int MAX_WARNINGS = 20;
     private static final int MAX_WORDS = 1_000_000;
     private static final Pattern MODEL = Pattern.compile("[A-Z][A-Z0-9]{0,19}");
     private static final Pattern PROVIDER = Pattern.compile("[^,\"\\p{Cntrl}]{1,60}");
@@ -40,6 +43,7 @@ final class RowParser {
     private final Mapping.Field observedAt;
     private final boolean hasInstancePrice;
     private final boolean hasGpuHours;
+    private final BoardForms forms;
     private final int columns;
     private final int file;
     private final RowLog log;
@@ -52,6 +56,7 @@ final class RowParser {
     private final Memo<Integer> counts = new Memo<>();
     private final Memo<Model> models = new Memo<>();
     private final Map<SeriesKey, SeriesKey> series = new HashMap<>();
+    private final Set<String> unknownRegions = new HashSet<>();
     private String[] cells;
 
     /** A model's name, and the region that it ended with. */
@@ -79,6 +84,7 @@ final class RowParser {
 
     RowParser(Mapping mapping, List<String> header, int file, RowLog log) {
         this.columns = header.size();
+        this.forms = new BoardForms(header, mapping.field("model", header).column());
         this.file = file;
         this.log = log;
         this.date = mapping.field("date", header);
@@ -116,8 +122,11 @@ final class RowParser {
         int gpus = counts.of(gpuCount.of(cells), RowParser::gpus);
         String currency = currency();
         Observation.Kind kind = kind();
-        Model what = models.of(model.of(cells), RowParser::model);
+        Model what = model(gpus);
         String region = word(region(tierOrTerm, what.region));
+        if (unknownRegions.size() < MAX_WARNINGS && !Regions.isKnown(region) && unknownRegions.add(region)) {
+            log.warn(file, row, "region '" + region + "' is not known; its rows count for no regional index");
+        }
         long priceMicros = priceMicros(row, gpus);
         long gpuHoursMicros = hasGpuHours ? gpuHoursMicros() : 0;
         return new Observation(
@@ -152,9 +161,14 @@ final class RowParser {
         return matched(PROVIDER, text.toLowerCase(Locale.ROOT), "provider");
     }
 
-    private static Model model(String text) throws RowFault {
-        int dot = text.indexOf('.');
-        return new Model(modelName(dot < 0 ? text : text.substring(0, dot)), dot < 0 ? "" : text.substring(dot + 1));
+    private Model model(int gpus) throws RowFault {
+        String text = model.of(cells);
+        String hints = forms.hints(cells, gpus);
+        return models.of(hints.isEmpty() ? text : text + "\n" + hints, _ -> {
+            int dot = text.indexOf('.');
+            return new Model(
+                    modelName(dot < 0 ? text : text.substring(0, dot), hints), dot < 0 ? "" : text.substring(dot + 1));
+        });
     }
 
     private int day(String text) throws RowFault {
@@ -229,10 +243,10 @@ final class RowParser {
         return said.toUpperCase(Locale.ROOT);
     }
 
-    private static String modelName(String text) throws RowFault {
+    private static String modelName(String text, String hints) throws RowFault {
         String name =
                 text.toUpperCase(Locale.ROOT).replace("-", "").replace("_", "").replace(" ", "");
-        return matched(MODEL, name, "model");
+        return matched(MODEL, BoardForms.name(name, hints), "model");
     }
 
     private static String matched(Pattern form, String text, String what) throws RowFault {

@@ -16,12 +16,17 @@ interface Rows extends AutoCloseable {
         if (!Files.isRegularFile(file)) {
             throw new InputException("there is no file " + file);
         }
-        return file.toString().endsWith(".parquet") || isParquet(file) ? ParquetRows.open(file) : CsvRows.open(file);
+        String start = firstBytes(file);
+        if (file.toString().endsWith(".parquet") || start.startsWith("PAR1")) {
+            return ParquetRows.open(file);
+        }
+        return start.contains(OmieRows.TITLE) ? new OmieRows(file) : CsvRows.open(file);
     }
 
-    private static boolean isParquet(Path file) throws IOException {
+    /** Enough for a byte-order mark and a title. */
+    private static String firstBytes(Path file) throws IOException {
         try (InputStream bytes = Files.newInputStream(file)) {
-            return new String(bytes.readNBytes(4), StandardCharsets.ISO_8859_1).equals("PAR1");
+            return new String(bytes.readNBytes(OmieRows.TITLE.length() + 3), StandardCharsets.ISO_8859_1);
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.StreamSupport;
 
 /** The rows of a user's file, text in any form that {@code docs/reference/input-files.md} names or Parquet, read forwards once. */
 public final class UserTable {
@@ -84,7 +85,23 @@ public final class UserTable {
 
     /** The cells of one column, from a row that has been given to the last. */
     public Iterator<String> column(int column, String[] from) {
-        return new Iterator<>() {
+        return StreamSupport.stream(rows(from).spliterator(), false)
+                .map(cells -> cells[column])
+                .iterator();
+    }
+
+    /** The cells of a later row. @param wanted from 1, the header not counted */
+    String[] skipTo(long wanted) throws IOException {
+        String[] cells = next();
+        while (cells != null && row < wanted) {
+            cells = next();
+        }
+        return cells;
+    }
+
+    /** A row that has been given and all after it; they can be iterated once. */
+    public Iterable<String[]> rows(String[] from) {
+        return () -> new Iterator<>() {
             private String[] cells = from;
 
             @Override
@@ -93,17 +110,17 @@ public final class UserTable {
             }
 
             @Override
-            public String next() {
+            public String[] next() {
                 if (cells == null) {
                     throw new NoSuchElementException();
                 }
-                String cell = cells[column];
+                String[] given = cells;
                 try {
                     cells = UserTable.this.next();
                 } catch (IOException e) {
                     throw new InputException(file + " cannot be read: " + e.getMessage(), e);
                 }
-                return cell;
+                return given;
             }
         };
     }

@@ -15,6 +15,8 @@ import org.calx.index.input.Observation;
 import org.calx.index.input.ObservationReader;
 import org.calx.index.input.RowLog;
 import org.calx.index.input.TableReader;
+import org.calx.index.input.UnusedKeys;
+import org.calx.index.input.UserTable;
 import org.calx.table.Decimals;
 import org.calx.table.TimeForm;
 
@@ -51,6 +53,7 @@ public final class ForwardQuotes {
     public static List<ForwardQuote> read(List<Path> files, Consumer<String> notices) {
         List<ForwardQuote> quotes = new ArrayList<>();
         for (Path file : files) {
+            rejectUnusedKeys(file);
             TableReader.readColumns(file, COLUMNS, MAX_QUOTES, notices, (_, row, cells) -> {
                 try {
                     quotes.add(quote(cells));
@@ -63,6 +66,19 @@ public final class ForwardQuotes {
             });
         }
         return quotes;
+    }
+
+    private static void rejectUnusedKeys(Path file) {
+        UserTable.read(file, table -> {
+            int[] places = new int[COLUMNS.size()];
+            TableReader.find(file, table.header(), COLUMNS, places);
+            UnusedKeys keys = new UnusedKeys(table.header(), places);
+            int model = places[COLUMNS.indexOf("model")];
+            for (String[] cells = table.next(); cells != null && table.row() <= MAX_QUOTES; cells = table.next()) {
+                keys.check(cells[model], cells);
+            }
+            return null;
+        });
     }
 
     private static ForwardQuote quote(String[] cells) {

@@ -1,111 +1,140 @@
 package org.calx.index.power;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.calx.index.times.RowTimes;
+import org.calx.table.Columns;
+import org.calx.table.SeriesKeys;
+import org.calx.table.TimeForm;
 
 /**
  * Where a file of electricity prices has what; -1 for what it does not have.
  *
  * @param start time or day of the start, or the whole period
+ * @param namesEnd whether that column holds the period's end instead
  * @param end time of the end
- * @param from time of day of the start, or the period of the day, beside a column of days
- * @param to time of day of the end
+ * @param hour hour or period of the day, beside a column of days
  * @param length minutes that a price lasts
  * @param zone name of the zone
- * @param country of a zone that stands there once for each of its countries
- * @param sequence auction, where there are several
- * @param isUniversal whether the times are in universal time
- * @param isDayFirst whether the day comes before the month in {@code 01/02/2025}, as far as the columns tell
+ * @param keys further columns that tell series apart, such as country and auction
  * @param prices columns of prices
  */
 record PowerColumns(
-        int start,
-        int end,
-        int from,
-        int to,
-        int length,
-        int zone,
-        int country,
-        int sequence,
-        boolean isUniversal,
-        boolean isDayFirst,
-        List<Price> prices) {
+        int start, boolean namesEnd, int end, int hour, int length, int zone, List<Integer> keys, List<Price> prices) {
 
-    /** @param zone that the column's name names; null if it names none */
-    record Price(int column, String zone) {}
+    /**
+     * @param zone that the column's name names; null if it names none
+     * @param variant tells its series from that of an earlier column of the same zone; empty for the first
+     */
+    record Price(int column, String zone, String variant) {}
 
     private static final Pattern START = Pattern.compile("start[ _](utc|date|time)|delivery start.*|datum von|mtu \\(.*"
-            + "|time \\(cet.*|timestamp.*|datetime.*|start|time|zeitpunkt");
-    private static final Pattern DAY = Pattern.compile("date.*|datum.*|delivery (date|day).*|day");
-    private static final Pattern END = Pattern.compile("end[ _](utc|date|time)|delivery end.*|datum bis|end");
-    private static final Pattern FROM = Pattern.compile("time_from|from|mtu|anfang|von|hours?|uhrzeit");
-    private static final Pattern TO = Pattern.compile("time_to|to|ende|bis");
-    private static final Pattern ZONE = Pattern.compile("market|area|zone|bidding[ _]zone|mapcode|map code");
-    private static final Pattern PRICE =
-            Pattern.compile(".*(price|preis|prix|/mwh|auktion|auction).*|[a-z]{2}[0-9]? \\(eur\\)|value");
-    private static final Pattern OTHER = Pattern.compile(".*(intraday|volume|volumen|currency|month|monat|/kwh).*");
-    private static final Set<String> UTC = Set.of("utc", "gmt");
+            + "|time \\(cet.*|time ?stamp.*|datetime.*|start|time|zeitpunkt|interval[ _]?start.*|(hour|time)_?utc");
+    private static final Pattern DAY = Pattern.compile(
+            "date.*|datum.*|(delivery|settlement|operating|trading)[ _]?(date|day).*" + "|day|fecha|data|日期");
+    private static final Pattern END = Pattern.compile("end[ _](utc|date|time)|delivery end.*|datum bis|end"
+            + "|(hour|interval|period|time|datetime|timestamp)[ _]?end.*");
+    /** The most exact place first: a file of nodes also names the zone of each. */
+    private static final List<Pattern> ZONES = List.of(
+            Pattern.compile("settlement ?point( ?name)?|pnode_name|node|location( name)?"),
+            Pattern.compile("area|zone|bidding[ _]zone|mapcode|map code|price[ _]?area"),
+            Pattern.compile("market"),
+            Pattern.compile("hub|region(id)?|country|name"));
 
-    /** Finds the columns of a header; without a column of times or prices the lists say so. */
-    static PowerColumns of(List<String> header) {
+    private static final Pattern PRICE = Pattern.compile(
+            ".*(price|preis|prix|precio|prezzo|/mwh|auktion|auction|total_lmp).*|[a-z]{2}[0-9]? \\(eur\\)|value|lmp");
+    private static final Pattern OTHER = Pattern.compile(
+            ".*(intraday|volume|volumen|currency|month|monat|/kwh|congestion|loss|system_energy).*|price[ _]?(area|type|unit)");
+
+    /**
+     * Finds the columns; without a column of times or prices the lists say so.
+     *
+     * @param first the first row that holds a time
+     * @param seriesColumns that the user names as telling series apart
+     * @throws IllegalArgumentException if the header lacks one of them
+     */
+    static PowerColumns of(List<String> header, String[] first, List<String> seriesColumns) {
         List<String> names = header.stream()
                 .map(name -> name.strip().toLowerCase(Locale.ROOT))
                 .toList();
-        int from = place(names, FROM);
-        int day = place(names, DAY);
-        int start = from >= 0 && day >= 0 ? day : place(names, START);
+        int end = place(names, END, at -> TimeForm.isTime(first[at]));
+        IntPredicate mayStart = at -> !END.matcher(names.get(at)).matches();
+        int hour = RowTimes.hourColumn(header, first);
+        int day = place(names, DAY, mayStart);
+        int start = hour >= 0 && day >= 0 ? day : place(names, START, mayStart.and(at -> at != hour));
         start = start < 0 ? day : start;
-        int zone = place(names, ZONE);
-        String time = start < 0 ? "" : names.get(start);
+        boolean namesEnd =
+                end >= 0 && hour < 0 && first[end].contains(":") && (start < 0 || !first[start].contains(":"));
+        List<Integer> named =
+                seriesColumns.stream().map(new Columns(header)::needed).toList();
+        int zone = ZONES.stream()
+                .mapToInt(form -> place(names, form, _ -> true))
+                .filter(at -> at >= 0)
+                .findFirst()
+                .orElse(named.isEmpty() ? -1 : named.getFirst());
+        List<Price> prices = prices(header, names, at -> at != zone && !named.contains(at));
+        List<Integer> keys = IntStream.range(0, names.size())
+                .filter(at -> at != zone && prices.stream().noneMatch(price -> price.column == at))
+                .filter(at -> named.contains(at)
+                        || SeriesKeys.namesMarket(names.get(at))
+                                && !names.get(at).equals("index"))
+                .boxed()
+                .toList();
         return new PowerColumns(
-                start,
-                place(names, END),
-                start == day ? from : -1,
-                start == day ? place(names, TO) : -1,
+                namesEnd ? end : start,
+                namesEnd,
+                namesEnd ? -1 : end,
+                hour,
                 names.indexOf("minutes_to_next"),
                 zone,
-                names.indexOf("country"),
-                names.indexOf("sequence"),
-                UTC.stream().anyMatch(time::contains),
-                time.startsWith("mtu") || time.startsWith("time (cet") || time.contains("datum"),
-                prices(header, names, start, zone));
+                keys,
+                named(header, prices, zone >= 0));
     }
 
-    private static int place(List<String> names, Pattern form) {
-        for (int at = 0; at < names.size(); at++) {
-            if (form.matcher(names.get(at)).matches()) {
-                return at;
-            }
-        }
-        return -1;
+    private static int place(List<String> names, Pattern form, IntPredicate fits) {
+        return IntStream.range(0, names.size())
+                .filter(at -> form.matcher(names.get(at)).matches() && fits.test(at))
+                .findFirst()
+                .orElse(-1);
     }
 
-    private static List<Price> prices(List<String> header, List<String> names, int start, int zone) {
+    private static List<Price> prices(List<String> header, List<String> names, IntPredicate isFree) {
         List<Price> prices = new ArrayList<>();
-        String other = null;
         for (int at = 0; at < header.size(); at++) {
-            boolean isPrice = PRICE.matcher(names.get(at)).matches()
-                    && !OTHER.matcher(names.get(at)).matches();
-            if (isPrice && at != start && at != zone) {
-                prices.add(new Price(
-                        at,
-                        zone >= 0 ? null : ZoneNames.ofColumn(header.get(at)).orElse(null)));
-            } else if (names.get(at).startsWith("bzn|")) {
-                other = ZoneNames.ofCell(header.get(at));
+            String name = names.get(at);
+            boolean isTime = START.matcher(name).matches() || DAY.matcher(name).matches();
+            if (PRICE.matcher(name).matches() && !OTHER.matcher(name).matches() && !isTime && isFree.test(at)) {
+                prices.add(new Price(at, ZoneNames.ofColumn(header.get(at)).orElse(null), ""));
             }
         }
+        // Beside a column of prices, one called Auction says which auction.
         if (prices.size() > 1) {
-            prices.replaceAll(price -> price.zone() != null || zone >= 0
-                    ? price
-                    : new Price(price.column(), ZoneNames.plain(header.get(price.column()))));
-        }
-        // The old export of ENTSO-E names its zone in the header of a column that is empty.
-        if (prices.size() == 1 && prices.getFirst().zone() == null && other != null) {
-            return List.of(new Price(prices.getFirst().column(), other));
+            prices.removeIf(price -> SeriesKeys.namesMarket(names.get(price.column)));
         }
         return prices;
+    }
+
+    /** Gives each column of prices a series of its own. */
+    private static List<Price> named(List<String> header, List<Price> prices, boolean hasZoneColumn) {
+        // The old export of ENTSO-E names its zone in the header of a column that is empty.
+        String ofHeader = header.stream()
+                .filter(name -> name.toLowerCase(Locale.ROOT).startsWith("bzn|"))
+                .map(ZoneNames::ofCell)
+                .findFirst()
+                .orElse(null);
+        Set<String> taken = new HashSet<>();
+        List<Price> named = new ArrayList<>();
+        for (Price price : prices) {
+            String plain = ZoneNames.plain(header.get(price.column));
+            String zone = hasZoneColumn ? null : price.zone != null ? price.zone : prices.size() > 1 ? plain : ofHeader;
+            named.add(new Price(price.column, zone, taken.add(zone) ? "" : plain));
+        }
+        return named;
     }
 }

@@ -3,53 +3,55 @@ package org.calx.index.power;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.DateTimeException;
-import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.function.Consumer;
 import org.calx.index.DecimalMicros;
 import org.calx.index.input.InputException;
+import org.calx.index.input.PriceConflict;
 import org.calx.index.input.UserTable;
-import org.calx.table.ClockText;
+import org.calx.index.times.HeaderClock;
+import org.calx.index.times.RowTimes;
 import org.calx.table.Decimals;
 import org.calx.table.TableTime;
-import org.calx.table.TimeForm;
 
 /**
- * Reads files of electricity prices as SMARD, ENTSO-E, Nord Pool and Energy-Charts write them, and tables with a column of times and one of
+ * Reads files of electricity prices as SMARD, ENTSO-E, Nord Pool, Energy-Charts, OMIE, ERCOT and PJM write them, and tables with a column of times and one of
  * prices ({@code docs/reference/cli.md}, index power). Rows may stand in any order.
  *
- * <p>A zone that a file holds for several countries, or from several auctions, is read for the first.
+ * <p>A zone that a file holds for several countries, or from several auctions, is several series ({@link PowerSeries}).
  */
 public final class PowerPriceReader {
     /** Most rows of a file. */
     public static final int MAX_ROWS = 5_000_000;
 
-    private static final int MOST_MINUTES = 25 * 60;
-
-    private final UserTable table;
     private final PowerColumns columns;
-    private final TimeForm form;
+    private final PowerTimes times;
     private final String zoneOfFile;
     private final ZoneId time;
-    private final DeliveryClock clock;
-    /** By name in capitals: a zone is the same however a row spells it, and has the name of its first row. */
-    private final Map<String, ZonePrices> zones = new LinkedHashMap<>();
+    private final PowerSeries series;
+    /** An offset in the file that the local time does not have at that moment; null if there is none. */
+    private ZoneOffset foreignOffset;
 
-    private final Map<String, String> firstOfZone = new HashMap<>();
-
-    private PowerPriceReader(UserTable table, PowerColumns columns, TimeForm form, String zoneOfFile, ZoneId time) {
-        this.table = table;
-        this.columns = columns;
-        this.form = form;
+    private PowerPriceReader(UserTable table, List<String> seriesColumns, String zoneOfFile, ZoneId time)
+            throws IOException {
+        String[] first = firstRow(table);
+        columns = PowerColumns.of(table.header(), first, seriesColumns);
+        if (columns.start() < 0 || columns.prices().isEmpty()) {
+            throw new IllegalArgumentException("has the columns " + String.join(",", table.header())
+                    + "; one of times (start_utc, mtu, timestamp_local, date) and one of prices are needed");
+        }
+        ZoneId written = HeaderClock.of(table.header()).map(HeaderClock::zone).orElse(time);
+        RowTimes rows =
+                RowTimes.of(table.header(), columns.start(), columns.hour(), written, first, table.rows(first), false);
+        times = new PowerTimes(columns, rows, written);
         this.zoneOfFile = zoneOfFile;
         this.time = time;
-        this.clock = new DeliveryClock(time);
+        DeliveryClock clock = new DeliveryClock(written);
+        series = new PowerSeries(() -> new ZonePrices(zoneOfFile, time, clock));
     }
 
     /** As {@link #read(Path, String, ZoneId, Consumer, Consumer)}, telling nobody what was sorted, bridged or left out. */
@@ -61,132 +63,102 @@ public final class PowerPriceReader {
      * Gives every price to the sink, zone by zone, the oldest first.
      *
      * @param zoneOfFile name of the zone where the file names none
-     * @param time local time of the file
+     * @param time local time of the days, and of the file unless its header names another
      * @param notices takes what a user should know of the file's times, a line each
      * @throws InputException if the file cannot be read
      */
     public static void read(
             Path file, String zoneOfFile, ZoneId time, Consumer<PowerPrice> sink, Consumer<String> notices) {
-        TimeForm form = form(file);
-        Map<String, ZonePrices> zones = UserTable.read(file, notices, table -> {
-            PowerPriceReader reader = new PowerPriceReader(table, columns(file, table), form, zoneOfFile, time);
-            reader.readRows();
-            return reader.zones;
-        });
-        if (zones.isEmpty()) {
+        read(file, zoneOfFile, time, List.of(), sink, notices);
+    }
+
+    /**
+     * As {@link #read(Path, String, ZoneId, Consumer, Consumer)}.
+     *
+     * @param seriesColumns columns that tell series apart, besides those with a known name
+     */
+    public static void read(
+            Path file,
+            String zoneOfFile,
+            ZoneId time,
+            List<String> seriesColumns,
+            Consumer<PowerPrice> sink,
+            Consumer<String> notices) {
+        PowerPriceReader reader =
+                UserTable.read(file, table -> new PowerPriceReader(table, seriesColumns, zoneOfFile, time));
+        UserTable.read(file, reader::surveyEnds);
+        UserTable.read(file, notices, reader::readRows);
+        if (reader.series.isEmpty()) {
             throw new InputException(file + " has no prices; it needs a header line and rows with prices after it");
         }
-        zones.values().forEach(zone -> zone.give(sink, notice -> notices.accept(file + ": " + notice)));
-    }
-
-    private static PowerColumns columns(Path file, UserTable table) {
-        PowerColumns columns = PowerColumns.of(table.header());
-        if (columns.start() < 0 || columns.prices().isEmpty()) {
-            throw new InputException(file + " has the columns " + String.join(",", table.header())
-                    + "; one of times (start_utc, mtu, timestamp_local, date) and one of prices are needed");
+        if (reader.foreignOffset != null) {
+            notices.accept(file + ": its times have the offset " + reader.foreignOffset
+                    + ", but days and peak hours are those of " + time + "; give --time-zone for another");
         }
-        return columns;
+        try {
+            reader.series.give(sink, notice -> notices.accept(file + ": " + notice));
+        } catch (PriceConflict conflict) {
+            throw conflict.rejection(file, reader::isPriceOrTime);
+        }
     }
 
-    /** Whether day or month comes first in 01/02/2025 is known from the whole column. */
-    private static TimeForm form(Path file) {
-        return UserTable.read(file, table -> {
-            PowerColumns columns = columns(file, table);
-            String[] first = table.next();
-            if (columns.isDayFirst()) {
-                return TimeForm.of(List.of("31/12/2025"));
-            }
-            if (first == null || !first[columns.start()].matches("[0-9]{1,2}[/-].*")) {
-                return TimeForm.of(List.of());
-            }
-            return TimeForm.of(() -> table.column(columns.start(), first));
-        });
+    /** The first row with a time. Energy-Charts has a second line of its header with the units. */
+    private static String[] firstRow(UserTable table) throws IOException {
+        String[] cells = table.next();
+        if (cells != null && cells[0].isEmpty() && Arrays.stream(cells).noneMatch(Decimals::isNumber)) {
+            cells = table.next();
+        }
+        if (cells == null) {
+            throw new IllegalArgumentException("has no prices; it needs a header line and rows with prices after it");
+        }
+        return cells;
     }
 
-    private void readRows() throws IOException {
-        for (String[] cells = table.next(); cells != null; cells = table.next()) {
+    private boolean isPriceOrTime(int column) {
+        return times.uses(column) || columns.prices().stream().anyMatch(price -> price.column() == column);
+    }
+
+    private Void surveyEnds(UserTable table) throws IOException {
+        String[] first = firstRow(table);
+        if (times.mayNameEnds(first)) {
+            times.survey(table.rows(first));
+        }
+        return null;
+    }
+
+    private Void readRows(UserTable table) throws IOException {
+        for (String[] cells = firstRow(table); cells != null; cells = table.next()) {
             if (table.row() > MAX_ROWS) {
                 throw table.fault("more than " + MAX_ROWS + " rows");
             }
             try {
-                if (!isUnits(cells)) {
-                    add(cells);
-                }
+                add(table.header(), cells, (int) table.row());
             } catch (IllegalArgumentException | DateTimeException | ArithmeticException e) {
                 throw table.fault(e.getMessage());
             }
         }
+        return null;
     }
 
-    /** Energy-Charts has a second line of its header with the units. */
-    private boolean isUnits(String[] cells) {
-        String price = cells[columns.prices().getFirst().column()];
-        return table.row() == 1 && cells[columns.start()].isEmpty() && price.matches(".*\\p{L}.*");
-    }
-
-    private void add(String[] cells) {
-        String zone = columns.zone() < 0 ? null : ZoneNames.ofCell(cells[columns.zone()]);
-        if (!isFirst(zone, columns.country(), cells) || !isFirst(zone, columns.sequence(), cells)) {
-            return;
+    private void add(List<String> header, String[] cells, int row) {
+        TableTime period = times.period(cells);
+        ZoneOffset offset = period.offset();
+        if (offset != null && offset.getTotalSeconds() != 0 && !time.getRules().isValidOffset(period.start(), offset)) {
+            foreignOffset = offset;
         }
-        TableTime start = form.read(cells[columns.start()]);
-        boolean isUniversal = columns.isUniversal() || start.offset() != null;
-        long from = isUniversal ? seconds(start.start(), start) : DeliveryClock.local(start.start());
-        long to = start.end() == null
-                ? ZonePrices.OPEN
-                : isUniversal ? seconds(start.end(), start) : DeliveryClock.local(start.end());
-        if (columns.from() >= 0 && !isUniversal) {
-            String[] period = cells[columns.from()].split("\\s+[-\u2013]\\s+");
-            int minute = minuteOfDay(period[0]);
-            from = DeliveryClock.local(start.day(), minute);
-            clock.note(from);
-            String until = columns.to() >= 0 ? cells[columns.to()] : period.length > 1 ? period[1] : "";
-            // 23:00 - 00:00 ends on the next day.
-            int end = until.isEmpty() ? 0 : minuteOfDay(until);
-            boolean isNextDay = end == 0 && minute > 0;
-            to = until.isEmpty()
-                    ? ZonePrices.OPEN
-                    : DeliveryClock.local(start.day().plusDays(isNextDay ? 1 : 0), end);
-        } else if (columns.end() >= 0) {
-            TableTime end = form.read(cells[columns.end()]);
-            to = isUniversal ? seconds(end.start(), end) : DeliveryClock.local(end.start());
-        } else if (columns.length() >= 0 && isUniversal) {
-            to = from + 60L * minutes(cells[columns.length()]);
-        }
+        String zone = columns.zone() < 0 ? zoneOfFile : ZoneNames.ofCell(cells[columns.zone()]);
         for (PowerColumns.Price price : columns.prices()) {
             String cell = cells[price.column()];
             if (!UserTable.isAbsent(cell)) {
-                String name = zone != null ? zone : price.zone() != null ? price.zone() : zoneOfFile;
-                zones.computeIfAbsent(
-                                name.toUpperCase(Locale.ROOT),
-                                _ -> new ZonePrices(name, time, isUniversal ? null : clock))
-                        .add(from, to, micros(cell));
+                List<String> keys = new ArrayList<>();
+                // A bare number says nothing without its column's name.
+                columns.keys()
+                        .forEach(at ->
+                                keys.add(Decimals.isNumber(cells[at]) ? header.get(at) + " " + cells[at] : cells[at]));
+                keys.add(price.variant());
+                series.of(price.zone() != null ? price.zone() : zone, keys).add(period, micros(cell), row);
             }
         }
-    }
-
-    /** Whether a cell is what the zone's first row had there. */
-    private boolean isFirst(String zone, int column, String[] cells) {
-        return column < 0 || cells[column].equals(firstOfZone.computeIfAbsent(zone + " " + column, _ -> cells[column]));
-    }
-
-    private static long seconds(LocalDateTime clock, TableTime of) {
-        return clock.toEpochSecond(of.offset() == null ? ZoneOffset.UTC : of.offset());
-    }
-
-    private static int minutes(String cell) {
-        int minutes = Integer.parseInt(cell);
-        if (minutes < 1 || minutes > MOST_MINUTES) {
-            throw new IllegalArgumentException("a price lasts 1 to " + MOST_MINUTES + " minutes, not " + cell);
-        }
-        return minutes;
-    }
-
-    /** Of 13:15, or of 13 alone. */
-    private static int minuteOfDay(String text) {
-        return text.matches("[0-9]{1,2}")
-                ? Integer.parseInt(text) * 60
-                : ClockText.of(text).minuteOfDay();
     }
 
     private static long micros(String cell) {

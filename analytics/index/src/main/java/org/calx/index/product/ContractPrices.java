@@ -30,7 +30,8 @@ public final class ContractPrices {
                         .computeIfAbsent(quote.date(), _ -> new TreeMap<>())
                         .put(quote.first(), quote.priceMicros());
                 if (before != null && before != quote.priceMicros()) {
-                    throw new InputException(model + " has two prices of " + quote.first() + " on " + quote.date());
+                    throw new InputException(model + " has two prices of " + quote.first() + " on " + quote.date()
+                            + "; the second has '" + quote.source() + "' in column source. Keep one source");
                 }
             }
         }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.function.Consumer;
 import org.calx.index.input.DayStore;
 import org.calx.index.input.Decisions;
 import org.calx.index.input.InputException;
@@ -34,8 +35,14 @@ public final class IndexRun {
      * @throws InputException if an input cannot be used
      */
     public static Summary compute(List<Path> inputs, Methodology rules, Path out) throws IOException {
+        return compute(inputs, rules, out, _ -> {});
+    }
+
+    /** As {@link #compute(List, Methodology, Path)}. @param warnings takes what is doubtful in rows that take part, a line each */
+    public static Summary compute(List<Path> inputs, Methodology rules, Path out, Consumer<String> warnings)
+            throws IOException {
         Files.createDirectories(out);
-        try (RowLog log = new RowLog(out, inputs);
+        try (RowLog log = new RowLog(out, inputs).warningTo(warnings);
                 DayStore store = new DayStore();
                 FixingWriter writer = new FixingWriter(out)) {
             long rows = ObservationReader.read(inputs, log, store::add);

@@ -9,6 +9,7 @@ import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.calx.index.methodology.Methodology;
 
 /**
@@ -25,9 +26,15 @@ public final class VersionedRun {
      * @return the summary of the last version
      */
     public static IndexRun.Summary compute(List<Path> inputs, List<Methodology> versions, Path out) throws IOException {
+        return compute(inputs, versions, out, _ -> {});
+    }
+
+    /** As {@link #compute(List, List, Path)}. @param warnings takes what is doubtful in the rows, once for all versions */
+    public static IndexRun.Summary compute(
+            List<Path> inputs, List<Methodology> versions, Path out, Consumer<String> warnings) throws IOException {
         IndexRun.Summary summary = null;
         for (Methodology version : versions) {
-            summary = IndexRun.compute(inputs, version, folder(out, version));
+            summary = IndexRun.compute(inputs, version, folder(out, version), summary == null ? warnings : _ -> {});
         }
         writeInEffect(versions, out);
         writeDifferences(versions, out);

@@ -88,7 +88,7 @@ class SeriesFileTest {
                 .isInstanceOf(InputException.class)
                 .hasMessageContaining("row 3")
                 .hasMessageContaining("Average");
-        assertThatThrownBy(() -> read("date,first,last\n2026-01-01,1,2\n2026-01-02,2,3\n", 1))
+        assertThatThrownBy(() -> read("date,last,volume\n2026-01-01,1,2\n2026-01-02,2,3\n", 1))
                 .isInstanceOf(InputException.class)
                 .hasMessageContaining("--column");
     }
