@@ -20,7 +20,9 @@ import org.calx.index.forecast.SeriesForecast;
 import org.calx.index.forecast.Steps;
 import org.calx.index.forecast.WalkForward;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -80,8 +82,12 @@ public final class ForecastCommand implements Callable<Integer> {
     @Option(
             names = "--time-zone",
             paramLabel = "NAME",
-            description = "Local time that the series lives by (default: what the header names, else Europe/Berlin).")
-    private String timeZone;
+            description =
+                    "Local time that the series lives by (default: what the header names, else ${DEFAULT-VALUE}).")
+    private String timeZone = "Europe/Berlin";
+
+    @Spec
+    private CommandSpec spec;
 
     @Option(
             names = "--series-column",
@@ -105,7 +111,8 @@ public final class ForecastCommand implements Callable<Integer> {
                     ExitCode.USAGE,
                     "--factors and --known-factors are at most " + MOST_FACTORS + " columns, each once");
         }
-        ZoneId zone = IndexInputs.timeZone(timeZone, input);
+        ZoneId zone = IndexInputs.timeZone(
+                timeZone, spec.commandLine().getParseResult().hasMatchedOption("--time-zone"), input);
         Map<String, SeriesFile.Series> all = IndexInputs.refusing(
                 List.of(input),
                 () -> SeriesFile.read(input, column, columns, seriesColumns, zone, horizon, IndexInputs::tell));

@@ -21,7 +21,9 @@ import org.calx.index.power.PowerPriceReader;
 import org.calx.index.run.FixingsFile;
 import org.calx.model.SpreadsheetCell;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** {@code calx index power}. */
 @Command(name = "power", description = "Average electricity prices by block and period; set them against computing.")
@@ -38,8 +40,11 @@ public final class PowerIndexCommand implements Callable<Integer> {
     @Option(
             names = "--time-zone",
             paramLabel = "NAME",
-            description = "Local time of the zones (default: what the header names, else Europe/Berlin).")
-    private String timeZone;
+            description = "Local time of the zones (default: what the header names, else ${DEFAULT-VALUE}).")
+    private String timeZone = "Europe/Berlin";
+
+    @Spec
+    private CommandSpec spec;
 
     @Option(
             names = "--series-column",
@@ -68,7 +73,8 @@ public final class PowerIndexCommand implements Callable<Integer> {
         if (compute != null && usdPerEur == null) {
             throw new UserError(ExitCode.USAGE, "--compute needs --usd-per-eur");
         }
-        ZoneId time = IndexInputs.timeZone(timeZone, inputs.getFirst());
+        ZoneId time = IndexInputs.timeZone(
+                timeZone, spec.commandLine().getParseResult().hasMatchedOption("--time-zone"), inputs.getFirst());
         PowerAverages averages = new PowerAverages(time, calendar());
         long[] counts = new long[2];
         IndexInputs.refusing(inputs, () -> {

@@ -70,7 +70,7 @@ class PriceSeriesTest {
         String stamped = history(
                 "Date,Close",
                 (day, price) ->
-                        (pattern.equals("UTC") ? day.toInstant() : day.format(DateTimeFormatter.ofPattern(pattern)))
+                        ("UTC".equals(pattern) ? day.toInstant() : day.format(DateTimeFormatter.ofPattern(pattern)))
                                 + "," + price);
         assertThat(forecasts).contains("\"values\" : 40", "\"time\" : \"2024-04-29\"");
         assertThat(forecast(stamped).out()).startsWith(forecasts);

@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Optional;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
-import org.calx.index.forecast.SeriesFile;
 import org.calx.index.input.InputException;
 import org.calx.index.input.UserTable;
 import org.calx.index.methodology.Methodology;
@@ -33,18 +33,17 @@ final class IndexInputs {
     /**
      * The local time of a file's days.
      *
-     * @param given the value of {@code --time-zone}; if null, the zone that the file's header names, else Berlin's
+     * @param name the value of {@code --time-zone}
+     * @param isGiven whether the user gave it; a default yields to the zone that the file's header names
      */
-    static ZoneId timeZone(String given, Path file) throws IOException {
-        if (given == null) {
-            return refusing(List.of(file), () -> UserTable.read(file, table -> HeaderClock.of(table.header())))
-                    .map(HeaderClock::zone)
-                    .orElse(SeriesFile.USUAL_ZONE);
-        }
+    static ZoneId timeZone(String name, boolean isGiven, Path file) throws IOException {
+        Optional<HeaderClock> ofHeader = isGiven
+                ? Optional.empty()
+                : refusing(List.of(file), () -> UserTable.read(file, table -> HeaderClock.of(table.header())));
         try {
-            return ZoneId.of(given);
+            return ofHeader.map(HeaderClock::zone).orElseGet(() -> ZoneId.of(name));
         } catch (DateTimeException e) {
-            throw new UserError(ExitCode.USAGE, "--time-zone '" + given + "' is not known", e);
+            throw new UserError(ExitCode.USAGE, "--time-zone '" + name + "' is not known", e);
         }
     }
 

@@ -68,7 +68,7 @@ final class BoardForms {
         String family = parts.group(1);
         String form = form(family, parts.group(2));
         form = form.isEmpty() ? form(family, hints) : form;
-        if (!family.equals("A100")) {
+        if (!"A100".equals(family)) {
             return family + form;
         }
         boolean has40Gb = (GB_40.matcher(hints).find() || parts.group(2).contains("40"))
@@ -89,6 +89,6 @@ final class BoardForms {
                 || isAzureCard
                 || RUNPOD_CARD.matcher(text).find();
         // The only H200 card is the NVL.
-        return !isCard ? "" : family.equals("H200") ? "NVL" : "PCIE";
+        return !isCard ? "" : "H200".equals(family) ? "NVL" : "PCIE";
     }
 }

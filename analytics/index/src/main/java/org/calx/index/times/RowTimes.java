@@ -167,7 +167,7 @@ public final class RowTimes {
         if (START.matcher(name).matches()) {
             return Naming.START;
         }
-        if (END.matcher(name).matches() || name.equals("deliveryhour") && place(header, REPEATED, null) >= 0) {
+        if (END.matcher(name).matches() || "deliveryhour".equals(name) && place(header, REPEATED, null) >= 0) {
             return Naming.END;
         }
         return HOUR.matcher(name).matches() ? Naming.HOUR : Naming.PERIOD;

@@ -66,6 +66,10 @@ class DeliveryHoursTest {
     }
 
     static Stream<Export> exports() {
+        return Stream.concat(european(), others());
+    }
+
+    private static Stream<Export> european() {
         Function<Period, String> numbered = p -> p.from("uuuu-MM-dd,") + p.number + ",$";
         return Stream.of(
                 new Export(
@@ -103,7 +107,11 @@ class DeliveryHoursTest {
                         BERLIN,
                         60,
                         p -> p.from("uuuu-MM-dd,HH") + "\u00a0-\u00a0%02d,$".formatted((p.start.getHour() + 1) % 24)),
-                new Export("MARGINALPDBC;", BERLIN, 60, p -> p.from("uuuu;MM;dd;") + p.number + ";$;-;"),
+                new Export("MARGINALPDBC;", BERLIN, 60, p -> p.from("uuuu;MM;dd;") + p.number + ";$;-;"));
+    }
+
+    private static Stream<Export> others() {
+        return Stream.of(
                 new Export(
                         "Delivery Date,Hour Ending,Repeated Hour Flag,Settlement Point,Settlement Point Price",
                         CHICAGO,

@@ -6,11 +6,15 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.math.BigDecimal;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
@@ -25,6 +29,9 @@ import org.calx.app.UserError;
  */
 public final class CamtReader {
     private static final int GZIP = 0x1f8b;
+    private static final int DECLARATION_BYTES = 128;
+    private static final Pattern ENCODING = Pattern.compile("<\\?xml[^>]*encoding\\s*=\\s*[\"']([^\"']+)");
+    private static final String UTF_8_MARK = "\u00ef\u00bb\u00bf";
     private static final int MOST_BLANKS = 256;
     private static final int MOST_DEPTH = 64;
     private static final int MOST_ELEMENTS = 20_000_000;
@@ -56,11 +63,14 @@ public final class CamtReader {
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
         factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
         factory.setProperty(XMLInputFactory.IS_COALESCING, true);
-        try (InputStream bytes = open(file)) {
-            return reader.statements(factory.createXMLStreamReader(bytes));
+        try (InputStream bytes = new BufferedInputStream(open(file))) {
+            return reader.statements(factory.createXMLStreamReader(reader.decoded(bytes)));
         } catch (XMLStreamException e) {
             int line = e.getLocation() == null ? 0 : e.getLocation().getLineNumber();
-            throw reader.refuse(line, "is no whole XML: " + firstLine(e));
+            boolean isEncoding = e.getNestedException() instanceof CharacterCodingException;
+            throw isEncoding
+                    ? reader.refuse(0, "has bytes that are not in its declared encoding (UTF-8 if it declares none)")
+                    : reader.refuse(line, "is no whole XML: " + firstLine(e));
         } catch (ArithmeticException e) {
             throw reader.refuse(0, "its amounts are too large to add up");
         } catch (IOException e) {
@@ -95,6 +105,28 @@ public final class CamtReader {
         int magic = bytes.read() << 8 | bytes.read();
         bytes.reset();
         return magic == GZIP ? new GZIPInputStream(bytes) : bytes;
+    }
+
+    /** Decodes by byte-order mark or declaration. Given bytes, the JDK's parser would print its own message for malformed ones. */
+    private Reader decoded(InputStream bytes) throws IOException {
+        bytes.mark(DECLARATION_BYTES);
+        String start = new String(bytes.readNBytes(DECLARATION_BYTES), StandardCharsets.ISO_8859_1);
+        bytes.reset();
+        Matcher declared = ENCODING.matcher(start);
+        Charset charset = StandardCharsets.UTF_8;
+        if (start.startsWith(UTF_8_MARK)) {
+            bytes.skipNBytes(UTF_8_MARK.length());
+        } else if (start.startsWith("<\0")) {
+            charset = StandardCharsets.UTF_16LE;
+        } else if (start.startsWith("\0<") || start.startsWith("\u00fe\u00ff") || start.startsWith("\u00ff\u00fe")) {
+            charset = StandardCharsets.UTF_16;
+        } else if (declared.lookingAt()) {
+            charset = Charset.forName(declared.group(1), null);
+            if (charset == null) {
+                throw refuse(1, "has the unknown encoding " + declared.group(1));
+            }
+        }
+        return new InputStreamReader(bytes, charset.newDecoder());
     }
 
     /** The parser's own message stands after its place. */

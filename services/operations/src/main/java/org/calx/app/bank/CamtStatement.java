@@ -14,9 +14,6 @@ import org.calx.model.Currency;
  * that the exchange does not settle in are skipped with a notice.
  */
 final class CamtStatement {
-    /** ISO 4217 for "no currency", which banks give for a multi-currency account. */
-    private static final String NO_CURRENCY = "XXX";
-
     private final CamtFile file;
     private final XmlNode statement;
     private final String account;
@@ -59,12 +56,12 @@ final class CamtStatement {
         return "BOOK".equals(status);
     }
 
-    /** Balances may be repeated in a reporting currency, so they decide only where the account names no currency. */
+    /** Balances may be repeated in a reporting currency, so they decide only where the account names none of their currencies. */
     private Collection<String> currencies(List<XmlNode> entries) {
         List<String> ofBalances = statement.all("Bal").map(file::currency).toList();
         Set<String> codes = new LinkedHashSet<>();
         String ofAccount = statement.text("Acct", "Ccy");
-        if (ofAccount.isEmpty() || ofAccount.equals(NO_CURRENCY)) {
+        if (ofAccount.isEmpty() || !ofBalances.isEmpty() && !ofBalances.contains(ofAccount)) {
             codes.addAll(ofBalances);
         } else {
             codes.add(ofAccount);
