@@ -11,6 +11,7 @@ import org.calx.api.client.OrderRequest;
 import org.calx.api.client.SequencedClient;
 import org.calx.model.Currency;
 import org.calx.model.FeeTier;
+import org.calx.model.HaltSubject;
 import org.calx.model.InstrumentNames;
 import org.calx.model.InstrumentSpec;
 import org.calx.model.MakerDuty;
@@ -23,6 +24,8 @@ import org.calx.view.VenueMirror;
 import org.calx.view.duty.DutyDay;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * How far market makers keep their duties on the date of 30 December, which trades from 23:00 to 22:00 UTC, and what they earn. The month
@@ -144,6 +147,23 @@ class MakerDutiesTest {
         venue.pass(Duration.ofMinutes(5));
         assertThat(day().quotedNs() - quotedNs).isEqualTo(120_000_000_000L);
         assertThat(day().requests()).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = HaltSubject.class,
+            names = {"MARKET", "PRODUCT", "INSTRUMENT"})
+    void nothingIsOwedDuringAHaltOfAnyLevel(HaltSubject subject) {
+        owe(DutyProfiles.chineseFutures(MAKER, 1, 1, 4, TIER));
+        venue.runUntil("2026-12-30T00:00:00Z");
+        ask(OTHER);
+        done(venue.operator.setHalt(subject, 1, true, ""));
+        venue.pass(Duration.ofHours(2));
+        done(venue.operator.setHalt(subject, 1, false, ""));
+        venue.runUntil("2026-12-30T03:00:00Z");
+
+        assertThat(day().owedNs()).isEqualTo(2 * HOUR_NS);
+        assertThat(day().requests()).isZero();
     }
 
     /** Calls and puts at two strikes: where 100 series count there are only four, each with 7 lots for 90 % of the time. */

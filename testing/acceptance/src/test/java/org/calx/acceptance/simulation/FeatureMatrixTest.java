@@ -1,0 +1,135 @@
+package org.calx.acceptance.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongConsumer;
+import java.util.random.RandomGenerator;
+import org.calx.acceptance.simulation.RandomOrders.Feature;
+import org.calx.api.event.ExchangeEvent;
+import org.calx.model.HaltSubject;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Order features, on every path by which an order fills, in every state of the market. Each run is checked by the simulator's model and its
+ * trading properties, against a replica that restarts from snapshots, and against what a gateway shows. {@code -Dcalx.seed=N} sets the
+ * first seed.
+ */
+class FeatureMatrixTest {
+    private static final int STEPS = 300;
+    private static final long FIRST_SEED = Long.getLong("calx.seed", 1);
+    private static final int SEEDS = Integer.getInteger("calx.seeds", 80);
+
+    /** How an order fills. */
+    private enum Path {
+        PRICE_TIME,
+        PRO_RATA,
+        IMPLIED_IN,
+        IMPLIED_OUT,
+        AUCTION,
+        SPREAD_AFTER_CALL,
+        LIQUIDATION
+    }
+
+    private final Map<Path, Set<Feature>> reached = new EnumMap<>(Path.class);
+
+    @Test
+    void everyFeatureKeepsItsPromiseOnEveryPath() {
+        forSeeds(FIRST_SEED, SEEDS, seed -> count(new RandomTradingDays(seed, HaltSubject.PRODUCT).run(STEPS)));
+
+        for (Path path : Path.values()) {
+            assertThat(reached.get(path))
+                    .as("features that have filled by %s", path)
+                    .containsAll(EnumSet.range(Feature.LINKED, Feature.STOP));
+        }
+        assertThat(reached.get(Path.AUCTION)).contains(Feature.AUCTION_ONLY);
+        assertThat(reached.get(Path.PRICE_TIME)).contains(Feature.AT_ONCE);
+    }
+
+    @Test
+    void haltingAProductHasTheEffectsOfHaltingItsMarket() {
+        forSeeds(FIRST_SEED, SEEDS / 4, FeatureMatrixTest::compareHaltLevels);
+    }
+
+    @Test
+    @Tag("long")
+    void newSeedsKeepThePromisesToo() {
+        forSeeds(RandomGenerator.getDefault().nextInt(Integer.MAX_VALUE), 1_000, FeatureMatrixTest::compareHaltLevels);
+    }
+
+    private static void forSeeds(long first, int count, LongConsumer test) {
+        for (long seed = first; seed < first + count; seed++) {
+            try {
+                test.accept(seed);
+            } catch (RuntimeException | AssertionError e) {
+                throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
+            }
+        }
+    }
+
+    private static void compareHaltLevels(long seed) {
+        List<ExchangeEvent> ofMarket = effects(seed, HaltSubject.MARKET);
+        List<ExchangeEvent> ofProduct = effects(seed, HaltSubject.PRODUCT);
+        for (int i = 0; i < Math.min(ofMarket.size(), ofProduct.size()); i++) {
+            assertThat(ofProduct.get(i)).as("effect %d", i).isEqualTo(ofMarket.get(i));
+        }
+        assertThat(ofProduct).hasSameSizeAs(ofMarket);
+    }
+
+    /** All events but those that name the halt, or are about the log itself. */
+    private static List<ExchangeEvent> effects(long seed, HaltSubject halted) {
+        return new RandomTradingDays(seed, halted)
+                .run(STEPS).venue.events.stream()
+                        .filter(event -> !(event instanceof ExchangeEvent.HaltSet
+                                || event instanceof ExchangeEvent.MarketPhaseChanged
+                                || event instanceof ExchangeEvent.CommandResult
+                                || event instanceof ExchangeEvent.TimerFired
+                                || event instanceof ExchangeEvent.RiskArraySet))
+                        .toList();
+    }
+
+    /** Notes which features have filled by which path. */
+    private void count(RandomTradingDays run) {
+        Set<Long> resting = new HashSet<>();
+        Path ofLegs = null;
+        int legsToCome = 0;
+        for (int i = 0; i < run.venue.events.size(); i++) {
+            switch (run.venue.events.get(i)) {
+                case ExchangeEvent.OrderRested e -> resting.add(e.orderId());
+                case ExchangeEvent.OrderAmended e when !e.priorityKept() -> resting.remove(e.orderId());
+                case ExchangeEvent.SpreadOrderFilled e -> {
+                    boolean allRest = run.venue.events.stream()
+                            .skip(i)
+                            .filter(ExchangeEvent.Trade.class::isInstance)
+                            .limit(2)
+                            .allMatch(leg -> resting.contains(((ExchangeEvent.Trade) leg).aggressorOrderId()));
+                    ofLegs = e.aggressor() ? Path.IMPLIED_IN : allRest ? Path.SPREAD_AFTER_CALL : Path.IMPLIED_OUT;
+                    legsToCome = 2;
+                }
+                case ExchangeEvent.Trade e -> note(run, legsToCome-- > 0 ? ofLegs : path(run, e, resting), e);
+                default -> {}
+            }
+        }
+    }
+
+    private static Path path(RandomTradingDays run, ExchangeEvent.Trade trade, Set<Long> resting) {
+        if (resting.contains(trade.aggressorOrderId())) {
+            return Path.AUCTION;
+        }
+
+        boolean isLiquidation = run.liquidationIds.contains(trade.aggressorOrderId());
+        return isLiquidation ? Path.LIQUIDATION : run.isProRata ? Path.PRO_RATA : Path.PRICE_TIME;
+    }
+
+    private void note(RandomTradingDays run, Path path, ExchangeEvent.Trade trade) {
+        Set<Feature> features = reached.computeIfAbsent(path, _ -> EnumSet.noneOf(Feature.class));
+        features.addAll(run.features.getOrDefault(trade.aggressorOrderId(), Set.of()));
+        features.addAll(run.features.getOrDefault(trade.restingOrderId(), Set.of()));
+    }
+}
