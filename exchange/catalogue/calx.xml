@@ -21,7 +21,7 @@
   - a block or message: text, what scenarios write of it, with {field} for a value, or "by hand".
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:calx="urn:calx:catalogue"
-                   package="org.calx.api.codec" id="1201" version="11" semanticVersion="1"
+                   package="org.calx.api.codec" id="1201" version="12" semanticVersion="1"
                    description="Commands to and events of the exchange" byteOrder="littleEndian">
     <types>
         <composite name="messageHeader" description="Precedes every message.">
@@ -88,7 +88,7 @@
             <validValue name="WRONG_BUSINESS_DATE" description="The date is not the one that the market or index expects next.">16</validValue>
             <validValue name="WRONG_PHASE" description="The market's phase does not allow this step.">17</validValue>
             <validValue name="NOT_SETTLED" description="A step that must come first has not been done for this date.">18</validValue>
-            <validValue name="FIXING_MISSING" description="The contract month has no fixing to settle on.">19</validValue>
+            <validValue name="FIXING_MISSING" description="A fixing that is needed has not been published.">19</validValue>
             <validValue name="FIXING_FINAL" description="The fixing is final and cannot be changed.">20</validValue>
             <validValue name="INSTRUMENT_EXPIRED" description="The instrument has expired.">21</validValue>
             <validValue name="INSTRUMENT_NOT_TRADING" description="The instrument's last trading day is over, its trading has not begun, or its auction is still trading.">22</validValue>
@@ -171,6 +171,7 @@
             <validValue name="UNKNOWN_DELIVERY" description="No such delivery runs.">99</validValue>
             <validValue name="HOUR_NOT_NEXT" description="Hours of a delivery are metered once each, in their order.">100</validValue>
             <validValue name="HOUR_NOT_OVER" description="The hour has not ended in venue time.">101</validValue>
+            <validValue name="FIXINGS_INCOMPLETE" description="Too few days of the contract month have a final fixing: two operators must approve its final settlement.">102</validValue>
         </enum>
         <enum name="CancelReason" encodingType="uint8" description="Why an order left the book unfilled, whole or in part.">
             <validValue name="REQUESTED" description="Its owner cancelled it.">0</validValue>
@@ -1466,13 +1467,13 @@
         <field name="currency" id="3" type="Currency"/>
         <field name="balanceMicros" id="4" type="int64"/>
     </sbe:message>
-    <sbe:message name="PositionEntered" id="197" sinceVersion="8" description="What a position in the image has cost since it was entered, by the average cost of its lots.">
+    <sbe:message name="PositionEntered" id="197" sinceVersion="8" description="What a position in the image, or after a corrected trade, has cost since it was entered, by the average cost of its lots.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="instrumentId" id="3" type="int32"/>
         <field name="entryValueMicros" id="4" type="int64"/>
     </sbe:message>
-    <sbe:message name="PositionRealised" id="245" sinceVersion="10" description="What an account in the image has made with lots of an instrument that it has closed, by their average cost; fees are apart.">
+    <sbe:message name="PositionRealised" id="245" sinceVersion="10" description="What an account in the image, or after a corrected trade, has made with lots of an instrument that it has closed, by their average cost; fees are apart.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="instrumentId" id="3" type="int32"/>
@@ -2324,5 +2325,15 @@
         <field name="accountId" id="2" type="int32"/>
         <field name="quoteGroup" id="3" type="int32"/>
         <field name="vegaMicros" id="4" type="int64"/>
+    </sbe:message>
+    <sbe:message name="ApproveFinalSettlement" id="307" sinceVersion="12" description="Lets a month future settle finally on the fixings that it has, although they are incomplete." calx:operator="true" calx:home="ClearingOrder" calx:protocol="OPEN_VENUE">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="instrumentId" id="2" type="int32"/>
+        <field name="fixings" id="3" type="int32" description="How many final fixings its period has now."/>
+    </sbe:message>
+    <sbe:message name="FinalSettlementApproved" id="308" sinceVersion="12" description="Two operators have let a month future settle finally on incomplete fixings.">
+        <field name="envelope" id="1" type="eventEnvelope"/>
+        <field name="instrumentId" id="2" type="int32"/>
+        <field name="fixings" id="3" type="int32" description="How many final fixings its period had then."/>
     </sbe:message>
 </sbe:messageSchema>

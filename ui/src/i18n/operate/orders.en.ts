@@ -11,6 +11,7 @@ export const orders = {
     WaiveDayStep: 'Lets the end of {businessDay} go on without {step}',
     SetPaymentTerm: 'Has what {productId} settles paid out after {paymentDays} days',
     SetHedger: 'Says whether account {accountId} is a hedger in {productId}',
+    ApproveFinalSettlement: 'Lets {instrumentId} settle finally on {fixings} fixings',
     RegisterSender: 'Lets sender {newSenderId} send commands, role {role}',
     SetProductParameters: 'Sets the parameters of {productId}',
     Withdraw: 'Pays {amountMicros} {currency} out of account {accountId}',

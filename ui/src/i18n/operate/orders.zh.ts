@@ -13,6 +13,7 @@ export const orders: typeof en = {
     WaiveDayStep: '{businessDay} 的日终流程跳过{step}',
     SetPaymentTerm: '{productId} 的结算款 {paymentDays} 天后方可出金',
     SetHedger: '设定账户 {accountId} 是否为 {productId} 的套期保值者',
+    ApproveFinalSettlement: '批准 {instrumentId} 按 {fixings} 个定盘价进行最终结算',
     RegisterSender: '允许发送方 {newSenderId} 发送指令，角色：{role}',
     SetProductParameters: '设定 {productId} 的品种参数',
     Withdraw: '从账户 {accountId} 出金 {amountMicros} {currency}',

@@ -99,6 +99,7 @@ export const ORDERS = {
   WaiveDayStep: [298, 'marketId:int32 businessDay:int32 step:DayEndStep'],
   SetPaymentTerm: [299, 'productId:int32 paymentDays:int32'],
   SetHedger: [300, 'accountId:int32 productId:int32 hedger:BooleanType'],
+  ApproveFinalSettlement: [307, 'instrumentId:int32 fixings:int32'],
 } as const satisfies Record<string, readonly [template: number, fields: string]>;
 
 export type OrderName = keyof typeof ORDERS;

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.function.IntPredicate;
 import org.calx.api.client.EventFeed;
 import org.calx.index.market.OwnTrades;
+import org.calx.index.market.RowCorrection;
 import org.calx.index.push.IndexService;
 
 /**
@@ -36,6 +37,7 @@ final class LiveTrades implements AutoCloseable {
         this.feed = feed;
         this.service = service;
         this.trades = new OwnTrades(isProgram, service.lastTradeEvent(), this::add);
+        trades.onCorrection(this::correct);
     }
 
     /**
@@ -58,6 +60,15 @@ final class LiveTrades implements AutoCloseable {
         }
         rows.add(row);
         lastRow = trades.lastTrade();
+    }
+
+    private void correct(RowCorrection correction) {
+        flush();
+        try {
+            service.correctTrade(correction);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private void flush() {

@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.calx.app.ExitCode;
 import org.calx.app.StoppedNodes;
@@ -14,7 +16,9 @@ import org.calx.cluster.StoppedNode;
 import org.calx.index.input.ObservationCsv;
 import org.calx.index.market.OwnQuotes;
 import org.calx.index.market.OwnTrades;
+import org.calx.index.market.RowCorrection;
 import org.calx.lab.demo.DemoRoster;
+import org.calx.model.ErrorTrade;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -43,13 +47,16 @@ public final class TradesIndexCommand implements Callable<Integer> {
         try (StoppedNode node = StoppedNodes.open(folder);
                 BufferedWriter text = Files.newBufferedWriter(out)) {
             text.write(ObservationCsv.HEADER + "\n");
-            OwnTrades trades =
-                    new OwnTrades(account -> generated || DemoRoster.isProgram(account), line -> write(text, line));
+            List<String> held = new ArrayList<>();
+            OwnTrades trades = new OwnTrades(
+                    account -> generated || DemoRoster.isProgram(account), line -> hold(held, line, text));
+            trades.onCorrection(correction -> correct(held, correction));
             OwnQuotes futures = new OwnQuotes();
             node.tellEvents((sequence, timestampNs, lastOfCommand, event) -> {
                 trades.onEvent(sequence, timestampNs, lastOfCommand, event);
                 futures.onEvent(sequence, timestampNs, lastOfCommand, event);
             });
+            held.forEach(line -> write(text, line));
             if (quotes != null) {
                 Files.write(quotes, futures.lines());
             }
@@ -58,6 +65,21 @@ public final class TradesIndexCommand implements Callable<Integer> {
         } catch (DamagedFileException e) {
             throw new UserError(ExitCode.FAILED, "--dir: " + e.getMessage(), e);
         }
+    }
+
+    /** A row is written once so many follow it that it can no longer be corrected. */
+    private static void hold(List<String> held, String line, BufferedWriter text) {
+        held.add(line);
+        if (held.size() == 2 * ErrorTrade.REMEMBERED_TRADES) {
+            List<String> oldest = held.subList(0, ErrorTrade.REMEMBERED_TRADES);
+            oldest.forEach(each -> write(text, each));
+            oldest.clear();
+        }
+    }
+
+    private static void correct(List<String> held, RowCorrection correction) {
+        int at = held.lastIndexOf(correction.row());
+        correction.replacement().ifPresentOrElse(row -> held.set(at, row), () -> held.remove(at));
     }
 
     private static void write(BufferedWriter text, String line) {

@@ -56,8 +56,12 @@ final class ClearingOptions {
     }
 
     static VenueMirror checked(VenueMirror venue) {
+        return checked(venue, ProtocolVersion.MEMBERS_AND_DELIVERY);
+    }
+
+    static VenueMirror checked(VenueMirror venue, ProtocolVersion since) {
         int version = venue.venue().protocolVersion();
-        int needed = ProtocolVersion.MEMBERS_AND_DELIVERY.number();
+        int needed = since.number();
         if (version < needed) {
             throw new OperatorError(
                     OperatorError.Kind.FAILED,

@@ -14,6 +14,7 @@ import org.calx.operations.day.DayListener;
 import org.calx.operations.day.DayPlan;
 import org.calx.operations.day.DayRunner;
 import org.calx.operations.day.DayStep;
+import org.calx.operations.day.HeldExpiry;
 import org.calx.operations.day.Liquidator;
 import org.calx.operations.day.VenueTime;
 import org.calx.operations.duty.DutyTiers;
@@ -85,5 +86,10 @@ final class DayService implements Service, DayListener {
     @Override
     public void onHeld(DayStep step, String why) {
         System.err.println("calx: " + step.name() + " is held and will be tried again: " + why);
+    }
+
+    @Override
+    public void onExpiryHeld(HeldExpiry held) {
+        System.err.println("calx: alert: " + held.instrument() + ": " + held.advice());
     }
 }

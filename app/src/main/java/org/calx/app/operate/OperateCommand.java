@@ -49,6 +49,7 @@ import picocli.CommandLine.Spec;
             DeliveryCommand.class,
             ListOptionsCommand.class,
             SettlementPriceCommand.class,
+            FinalSettlementCommand.class,
             DayEndCommand.class,
             PaymentTermCommand.class,
             InterestCommand.class,

@@ -1,11 +1,13 @@
 package org.calx.app.operate;
 
+import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.calx.operations.day.HeldExpiry;
 import org.calx.operations.manual.VenueStatus;
 import org.calx.operations.manual.VenueStatus.Halt;
 import org.calx.operations.manual.VenueStatus.Next;
@@ -34,6 +36,7 @@ final class StatusText {
                 .forEach(halt -> lines.add((halt.name() + "  halted at "
                                 + halt.since().truncatedTo(ChronoUnit.SECONDS) + "  " + halt.reason())
                         .stripTrailing()));
+        status.heldExpiries().forEach(held -> lines.add(held.instrument() + "  " + held.advice()));
         status.proposals().forEach(proposal -> lines.add(WaitingText.of(proposal)));
         return lines;
     }
@@ -54,6 +57,9 @@ final class StatusText {
         fields.put("venueTime", status.venueTime());
         fields.put("markets", status.markets().stream().map(StatusText::fields).toList());
         fields.put("halts", status.smallHalts());
+        fields.put(
+                "heldExpiries",
+                status.heldExpiries().stream().map(StatusText::fields).toList());
         fields.put(
                 "proposals", status.proposals().stream().map(StatusText::fields).toList());
         return fields;
@@ -79,6 +85,18 @@ final class StatusText {
             step.put("overdue", next.overdue());
             fields.put("next", step);
         });
+        return fields;
+    }
+
+    private static Map<String, Object> fields(HeldExpiry held) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("instrument", held.instrument());
+        fields.put("finalFixings", held.coverage().finals());
+        fields.put("expectedFixings", held.coverage().expected());
+        fields.put("requiredFixings", held.coverage().required());
+        fields.put("lastFixingDate", LocalDate.ofEpochDay(held.coverage().lastDay()));
+        fields.put("hasLastFixing", held.coverage().hasLast());
+        fields.put("approved", held.approved());
         return fields;
     }
 

@@ -307,6 +307,7 @@ final class DayToRecord implements CommandLog {
         done(first, c -> c.publishFixing(new Fixing(1, DAY, 2_510_000, 5, FixingStatus.FINAL)));
         perpetual.fund();
         done(first, c -> c.payInterest(Currency.USD, DAY, DAY + 3));
+        both(c -> c.approveFinalSettlement(1, 1));
         done(first, c -> c.expireInstrument(1, DAY));
         both(c -> c.withdraw(1, Currency.USD, 1_000_000_000L));
         done(first, c -> c.withdraw(2, Currency.USD, 1_000_000_000L));

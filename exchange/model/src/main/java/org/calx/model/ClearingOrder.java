@@ -177,4 +177,16 @@ public sealed interface ClearingOrder extends OperatorCommand.OfClearing {
             return Privilege.SET_HEDGER;
         }
     }
+
+    /**
+     * Lets a month future settle finally although its {@link FixingCoverage} is too low, or its last fixing is missing.
+     *
+     * @param fixings how many final fixings its period has now: both operators sign what they have seen
+     */
+    record ApproveFinalSettlement(int instrumentId, int fixings) implements ClearingOrder {
+        @Override
+        public Privilege privilege() {
+            return Privilege.SET_SETTLEMENT_PRICE;
+        }
+    }
 }

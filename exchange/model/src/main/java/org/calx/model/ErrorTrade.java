@@ -1,8 +1,7 @@
 package org.calx.model;
 
 /**
- * A trade as its event has told it, which is to be corrected. The exchange keeps no trades: whoever orders the correction says, and signs,
- * what the trade was.
+ * A trade as its event has told it, which is to be corrected. Whoever orders the correction says, and signs, what the trade was.
  *
  * @param buyerFeeMicros what the buyer has paid, below zero for a rebate
  * @param businessDay its market's business date then, days since 1970-01-01
@@ -21,4 +20,7 @@ public record ErrorTrade(
         long tradedNs) {
     /** How long after a trade it can be corrected, log time: a day. */
     public static final long CORRECTABLE_NS = 86_400_000_000_000L;
+
+    /** How many of its latest trades a venue remembers, to restate what was derived from one that is corrected. */
+    public static final int REMEMBERED_TRADES = 1 << 16;
 }

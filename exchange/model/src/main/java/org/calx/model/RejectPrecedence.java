@@ -34,6 +34,7 @@ public final class RejectPrecedence {
             RejectReason.PARAMETERS_GAP,
             RejectReason.STALE_PARAMETERS,
             RejectReason.FIXING_MISSING,
+            RejectReason.FIXINGS_INCOMPLETE,
             RejectReason.FIXING_FINAL,
             RejectReason.KILL_SWITCH,
             RejectReason.INSTRUMENT_EXPIRED,

@@ -46,8 +46,8 @@ public enum RejectReason {
     WRONG_PHASE("The market's phase does not allow this step."),
     /** A step that must come first has not been done for this date. */
     NOT_SETTLED("A step that must come first has not been done for this date."),
-    /** The contract month has no fixing to settle on. */
-    FIXING_MISSING("The contract month has no fixing to settle on."),
+    /** A fixing that is needed has not been published. */
+    FIXING_MISSING("A fixing that is needed has not been published."),
     /** The fixing is final and cannot be changed. */
     FIXING_FINAL("The fixing is final and cannot be changed."),
     /** The instrument has expired. */
@@ -219,7 +219,10 @@ public enum RejectReason {
     /** Hours of a delivery are metered once each, in their order. */
     HOUR_NOT_NEXT("Hours of a delivery are metered once each, in their order."),
     /** The hour has not ended in venue time. */
-    HOUR_NOT_OVER("The hour has not ended in venue time.");
+    HOUR_NOT_OVER("The hour has not ended in venue time."),
+    /** Too few days of the contract month have a final fixing: two operators must approve its final settlement. */
+    FIXINGS_INCOMPLETE(
+            "Too few days of the contract month have a final fixing: two operators must approve its final settlement.");
 
     private static final RejectReason[] VALUES = values();
 

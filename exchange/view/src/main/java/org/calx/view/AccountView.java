@@ -127,6 +127,22 @@ public final class AccountView {
         }
     }
 
+    /** Replaces its sides of a trade, or removes them for null. An order whose fill is busted stays filled. */
+    void correctTrade(TradeView trade, TradeView corrected) {
+        List<UserTrade> before = List.copyOf(trades);
+        trades.clear();
+        for (UserTrade own : before) {
+            if (own.trade() != trade) {
+                trades.add(own);
+            } else if (corrected != null) {
+                trades.add(
+                        new UserTrade(corrected, own.order(), own.aggressor(), own.feeMicros(), own.remainingLots()));
+                long moreTicks = (corrected.priceTicks() - trade.priceTicks()) * trade.quantityLots();
+                own.order().filledCostTicks += own.order().instrument == trade.instrument() ? moreTicks : 0;
+            }
+        }
+    }
+
     void addTransaction(Transaction transaction) {
         if (transaction.kind == Transaction.Kind.FUNDING) {
             fundings.put(transaction.instrument.spec.instrumentId(), transaction);

@@ -28,6 +28,23 @@ public record BlockView(
         long sellerFeeMicros,
         long timeNs) {
 
+    /** The same trade at another price. */
+    BlockView at(long newPriceTicks) {
+        return new BlockView(
+                blockId,
+                tradeId,
+                kind,
+                instrument,
+                newPriceTicks,
+                quantityLots,
+                months,
+                buyerAccountId,
+                sellerAccountId,
+                buyerFeeMicros,
+                sellerFeeMicros,
+                timeNs);
+    }
+
     /** Whether the account is one of its sides. */
     public boolean isOf(int accountId) {
         return buyerAccountId == accountId || sellerAccountId == accountId;

@@ -30,6 +30,17 @@ public final class Blocks {
             case ExchangeEvent.BlockProposed e -> proposed(e, timestampNs);
             case ExchangeEvent.BlockWithdrawn e -> waiting.remove(e.blockId());
             case ExchangeEvent.BlockTraded e -> traded(e, timestampNs);
+            case ExchangeEvent.TradeBusted e -> {
+                traded.removeIf(block -> block.tradeId() == e.tradeId());
+                return false;
+            }
+            case ExchangeEvent.TradeAdjusted e -> {
+                List<BlockView> before = List.copyOf(traded);
+                traded.clear();
+                before.forEach(
+                        block -> traded.add(block.tradeId() == e.tradeId() ? block.at(e.newPriceTicks()) : block));
+                return false;
+            }
             default -> {
                 return false;
             }

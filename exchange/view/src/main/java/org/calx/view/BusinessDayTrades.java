@@ -3,46 +3,39 @@ package org.calx.view;
 /** What has traded in an instrument on one business date; prices in ticks, quantities in lots. */
 public final class BusinessDayTrades {
     private int day = Integer.MIN_VALUE;
-    private long openTicks;
-    private long highTicks;
-    private long lowTicks;
-    private long volumeLots;
+    private Candle trades = new Candle(0);
 
-    void add(int businessDay, long priceTicks, long lots) {
+    /** The candle of a trade on this date, which does not go back. */
+    Candle on(int businessDay) {
         if (businessDay != day) {
             day = businessDay;
-            openTicks = priceTicks;
-            highTicks = priceTicks;
-            lowTicks = priceTicks;
-            volumeLots = 0;
+            trades = new Candle(0);
         }
-        highTicks = Math.max(highTicks, priceTicks);
-        lowTicks = Math.min(lowTicks, priceTicks);
-        volumeLots = Math.addExact(volumeLots, lots);
+        return trades;
     }
 
     /** Whether anything has traded on this date; if not, the prices mean nothing. */
     public boolean areOf(int businessDay) {
-        return businessDay == day;
+        return businessDay == day && trades.volumeLots() != 0;
     }
 
     /** Lots traded on this date. */
     public long volumeLots(int businessDay) {
-        return areOf(businessDay) ? volumeLots : 0;
+        return areOf(businessDay) ? trades.volumeLots() : 0;
     }
 
     /** The first price. */
     public long openTicks() {
-        return openTicks;
+        return trades.openTicks();
     }
 
     /** The highest price. */
     public long highTicks() {
-        return highTicks;
+        return trades.highTicks();
     }
 
     /** The lowest price. */
     public long lowTicks() {
-        return lowTicks;
+        return trades.lowTicks();
     }
 }

@@ -5,21 +5,43 @@ public final class Candle {
     /** Its beginning, milliseconds since 1970-01-01 in log time. */
     public final long startMs;
 
-    private final long openTicks;
+    private long openTicks;
     private long highTicks;
     private long lowTicks;
     private long closeTicks;
     private long volumeLots;
     private long costTicks;
 
-    Candle(long startMs, long priceTicks) {
+    /** Its trades that can no longer be corrected, null for none. */
+    private Candle sealed;
+
+    Candle(long startMs) {
         this.startMs = startMs;
-        openTicks = priceTicks;
-        highTicks = priceTicks;
-        lowTicks = priceTicks;
+    }
+
+    /** Its oldest trade that could still be corrected no longer can. */
+    void seal(long priceTicks, long lots) {
+        sealed = sealed == null ? new Candle(startMs) : sealed;
+        sealed.add(priceTicks, lots);
+    }
+
+    /** Forgets all but the sealed trades, so that the others can be added again. */
+    void rewind() {
+        Candle from = sealed == null ? new Candle(startMs) : sealed;
+        openTicks = from.openTicks;
+        highTicks = from.highTicks;
+        lowTicks = from.lowTicks;
+        closeTicks = from.closeTicks;
+        volumeLots = from.volumeLots;
+        costTicks = from.costTicks;
     }
 
     void add(long priceTicks, long lots) {
+        if (volumeLots == 0) {
+            openTicks = priceTicks;
+            highTicks = priceTicks;
+            lowTicks = priceTicks;
+        }
         highTicks = Math.max(highTicks, priceTicks);
         lowTicks = Math.min(lowTicks, priceTicks);
         closeTicks = priceTicks;

@@ -15,17 +15,23 @@ public final class CandleSeries {
         this.resolution = resolution;
     }
 
-    void add(long timestampNs, long priceTicks, long lots) {
+    /** The candle of a trade at this time, which does not go back. */
+    Candle at(long timestampNs) {
         long startMs = resolution.startMs(timestampNs / 1_000_000);
         Candle last = candles.peekLast();
         if (last == null || last.startMs < startMs) {
-            last = new Candle(startMs, priceTicks);
+            last = new Candle(startMs);
             candles.addLast(last);
             if (candles.size() > MAX_CANDLES) {
                 candles.removeFirst();
             }
         }
-        last.add(priceTicks, lots);
+        return last;
+    }
+
+    /** Drops candles whose trades were all busted. */
+    void dropEmpty() {
+        candles.removeIf(candle -> candle.volumeLots() == 0);
     }
 
     /** The candle that is still growing or was the last to grow, null before the first trade. */

@@ -14,6 +14,7 @@ public final class Changes {
     final Set<InstrumentView> instruments = new LinkedHashSet<>();
     final Set<InstrumentView> valued = new LinkedHashSet<>();
     final Set<InstrumentView> arrays = new LinkedHashSet<>();
+    final Set<InstrumentView> corrected = new LinkedHashSet<>();
     final Set<ProductView> products = new LinkedHashSet<>();
     final Map<InstrumentView, List<LevelChange>> levels = new LinkedHashMap<>();
     final Map<InstrumentView, List<VisibleChange>> visible = new LinkedHashMap<>();
@@ -48,6 +49,7 @@ public final class Changes {
     void clear() {
         instruments.clear();
         arrays.clear();
+        corrected.clear();
         products.clear();
         levels.clear();
         visible.clear();
@@ -95,6 +97,11 @@ public final class Changes {
 
     public List<TradeView> trades() {
         return trades;
+    }
+
+    /** Instruments whose tape and candles a bust or a price adjustment has changed. */
+    public Set<InstrumentView> corrected() {
+        return corrected;
     }
 
     public List<UserTrade> userTrades() {

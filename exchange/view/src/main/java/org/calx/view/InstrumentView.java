@@ -64,6 +64,7 @@ public final class InstrumentView {
     private InstrumentView underlying;
     private InstrumentView wholeMonth;
     ExerciseStyle exerciseStyle;
+    boolean finalSettlementApproved;
     ExchangeEvent.DeliveryTermsSet deliveryTerms;
     private volatile DailyLimitsSet limits;
     private volatile VolatilityCallSet volatilityCall;
@@ -124,6 +125,11 @@ public final class InstrumentView {
         return deliveryTerms;
     }
 
+    /** Whether two operators have let it settle finally on incomplete fixings. */
+    public boolean isFinalSettlementApproved() {
+        return finalSettlementApproved;
+    }
+
     void setLegs(InstrumentView first, InstrumentView second) {
         legs = List.of(first, second);
         legs.forEach(leg -> leg.spreads.add(this));
@@ -156,12 +162,20 @@ public final class InstrumentView {
         return spreads;
     }
 
-    void addTrade(TradeView trade) {
+    /** @return the candles that count it, that of the business date first */
+    Candle[] addTrade(TradeView trade) {
         tape.add(trade);
-        dayTrades.add(product.market.businessDay(), trade.priceTicks(), trade.quantityLots());
-        for (CandleSeries series : candles.values()) {
-            series.add(trade.timestampNs(), trade.priceTicks(), trade.quantityLots());
+        Candle[] counting = new Candle[1 + candles.size()];
+        counting[0] = dayTrades.on(product.market.businessDay());
+        candles.forEach((resolution, series) -> counting[1 + resolution.ordinal()] = series.at(trade.timestampNs()));
+        for (Candle candle : counting) {
+            candle.add(trade.priceTicks(), trade.quantityLots());
         }
+        return counting;
+    }
+
+    void dropEmptyCandles() {
+        candles.values().forEach(CandleSeries::dropEmpty);
     }
 
     void addSettlement(SettlementView settlement) {

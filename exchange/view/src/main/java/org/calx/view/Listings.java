@@ -6,6 +6,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.calx.margin.CreditSpreads;
@@ -30,6 +31,7 @@ public final class Listings {
     private final Map<Integer, Map<Integer, InstrumentView>> optionsByFuture = new ConcurrentHashMap<>();
     private final ArrayDeque<SettlementView> settlements = new ArrayDeque<>();
     private final Detail detail;
+    private final Map<Integer, InstrumentSpec> waiting = new TreeMap<>();
     private volatile CommoditySpreads spreads = CommoditySpreads.NONE;
 
     Listings(Detail detail) {
@@ -45,29 +47,53 @@ public final class Listings {
         products.putIfAbsent(spec.productId(), new ProductView(spec, market));
     }
 
+    /**
+     * While the first state image runs, an instrument can be listed before those that it is made of are known. It then waits for them, and
+     * a future on the rest of a month finds its month when the image repeats its listing.
+     */
     void list(InstrumentSpec spec, long timestampNs) {
-        if (!instruments.containsKey(spec.instrumentId())) {
-            InstrumentView view = new InstrumentView(spec, product(spec.productId()), timestampNs, detail);
-            if (spec.option() != null) {
-                view.setUnderlying(instruments.get(spec.option().underlyingId()));
+        InstrumentView known = instruments.get(spec.instrumentId());
+        if (known == null) {
+            if (add(spec, timestampNs)) {
+                waiting.remove(spec.instrumentId());
+                waiting.values().removeIf(each -> add(each, timestampNs));
+            } else {
+                waiting.put(spec.instrumentId(), spec);
             }
-            if (spec.kind() == InstrumentKind.MONTH_FUTURE) {
-                view.setWholeMonth(wholeMonth(spec));
-            }
-            if (spec.spread() != null) {
-                view.setLegs(
-                        instruments.get(spec.spread().firstLegId()),
-                        instruments.get(spec.spread().secondLegId()));
-            }
-            instruments.put(spec.instrumentId(), view);
-            live.put(spec.instrumentId(), view);
-            bySymbol.put(spec.symbol(), view);
-            if (spec.option() != null) {
-                optionsByFuture
-                        .computeIfAbsent(spec.option().underlyingId(), unused -> new ConcurrentSkipListMap<>())
-                        .put(spec.instrumentId(), view);
-            }
+        } else if (known.isWholeMonth()) {
+            InstrumentView month = wholeMonth(spec);
+            known.setWholeMonth(month != null && month.spec.instrumentId() < spec.instrumentId() ? month : null);
         }
+    }
+
+    /** Adds an instrument unless its underlying or a leg is unknown. @return whether it did */
+    private boolean add(InstrumentSpec spec, long timestampNs) {
+        InstrumentView underlying =
+                spec.option() == null ? null : instruments.get(spec.option().underlyingId());
+        InstrumentView first =
+                spec.spread() == null ? null : instruments.get(spec.spread().firstLegId());
+        InstrumentView second =
+                spec.spread() == null ? null : instruments.get(spec.spread().secondLegId());
+        if (spec.option() != null && underlying == null || spec.spread() != null && (first == null || second == null)) {
+            return false;
+        }
+        InstrumentView view = new InstrumentView(spec, product(spec.productId()), timestampNs, detail);
+        view.setUnderlying(underlying);
+        if (spec.kind() == InstrumentKind.MONTH_FUTURE) {
+            view.setWholeMonth(wholeMonth(spec));
+        }
+        if (spec.spread() != null) {
+            view.setLegs(first, second);
+        }
+        instruments.put(spec.instrumentId(), view);
+        live.put(spec.instrumentId(), view);
+        bySymbol.put(spec.symbol(), view);
+        if (underlying != null) {
+            optionsByFuture
+                    .computeIfAbsent(spec.option().underlyingId(), unused -> new ConcurrentSkipListMap<>())
+                    .put(spec.instrumentId(), view);
+        }
+        return true;
     }
 
     void expire(InstrumentView instrument, int businessDay, long finalMicros, int fixings) {

@@ -56,23 +56,27 @@ final class Positions {
         return version >= ProtocolVersion.SPREADS_AND_PROTECTIONS.number();
     }
 
-    /** Of a row of a state image. */
+    /** Of a row of a state image, or after a corrected trade. */
     void setEntryValue(ExchangeEvent.PositionEntered event) {
         AccountView account = accounts.get(event.accountId());
         PositionView position = account.position(listings.instrument(event.instrumentId()));
         set(account, position, event.entryValueMicros(), position.realisedMicros());
     }
 
-    /** Of a row of a state image. */
+    /** Of a row of a state image, or after a corrected trade. */
     void setRealised(ExchangeEvent.PositionRealised event) {
         AccountView account = accounts.get(event.accountId());
         PositionView position = account.position(listings.instrument(event.instrumentId()));
         set(account, position, position.entryValueMicros(), event.realisedMicros());
     }
 
-    private static void set(AccountView account, PositionView position, long entryMicros, long realisedMicros) {
-        account.setPosition(new PositionView(
-                position.instrument(), position.lots(), position.openValueMicros(), entryMicros, realisedMicros));
+    private void set(AccountView account, PositionView position, long entryMicros, long realisedMicros) {
+        PositionView restated = new PositionView(
+                position.instrument(), position.lots(), position.openValueMicros(), entryMicros, realisedMicros);
+        account.setPosition(restated);
+        if (changes.positions.containsKey(account)) {
+            changes.positions.get(account).replace(position.instrument(), restated);
+        }
     }
 
     /** The positions of both sides change next: they get back what they have paid for the trade, whatever was settled since. */
@@ -93,7 +97,7 @@ final class Positions {
         pay(accounts.get(event.sellerAccountId()), instrument, moreMicros);
     }
 
-    private static void pay(AccountView account, InstrumentView instrument, long micros) {
+    private void pay(AccountView account, InstrumentView instrument, long micros) {
         PositionView position = account.position(instrument);
         set(account, position, position.entryValueMicros(), position.realisedMicros() + micros);
     }

@@ -2,6 +2,7 @@ package org.calx.view;
 
 import java.util.ArrayDeque;
 import java.util.Iterator;
+import java.util.List;
 
 /** An instrument's last {@value #MAX_TRADES} trades. */
 public final class TradeTape {
@@ -11,6 +12,9 @@ public final class TradeTape {
     private final ArrayDeque<TradeView> trades = new ArrayDeque<>();
     private final int kept;
     private long count;
+
+    /** The last trade that can no longer be corrected, null for none. */
+    TradeView lastSealed;
 
     /** @param kept how many trades it holds, from 1 */
     TradeTape(int kept) {
@@ -23,6 +27,24 @@ public final class TradeTape {
             trades.removeFirst();
         }
         count++;
+    }
+
+    /**
+     * Replaces a trade, or removes it for null. The other trades keep their numbers.
+     *
+     * @param last the instrument's last trade afterwards, which a short tape no longer has; null for none
+     */
+    void correct(TradeView trade, TradeView corrected, TradeView last) {
+        List<TradeView> before = List.copyOf(trades);
+        trades.clear();
+        for (TradeView each : before) {
+            if (each != trade || corrected != null) {
+                trades.add(each == trade ? corrected : each);
+            }
+        }
+        if (trades.isEmpty() && last != null) {
+            trades.add(last);
+        }
     }
 
     /** Number that the next trade gets. */

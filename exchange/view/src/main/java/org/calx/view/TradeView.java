@@ -30,4 +30,25 @@ public record TradeView(
         long timestampNs,
         long eventSequence,
         InstrumentView combo,
-        long comboTradeId) {}
+        long comboTradeId) {
+
+    /** The same trade at another price. */
+    TradeView at(long newPriceTicks) {
+        return new TradeView(
+                instrument,
+                tradeId,
+                tradeNumber,
+                newPriceTicks,
+                quantityLots,
+                aggressorSide,
+                buyerAccountId,
+                sellerAccountId,
+                tickDirection,
+                markMicros,
+                indexMicros,
+                timestampNs,
+                eventSequence,
+                combo,
+                comboTradeId);
+    }
+}

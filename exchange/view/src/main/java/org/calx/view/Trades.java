@@ -1,12 +1,16 @@
 package org.calx.view;
 
+import java.util.List;
 import org.calx.api.event.ExchangeEvent;
+import org.calx.model.LegPrices;
 import org.calx.model.Side;
 
 /** Makes trades as the market sees them out of their events, and puts them on the tapes. */
 final class Trades {
     private final Listings listings;
     private final Changes changes;
+    private final Accounts accounts;
+    private final CorrectableTrades correctable;
 
     /** The spread whose legs trade next, the trade of it if there was one, and how many are still to come. */
     private InstrumentView combo;
@@ -14,7 +18,9 @@ final class Trades {
     private long comboTradeId;
     private int legsToCome;
 
-    Trades(Listings listings, Changes changes) {
+    Trades(Listings listings, Accounts accounts, Changes changes, Detail detail) {
+        this.accounts = accounts;
+        correctable = new CorrectableTrades(detail);
         this.listings = listings;
         this.changes = changes;
     }
@@ -23,6 +29,10 @@ final class Trades {
         switch (event) {
             case ExchangeEvent.Trade trade -> add(trade, sequence, timestampNs);
             case ExchangeEvent.SpreadOrderFilled filled -> beginLegs(listings.instrument(filled.instrumentId()), 0);
+            case ExchangeEvent.TradeBusted e ->
+                bust(find(e.tradeId(), e.instrumentId(), e.priceTicks(), e.quantityLots()));
+            case ExchangeEvent.TradeAdjusted e ->
+                adjust(find(e.tradeId(), e.instrumentId(), e.priceTicks(), e.quantityLots()), e.newPriceTicks());
             default -> {
                 return false;
             }
@@ -67,9 +77,53 @@ final class Trades {
         if (instrument.spec.kind().hasLegs()) {
             beginLegs(instrument, event.tradeId());
         }
-        instrument.addTrade(trade);
+        correctable.add(trade);
         changes.trades.add(trade);
         changes.instruments.add(instrument);
         return trade;
+    }
+
+    /** The trade that a correction names; null for a block trade, one that is not known here, or one that had other terms. */
+    private TradeView find(long tradeId, int instrumentId, long priceTicks, long lots) {
+        TradeView trade = correctable.find(tradeId);
+        boolean isSame = trade != null
+                && trade.instrument().spec.instrumentId() == instrumentId
+                && trade.priceTicks() == priceTicks
+                && trade.quantityLots() == lots;
+        return isSame ? trade : null;
+    }
+
+    /** A trade of a spread goes with the first of its legs that is busted. */
+    private void bust(TradeView trade) {
+        if (trade != null) {
+            correct(trade, null);
+            bust(correctable.find(trade.comboTradeId()));
+        }
+    }
+
+    /** A trade of a spread follows the prices of its legs. */
+    private void adjust(TradeView trade, long newPriceTicks) {
+        if (trade == null) {
+            return;
+        }
+        correct(trade, trade.at(newPriceTicks));
+        TradeView spread = correctable.find(trade.comboTradeId());
+        if (spread != null) {
+            LegPrices legs = spread.instrument().legPrices();
+            long movedTicks = spread.instrument().legs().getFirst() == trade.instrument()
+                    ? newPriceTicks - trade.priceTicks()
+                    : legs.countedTicks(trade.priceTicks() * legs.secondTickMicros())
+                            - legs.countedTicks(newPriceTicks * legs.secondTickMicros());
+            correct(spread, spread.at(spread.priceTicks() + movedTicks));
+        }
+    }
+
+    private void correct(TradeView trade, TradeView corrected) {
+        correctable.correct(trade, corrected);
+        for (int accountId : List.of(trade.buyerAccountId(), trade.sellerAccountId())) {
+            accounts.find(accountId).ifPresent(account -> account.correctTrade(trade, corrected));
+        }
+        changes.instruments.add(trade.instrument());
+        changes.corrected.add(trade.instrument());
     }
 }

@@ -181,7 +181,11 @@ final class Transactions {
         boolean isPaid = entry.kind() == JournalKind.PREMIUM || corrected != null;
         boolean isBetweenOwn =
                 ledgerId == entry.creditAccountId() && owner(entry.debitAccountId()) == account.accountId;
-        boolean goesOn = last != null && last.account == account && (isFee || isPaid || isBetweenOwn);
+        // A transaction has one cash entry, so funding that a bust returns is one of its own.
+        boolean goesOn = last != null
+                && last.account == account
+                && (isFee || isPaid || isBetweenOwn)
+                && entry.kind() != JournalKind.FUNDING;
         if (!goesOn && corrected != null) {
             begin(Kind.CORRECTION, account, corrected, sequence, timestampNs);
             last.positionLots = account.position(corrected).lots();

@@ -55,8 +55,8 @@ public final class VenueMirror implements EventReader {
     public VenueMirror(Detail detail) {
         this.detail = detail;
         listings = new Listings(detail);
-        Trades trades = new Trades(listings, changes);
         accounts = new Accounts(listings, changes, detail);
+        Trades trades = new Trades(listings, accounts, changes, detail);
         transactions = new Transactions(listings, accounts, changes);
         orders = new Orders(listings, accounts, trades, changes, this::isReady);
         blocks = new Blocks(listings);

@@ -16,15 +16,19 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.model.CancelReason;
 import org.calx.model.Currency;
+import org.calx.model.InstrumentSpec;
 import org.calx.model.JournalKind;
 import org.calx.model.MarketPhase;
 import org.calx.model.MarketSpec;
+import org.calx.model.OptionTerms;
+import org.calx.model.OptionType;
 import org.calx.model.Privilege;
 import org.calx.model.ProposalStatus;
 import org.calx.model.PublicKey;
 import org.calx.model.SenderRole;
 import org.calx.model.SettlementTier;
 import org.calx.model.Side;
+import org.calx.model.SpreadTerms;
 import org.junit.jupiter.api.Test;
 
 class VenueMirrorTest {
@@ -286,5 +290,26 @@ class VenueMirrorTest {
         script.opened().command(new ExchangeEvent.OperatorKeySet(1, SenderRole.OPERATOR, key));
         script.command(new ExchangeEvent.SenderRegistered(1, SenderRole.OPERATOR, 0));
         assertThat(mirror.senders().all()).containsExactly(new SenderView(1, SenderRole.OPERATOR, 0, key));
+    }
+
+    @Test
+    void whatIsListedDuringTheFirstImageWaitsForWhatItIsMadeOf() {
+        InstrumentSpec next = new InstrumentSpec(2, "NEXT", 1, 20_031, 20_060, 20_060, 730, 2_500_000);
+        InstrumentSpec spread = new InstrumentSpec(
+                3, "SPREAD", 1, 20_000, 20_030, 20_030, 730, 0, null, null, null, new SpreadTerms(INSTRUMENT, 2));
+        InstrumentSpec option = new InstrumentSpec(
+                4, "CALL", 1, 20_031, 20_060, 20_060, 730, 100_000, new OptionTerms(2, OptionType.CALL, 2_500_000));
+        InstrumentSpec rest = new InstrumentSpec(5, "REST", 1, 20_045, 20_060, 20_060, 365, 2_500_000);
+        script.command(new ExchangeEvent.ImageBegin(1)).reference();
+
+        for (InstrumentSpec listed : List.of(spread, option, rest, next, spread, option, rest)) {
+            script.command(new ExchangeEvent.InstrumentListed(listed));
+        }
+        script.command(new ExchangeEvent.ImageEnd(1));
+
+        InstrumentView month = mirror.listings().instrument(2);
+        assertThat(mirror.listings().instrument(3).legs()).containsExactly(instrument(), month);
+        assertThat(mirror.listings().instrument(4).underlying()).isSameAs(month);
+        assertThat(mirror.listings().instrument(5).wholeMonth()).isSameAs(month);
     }
 }

@@ -6,6 +6,7 @@ import org.calx.core.engine.AccountDesk;
 import org.calx.core.engine.CommandHeader;
 import org.calx.core.engine.Exchange;
 import org.calx.model.ClearingOrder;
+import org.calx.model.ClearingOrder.ApproveFinalSettlement;
 import org.calx.model.ClearingOrder.AssignAccount;
 import org.calx.model.ClearingOrder.CallBackstops;
 import org.calx.model.ClearingOrder.CertifyCapacity;
@@ -68,9 +69,13 @@ final class ClearingWords {
                     case "waive-step" -> new WaiveDayStep(market(words), day(words), step(words));
                     case "payment-term" -> new SetPaymentTerm(product(words), words.nextInt("days"));
                     case "hedger" -> new SetHedger(account(words), product(words), !words.take("off"));
+                    case "approve-final" -> new ApproveFinalSettlement(instrument(words), named(words, "fixings"));
                     default -> null;
                 };
-        if (order != null && !isRefusedAsLater(exchange, header)) {
+        ProtocolVersion since = order instanceof ApproveFinalSettlement
+                ? ProtocolVersion.OPEN_VENUE
+                : ProtocolVersion.MEMBERS_AND_DELIVERY;
+        if (order != null && !isRefusedAsLater(exchange, header, since)) {
             words.expectEnd();
             exchange.operate(header, order);
         }
@@ -118,7 +123,7 @@ final class ClearingWords {
                                 named(words, "discount"));
                     default -> null;
                 };
-        if (command != null && !isRefusedAsLater(exchange, header)) {
+        if (command != null && !isRefusedAsLater(exchange, header, ProtocolVersion.MEMBERS_AND_DELIVERY)) {
             command.accept(exchange.accountDesk());
             words.expectEnd();
         }
@@ -165,8 +170,8 @@ final class ClearingWords {
                 spec.symbol());
     }
 
-    private static boolean isRefusedAsLater(Exchange exchange, CommandHeader header) {
-        boolean isLater = exchange.protocolVersion().compareTo(ProtocolVersion.MEMBERS_AND_DELIVERY) < 0;
+    private static boolean isRefusedAsLater(Exchange exchange, CommandHeader header, ProtocolVersion since) {
+        boolean isLater = exchange.protocolVersion().compareTo(since) < 0;
         if (isLater) {
             exchange.refuseLater(header);
         }

@@ -1,13 +1,18 @@
 package org.calx.index.market;
 
 import java.time.LocalDate;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SequencedMap;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import org.calx.api.event.EventReader;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.index.DecimalMicros;
 import org.calx.index.input.ObservationCsv;
+import org.calx.model.ErrorTrade;
 import org.calx.model.InstrumentSpec;
 import org.calx.model.ProductClass;
 import org.calx.model.ProductSpec;
@@ -35,8 +40,12 @@ public final class OwnTrades implements EventReader {
     private final IntPredicate isProgram;
     private final long afterSequence;
     private final Consumer<String> lines;
+    private final SequencedMap<Long, Written> correctable = new LinkedHashMap<>();
+    private Consumer<RowCorrection> corrections = _ -> {};
     private long trades;
     private long lastTrade;
+
+    private record Written(TradeView trade, int day) {}
 
     /**
      * Reads from the first event on.
@@ -63,6 +72,28 @@ public final class OwnTrades implements EventReader {
                     "event " + sequence + " is a trade of an instrument that nothing read before it lists");
         }
         mirror.onEvent(sequence, timestampNs, lastOfCommand, event);
+        switch (event) {
+            case ExchangeEvent.TradeBusted e -> correct(sequence, e.tradeId(), OptionalLong.empty());
+            case ExchangeEvent.TradeAdjusted e -> correct(sequence, e.tradeId(), OptionalLong.of(e.newPriceTicks()));
+            default -> {}
+        }
+    }
+
+    /** Sets who corrects the rows of trades that are busted or adjusted, of the latest {@link ErrorTrade#REMEMBERED_TRADES}. */
+    public void onCorrection(Consumer<RowCorrection> listener) {
+        corrections = listener;
+    }
+
+    private void correct(long sequence, long tradeId, OptionalLong newPriceTicks) {
+        Written written = correctable.remove(tradeId);
+        if (written != null && sequence > afterSequence) {
+            trades -= newPriceTicks.isEmpty() && written.trade.eventSequence() > afterSequence ? 1 : 0;
+            corrections.accept(new RowCorrection(
+                    sequence,
+                    LocalDate.ofEpochDay(written.day),
+                    row(written, written.trade.priceTicks()),
+                    newPriceTicks.isEmpty() ? Optional.empty() : Optional.of(row(written, newPriceTicks.getAsLong()))));
+        }
     }
 
     private void onTrade(TradeView trade) {
@@ -72,18 +103,33 @@ public final class OwnTrades implements EventReader {
         boolean counts = product.productClass() == ProductClass.COMPUTE
                 && instrument.spec.kind().isOutright()
                 && trade.comboTradeId() == 0;
-        if (!counts || trade.eventSequence() <= afterSequence) {
+        if (!counts) {
             return;
         }
-        int day = instrument.product.market.businessDay();
+        Written written = new Written(trade, instrument.product.market.businessDay());
+        correctable.put(trade.tradeId(), written);
+        if (correctable.size() > ErrorTrade.REMEMBERED_TRADES) {
+            correctable.pollFirstEntry();
+        }
+        if (trade.eventSequence() > afterSequence) {
+            lastTrade = trade.eventSequence();
+            lines.accept(row(written, trade.priceTicks()));
+            trades++;
+        }
+    }
+
+    private String row(Written written, long priceTicks) {
+        TradeView trade = written.trade;
+        InstrumentView instrument = trade.instrument();
+        ProductSpec product = instrument.product.spec;
+        int day = written.day;
         int seller = trade.sellerAccountId();
         int buyer = trade.buyerAccountId();
-        long priceMicros = Math.multiplyExact(trade.priceTicks(), product.tickMicros());
+        long priceMicros = Math.multiplyExact(priceTicks, product.tickMicros());
         long gpuHours = Math.multiplyExact(trade.quantityLots(), (long) instrument.spec.unitsPerLot());
         // A provider's name has neither commas nor quotes.
         String name = mirror.accounts().get(seller).name.replace(',', ' ').replace('"', ' ');
-        lastTrade = trade.eventSequence();
-        lines.accept(ObservationCsv.line(List.of(
+        return ObservationCsv.line(List.of(
                 LocalDate.ofEpochDay(day).toString(),
                 "trade",
                 name,
@@ -97,8 +143,7 @@ public final class OwnTrades implements EventReader {
                 DecimalMicros.text(priceMicros),
                 Long.toString(gpuHours),
                 SOURCE,
-                isProgram.test(seller) || isProgram.test(buyer) ? "1" : "0")));
-        trades++;
+                isProgram.test(seller) || isProgram.test(buyer) ? "1" : "0"));
     }
 
     private static String term(InstrumentSpec instrument, int day) {
@@ -117,7 +162,7 @@ public final class OwnTrades implements EventReader {
         return lastTrade;
     }
 
-    /** Rows written. */
+    /** Rows written, less those that were busted. */
     public long trades() {
         return trades;
     }

@@ -15,6 +15,7 @@ import org.calx.index.input.InputException;
 import org.calx.index.input.ObservationCsv;
 import org.calx.index.input.ObservationReader;
 import org.calx.index.input.RowLog;
+import org.calx.index.market.RowCorrection;
 import org.calx.index.methodology.Methodology;
 import org.calx.index.run.IndexRun;
 import org.calx.index.run.Publication;
@@ -105,6 +106,12 @@ public final class IndexService {
      */
     public synchronized void acceptTrades(LocalDate day, List<String> rows, long event) throws IOException {
         ownTrades.keep(day, rows, event);
+        changed = true;
+    }
+
+    /** Removes or reprices a kept trade of our own market, once for each correction. */
+    public synchronized void correctTrade(RowCorrection correction) throws IOException {
+        ownTrades.correct(correction);
         changed = true;
     }
 

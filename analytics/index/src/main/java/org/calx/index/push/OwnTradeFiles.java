@@ -7,13 +7,16 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.calx.index.input.InputException;
 import org.calx.index.input.ObservationCsv;
+import org.calx.index.market.RowCorrection;
 
 /**
  * Rows of our own market as it trades, in {@code calx-DAY.csv} by business date. Each batch ends with a comment that names its last event,
@@ -22,6 +25,7 @@ import org.calx.index.input.ObservationCsv;
 final class OwnTradeFiles {
     private static final String PREFIX = "calx-";
     private static final String MARK = "# event ";
+    private static final String CORRECTED = "# corrected by event ";
     private static final int MOST_TAIL_BYTES = 1 << 22;
 
     private final Path folder;
@@ -61,6 +65,24 @@ final class OwnTradeFiles {
             out.force(true);
         }
         lastEvent = event;
+    }
+
+    /** Replaces the file of a kept row whole. A comment in the row's place names the event, so that a restart does not correct twice. */
+    void correct(RowCorrection correction) throws IOException {
+        Path file = folder.resolve(PREFIX + correction.day() + ".csv");
+        List<String> lines = Files.exists(file) ? new ArrayList<>(Files.readAllLines(file)) : List.of();
+        int at = lines.lastIndexOf(correction.row());
+        if (at < 0 || lines.contains(CORRECTED + correction.event())) {
+            return;
+        }
+        lines.set(at, CORRECTED + correction.event());
+        correction.replacement().ifPresent(row -> lines.add(at + 1, row));
+        Path next = folder.resolve(".corrected");
+        Files.writeString(next, String.join("\n", lines) + "\n");
+        try (FileChannel written = FileChannel.open(next, StandardOpenOption.WRITE)) {
+            written.force(true);
+        }
+        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** The event of the file's last whole mark, after which nothing is left; a file without one is removed. */

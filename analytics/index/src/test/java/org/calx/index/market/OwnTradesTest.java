@@ -124,4 +124,20 @@ class OwnTradesTest {
 
         assertThat(lines).hasSize(2).allMatch(line -> line.endsWith(",calx,1"));
     }
+
+    @Test
+    void aBustNamesTheRowToRemoveAndAnAdjustmentItsReplacement() {
+        List<RowCorrection> corrections = new ArrayList<>();
+        trades.onCorrection(corrections::add);
+
+        trade(2, Side.SELL, 7, 8);
+        tell(new ExchangeEvent.TradeBusted(1, 2, 251, 3, 8, 7));
+        trade(2, Side.SELL, 8, 7);
+        tell(new ExchangeEvent.TradeAdjusted(1, 2, 251, 240, 3, 7, 8));
+
+        assertThat(corrections).extracting(RowCorrection::row).isEqualTo(lines);
+        assertThat(corrections.getFirst().replacement()).isEmpty();
+        assertThat(corrections.getLast().replacement()).contains(lines.getLast().replace("2.510000", "2.400000"));
+        assertThat(trades.trades()).isOne();
+    }
 }

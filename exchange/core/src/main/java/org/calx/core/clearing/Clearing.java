@@ -83,7 +83,7 @@ public final class Clearing {
         payments = new Payments(accounts, ledger, funds, events);
         fees = new Fees(limits.maxAccounts(), products, instruments, accounts, events);
         variation = new Variation(instruments, positions, margins, funds, ledger, events);
-        corrections = new Corrections(instruments, positions, holdings, margins.rates(), ledger, events);
+        corrections = new Corrections(instruments, positions, margins, funds.terms, ledger, events);
         transfers = new Transfers(instruments, positions, margins, funds, ledger, events);
         takeovers = new Takeovers(instruments, positions, transfers, ledger);
         audit = new ClearingAudit(limits.maxAccounts(), instruments, positions, ledger, margins, funds, payments);
@@ -194,6 +194,7 @@ public final class Clearing {
     private void fillSide(
             int accountId, Instrument instrument, Side side, long limitTicks, long lots, long value, long fee) {
         int row = positions.find(accountId, instrument.id());
+        holdings.history().recordFill(row, side.sign() * lots, side.sign() * value);
         if (limitTicks == NOT_RESERVED) {
             holdings.addPosition(row, side.sign() * lots, side.sign() * value);
         } else {
@@ -279,8 +280,7 @@ public final class Clearing {
 
     /** Remaining lots of the account's working orders on a side. */
     public long openLots(int accountId, int instrumentId, Side side) {
-        int row = positions.find(accountId, instrumentId);
-        return positions.openLots(row, side);
+        return positions.openLots(positions.find(accountId, instrumentId), side);
     }
 
     /** The position that the account's orders on a side could reach with these lots more: long for buys, short for sells. */

@@ -71,6 +71,7 @@ public final class ClearingSnapshot {
             }
         }
         margins.readFrom(reader, version);
+        watchCash(version);
     }
 
     private static boolean hasEntryValues(ProtocolVersion version) {
@@ -89,6 +90,14 @@ public final class ClearingSnapshot {
         if (version == ProtocolVersion.SPREADS_AND_PROTECTIONS) {
             beginResults();
         }
+        watchCash(version);
+    }
+
+    /** Any entry may meet a margin call or change what collateral counts for, so the account is looked at when the command ends. */
+    private void watchCash(ProtocolVersion version) {
+        if (version.compareTo(ProtocolVersion.OPEN_VENUE) >= 0) {
+            ledger.onCashChanged((currency, accountId) -> margins.noteCash(accountId, currency));
+        }
     }
 
     /** Lets nobody have made or lost anything yet with lots that are closed. */
@@ -100,13 +109,8 @@ public final class ClearingSnapshot {
         }
     }
 
-    /**
-     * What the holder has made with lots that are closed, by their average cost: the cash that he got, less what he has made with those
-     * that he has, as far as that was paid.
-     */
     private long realisedMicros(int row) {
-        long open = instruments.isPremiumStyle(positions.instrumentId(row)) ? 0 : positions.openValueMicros(row);
-        return positions.paidMicros(row) - (open - positions.entryValueMicros(row));
+        return positions.realisedMicros(row, instruments.isPremiumStyle(positions.instrumentId(row)));
     }
 
     /** Ends the restoration: what is required now counts as told, and nothing is emitted. */

@@ -54,6 +54,13 @@ public final class PaymentTerms {
         }
     }
 
+    /** Corrects what a settlement has brought an account, if that is not due yet on the market's date. */
+    void correct(int accountId, int productId, Currency currency, int settledDay, int today, long micros) {
+        if (settledDay + daysOfProduct[productId] > today) {
+            note(accountId, productId, currency, settledDay, micros);
+        }
+    }
+
     private void keep(Deferred row) {
         deferred.put(row.accountId, number(row.currency, row.dueDay), row.micros == 0 ? null : row);
     }

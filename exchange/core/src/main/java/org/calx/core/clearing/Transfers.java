@@ -3,6 +3,7 @@ package org.calx.core.clearing;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.calx.core.event.ExchangeEvents;
 import org.calx.core.ledger.HouseAccount;
 import org.calx.core.ledger.Ledger;
@@ -91,6 +92,7 @@ public final class Transfers {
     /** Books it: the position, then an option's premium. */
     void book(int accountId, Leg leg) {
         int row = margins.holdings().obtainRow(accountId, leg.instrumentId);
+        margins.holdings().history().recordMove(row, leg.lots, valueMicros(leg));
         margins.holdings().addPosition(row, leg.lots, valueMicros(leg));
         events.positionChanged(accountId, leg.instrumentId, positions.lots(row), positions.openValueMicros(row));
         ledger.postSigned(JournalKind.PREMIUM, HouseAccount.CLEARING, accountId, currency(leg), -premiumMicros(leg));
@@ -106,15 +108,31 @@ public final class Transfers {
 
     /** By how much cover would be above the requirement with the legs. Changes nothing. */
     long surplusMicros(int accountId, Currency currency, List<Leg> legs) {
+        long paidMicros = legs.stream()
+                .filter(leg -> currency(leg) == currency)
+                .mapToLong(this::premiumMicros)
+                .sum();
+        return with(
+                        accountId,
+                        legs,
+                        () -> funds.coverMicros(accountId, currency) - margins.requirementMicros(accountId, currency))
+                - paidMicros;
+    }
+
+    /** What the account would have to hold with the legs. Changes nothing. */
+    public long requirementWithMicros(int accountId, Currency currency, List<Leg> legs) {
+        return with(accountId, legs, () -> margins.requirementMicros(accountId, currency));
+    }
+
+    /** Answers a question while the account holds the legs too. */
+    private long with(int accountId, List<Leg> legs, LongSupplier question) {
         Holdings holdings = margins.holdings();
         List<Runnable> undoing = new ArrayList<>();
-        long paidMicros = 0;
         for (Leg leg : legs) {
             boolean isNewRow = !holdings.hasRow(accountId, leg.instrumentId);
             int row = holdings.obtainRow(accountId, leg.instrumentId);
             long entryMicros = positions.entryValueMicros(row);
             holdings.addPosition(row, leg.lots, valueMicros(leg));
-            paidMicros += currency(leg) == currency ? premiumMicros(leg) : 0;
             undoing.add(() -> {
                 holdings.addPosition(row, -leg.lots, -valueMicros(leg));
                 positions.setEntryValue(row, entryMicros);
@@ -123,10 +141,9 @@ public final class Transfers {
                 }
             });
         }
-        long surplus =
-                funds.coverMicros(accountId, currency) - paidMicros - margins.requirementMicros(accountId, currency);
+        long answer = question.getAsLong();
         undoing.reversed().forEach(Runnable::run);
-        return surplus;
+        return answer;
     }
 
     private long valueMicros(Leg leg) {

@@ -110,6 +110,7 @@ public final class Variation {
 
     /** Has the holders of long positions pay this much a unit to those of short ones, or the other way round if negative. */
     public void fund(int instrumentId, long fundingMicros) {
+        margins.holdings().history().recordFunding(instrumentId, fundingMicros);
         long before = clearingMicros(instrumentId);
         Currency currency = rates.currency(instrumentId);
         for (int row = positions.first(instrumentId); row != Positions.NONE; row = positions.next(row)) {
@@ -123,7 +124,9 @@ public final class Variation {
 
     private void hold(int accountId, int instrumentId, long lots, long priceMicros) {
         int row = margins.holdings().obtainRow(accountId, instrumentId);
-        margins.holdings().addPosition(row, lots, rates.valueMicros(instrumentId, lots, priceMicros));
+        long valueMicros = rates.valueMicros(instrumentId, lots, priceMicros);
+        margins.holdings().history().recordMove(row, lots, valueMicros);
+        margins.holdings().addPosition(row, lots, valueMicros);
         tell(row);
     }
 

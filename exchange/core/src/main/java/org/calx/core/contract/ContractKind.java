@@ -88,6 +88,11 @@ public interface ContractKind {
 
     // The end
 
+    /** Whether its final settlement price is the average of its period's fixings. */
+    default boolean settlesOnFixings() {
+        return false;
+    }
+
     /** Why it cannot be settled finally once its last trading day has come, or {@link RejectReason#NONE}. */
     RejectReason checkExpiry(InstrumentSpec instrument, ListedContracts listed, FixingHistory fixings);
 

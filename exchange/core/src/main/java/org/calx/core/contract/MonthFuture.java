@@ -14,6 +14,11 @@ final class MonthFuture implements ContractKind {
         return true;
     }
 
+    @Override
+    public boolean settlesOnFixings() {
+        return true;
+    }
+
     /** Every fixing of the month must be final, and their average a price that an instrument can have. */
     @Override
     public RejectReason checkExpiry(InstrumentSpec instrument, ListedContracts listed, FixingHistory fixings) {

@@ -14,9 +14,11 @@ import org.calx.core.risk.PreTradeRisk;
 import org.calx.core.settlement.DailySettlement;
 import org.calx.core.settlement.DayEnds;
 import org.calx.core.settlement.Exercises;
+import org.calx.core.settlement.FinalFixings;
 import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
 import org.calx.model.ClearingOrder;
+import org.calx.model.ClearingOrder.ApproveFinalSettlement;
 import org.calx.model.ClearingOrder.AssignAccount;
 import org.calx.model.ClearingOrder.CallBackstops;
 import org.calx.model.ClearingOrder.CertifyCapacity;
@@ -42,6 +44,7 @@ final class ClearingDesk {
     final Deliveries deliveries;
     final DayEnds dayEnds;
     final PaymentTerms paymentTerms;
+    final FinalFixings finalFixings;
     private final Products products;
     private final Hedgers hedgers;
     private final DailySettlement settlement;
@@ -68,6 +71,7 @@ final class ClearingDesk {
         deliveries = new Deliveries(tables);
         settlement = venue.dailySettlement;
         hedgers = new Hedgers(tables);
+        finalFixings = new FinalFixings(tables);
         closeOuts = new CloseOuts(venue, tables, backstops, hedgers);
         dayEnds = new DayEnds(venue.markets, settlement, venue.events);
         paymentTerms = venue.clearing.variation().terms();
@@ -94,6 +98,7 @@ final class ClearingDesk {
                         ? paymentTerms.set(c.productId(), c.paymentDays())
                         : RejectReason.UNKNOWN_PRODUCT;
             case SetHedger c -> hedgers.set(c);
+            case ApproveFinalSettlement c -> finalFixings.approve(c);
         };
     }
 
@@ -110,7 +115,9 @@ final class ClearingDesk {
 
     /** The same of an instrument. */
     int tellOfInstrument(int instrumentId) {
-        return exercises.tellOfInstrument(instrumentId) + deliveries.tellOfInstrument(instrumentId);
+        return exercises.tellOfInstrument(instrumentId)
+                + deliveries.tellOfInstrument(instrumentId)
+                + finalFixings.writeImage(instrumentId);
     }
 
     void writeTo(SnapshotWriter writer) {

@@ -27,7 +27,10 @@ final class ErrorTrades {
         RejectReason reason = check(trade, trade.priceTicks(), nowNs);
         if (reason == RejectReason.NONE) {
             remember(trade);
-            venue.clearing.corrections().bust(trade);
+            if (venue.clearing.corrections().isRemembered(trade)) {
+                venue.trading.volatilityCalls().references().bust(trade);
+            }
+            venue.clearing.corrections().bust(trade, today(trade));
             venue.trading.cutToPositions(trade.instrumentId());
         }
         return reason;
@@ -38,9 +41,16 @@ final class ErrorTrades {
         RejectReason reason = check(trade, newPriceTicks, nowNs);
         if (reason == RejectReason.NONE) {
             remember(trade);
-            venue.clearing.corrections().adjust(trade, newPriceTicks);
+            if (venue.clearing.corrections().isRemembered(trade)) {
+                venue.trading.volatilityCalls().references().adjust(trade, newPriceTicks);
+            }
+            venue.clearing.corrections().adjust(trade, newPriceTicks, today(trade));
         }
         return reason;
+    }
+
+    private int today(ErrorTrade trade) {
+        return venue.markets.businessDay(venue.marketOf(trade.instrumentId()));
     }
 
     private void remember(ErrorTrade trade) {
@@ -104,5 +114,21 @@ final class ErrorTrades {
         for (int i = 0; i < count; i++) {
             corrected.add(new Corrected(reader.readLong(), reader.readLong()));
         }
+    }
+
+    /** Remembers trades from now on, so that corrections can restate them. */
+    void beginHistory() {
+        venue.clearing.corrections().history().begin(venue.trading::lastTradeId);
+    }
+
+    void writeHistoryTo(SnapshotWriter writer) {
+        venue.clearing.corrections().history().writeTo(writer);
+        venue.trading.volatilityCalls().references().writeTo(writer);
+    }
+
+    void readHistoryFrom(SnapshotReader reader) {
+        beginHistory();
+        venue.clearing.corrections().history().readFrom(reader);
+        venue.trading.volatilityCalls().references().readFrom(reader);
     }
 }

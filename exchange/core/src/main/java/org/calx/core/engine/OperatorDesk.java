@@ -156,6 +156,9 @@ final class OperatorDesk {
             if (venue.protocol.version() == ProtocolVersion.SPREADS_AND_PROTECTIONS) {
                 venue.beginQuoteCaps();
             }
+            if (venue.protocol.version() == ProtocolVersion.OPEN_VENUE) {
+                venue.errorTrades.beginHistory();
+            }
         }
         return reason;
     }
@@ -279,6 +282,9 @@ final class OperatorDesk {
 
     private RejectReason expire(int instrumentId, int businessDay) {
         RejectReason reason = venue.expiry.check(instrumentId, businessDay);
+        if (reason == RejectReason.NONE && venue.protocol.has(ProtocolVersion.OPEN_VENUE)) {
+            reason = venue.house.finalFixings.check(instrumentId);
+        }
         if (reason == RejectReason.NONE && venue.house.exercises.lacksArray(instrumentId)) {
             reason = RejectReason.NO_RISK_ARRAY;
         }

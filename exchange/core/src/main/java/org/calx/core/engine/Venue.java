@@ -202,6 +202,8 @@ final class Venue {
         }
         if (protocol.has(ProtocolVersion.OPEN_VENUE)) {
             trading.uncrossing().writeTo(writer);
+            house.finalFixings.writeTo(writer);
+            errorTrades.writeHistoryTo(writer);
         }
         writer.writeLong(trading.lastTradeId());
     }
@@ -258,6 +260,8 @@ final class Venue {
         }
         if (protocol.has(ProtocolVersion.OPEN_VENUE)) {
             trading.uncrossing().readFrom(reader);
+            house.finalFixings.readFrom(reader);
+            errorTrades.readHistoryFrom(reader);
         }
         trading.restoreLastTradeId(reader.readLong());
         trading.beginUncrossing();

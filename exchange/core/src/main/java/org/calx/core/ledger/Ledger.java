@@ -1,5 +1,6 @@
 package org.calx.core.ledger;
 
+import java.util.function.ObjIntConsumer;
 import org.calx.core.contract.NumericBounds;
 import org.calx.core.event.ExchangeEvents;
 import org.calx.core.snapshot.SnapshotReader;
@@ -19,6 +20,7 @@ public final class Ledger {
     private final Balances balances;
     private final Balances fundParts;
     private long journalId;
+    private ObjIntConsumer<Currency> cashListener;
 
     /** A ledger without entries, for accounts 1 to {@code maxAccounts}. */
     public Ledger(int maxAccounts, ExchangeEvents events) {
@@ -38,6 +40,7 @@ public final class Ledger {
             long credited = balances.add(creditId, currency, amountMicros);
             journalId++;
             events.posted(journalId, kind, debitId, creditId, currency, amountMicros, debited, credited);
+            noteCash(debitId, creditId, currency);
         }
     }
 
@@ -48,6 +51,25 @@ public final class Ledger {
             long credited = add(creditId, currency, amountMicros);
             journalId++;
             events.posted(journalId, kind, debitId, creditId, currency, amountMicros, debited, credited);
+            noteCash(debitId, creditId, currency);
+        }
+    }
+
+    /** Sets who learns of each customer account whose cash an entry has changed, whatever its kind. */
+    public void onCashChanged(ObjIntConsumer<Currency> listener) {
+        cashListener = listener;
+    }
+
+    private void noteCash(int debitId, int creditId, Currency currency) {
+        if (cashListener != null) {
+            noteCash(debitId, currency);
+            noteCash(creditId, currency);
+        }
+    }
+
+    private void noteCash(int ledgerAccountId, Currency currency) {
+        if (ledgerAccountId > 0 && !FundPart.is(ledgerAccountId)) {
+            cashListener.accept(currency, ledgerAccountId);
         }
     }
 

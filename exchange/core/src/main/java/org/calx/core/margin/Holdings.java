@@ -1,5 +1,6 @@
 package org.calx.core.margin;
 
+import org.calx.core.position.PositionHistory;
 import org.calx.core.position.Positions;
 import org.calx.core.reference.Instrument;
 import org.calx.core.reference.Instruments;
@@ -17,6 +18,7 @@ public final class Holdings {
     private final ContractRates rates;
     private final Contributions contributions;
     private final Requirements requirements;
+    private final PositionHistory history;
 
     Holdings(
             Instruments instruments,
@@ -33,6 +35,12 @@ public final class Holdings {
         this.rates = rates;
         this.contributions = contributions;
         this.requirements = requirements;
+        history = new PositionHistory(positions, instruments.prices());
+    }
+
+    /** The latest changes of positions. Callers record those that last, not those that are only tried out. */
+    public PositionHistory history() {
+        return history;
     }
 
     /** The account's row in the instrument, made if there is none. */

@@ -193,6 +193,11 @@ public final class Positions {
         return paid[row];
     }
 
+    /** Realised P&L by average cost, without fees: the cash paid, less the part of it that the open lots have earned. */
+    public long realisedMicros(int row, boolean isPremiumStyle) {
+        return paid[row] - ((isPremiumStyle ? 0 : openValues[row]) - entryValues[row]);
+    }
+
     /** Adds what the ledger has paid, below zero for what the holder had to pay. */
     public void addPaid(int row, long micros) {
         paid[row] = Math.addExact(paid[row], micros);

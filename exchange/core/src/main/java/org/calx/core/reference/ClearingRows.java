@@ -5,6 +5,7 @@ import java.util.function.Consumer;
 import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
 import org.calx.model.ClearingOrder;
+import org.calx.model.ClearingOrder.ApproveFinalSettlement;
 import org.calx.model.ClearingOrder.AssignAccount;
 import org.calx.model.ClearingOrder.CallBackstops;
 import org.calx.model.ClearingOrder.CertifyCapacity;
@@ -40,6 +41,7 @@ public final class ClearingRows {
     private static final int WAIVE_DAY_STEP = 12;
     private static final int SET_PAYMENT_TERM = 13;
     private static final int SET_HEDGER = 14;
+    private static final int APPROVE_FINAL_SETTLEMENT = 15;
 
     private ClearingRows() {}
 
@@ -96,6 +98,7 @@ public final class ClearingRows {
             case WaiveDayStep c -> write(writer, WAIVE_DAY_STEP, c.marketId(), c.businessDay(), c.step());
             case SetPaymentTerm c -> write(writer, SET_PAYMENT_TERM, c.productId(), c.paymentDays());
             case SetHedger c -> write(writer, SET_HEDGER, c.accountId(), c.productId(), c.hedger() ? 1 : 0);
+            case ApproveFinalSettlement c -> write(writer, APPROVE_FINAL_SETTLEMENT, c.instrumentId(), c.fixings());
         }
     }
 
@@ -151,6 +154,7 @@ public final class ClearingRows {
             case WAIVE_DAY_STEP -> new WaiveDayStep(small(reader), small(reader), DayEndStep.of(small(reader)));
             case SET_PAYMENT_TERM -> new SetPaymentTerm(small(reader), small(reader));
             case SET_HEDGER -> new SetHedger(small(reader), small(reader), small(reader) != 0);
+            case APPROVE_FINAL_SETTLEMENT -> new ApproveFinalSettlement(small(reader), small(reader));
             default -> throw new IllegalStateException("snapshot: an order about clearing of unknown kind " + kind);
         };
     }

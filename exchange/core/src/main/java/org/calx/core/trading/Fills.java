@@ -4,7 +4,6 @@ import org.calx.core.book.BookListener;
 import org.calx.core.book.Orders;
 import org.calx.core.clearing.Clearing;
 import org.calx.core.event.ExchangeEvents;
-import org.calx.core.reference.InstrumentPrices;
 import org.calx.core.reference.Markets;
 import org.calx.core.reference.Spreads;
 import org.calx.model.MarketPhase;
@@ -27,7 +26,6 @@ final class Fills implements BookListener {
     private final Clearing clearing;
     private final ExchangeEvents events;
     private final Markets markets;
-    private final InstrumentPrices prices;
     private final Spreads spreads;
     private final SpreadTrades spreadTrades;
     private final TradeNumbers numbers;
@@ -72,7 +70,6 @@ final class Fills implements BookListener {
         clearing = tables.clearing();
         events = tables.events();
         markets = tables.markets();
-        prices = tables.instruments().prices();
         spreads = tables.instruments().spreads();
     }
 
@@ -205,7 +202,7 @@ final class Fills implements BookListener {
                 restingFee);
         calls.noteTrade(instrumentId, priceTicks, auctionTicks != NO_PRICE);
         if (isClosing) {
-            prices.addClosingTrade(instrumentId, priceTicks, lots);
+            clearing.corrections().countInWindow(instrumentId, priceTicks, lots);
         }
     }
 

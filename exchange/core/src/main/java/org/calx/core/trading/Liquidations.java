@@ -1,22 +1,25 @@
 package org.calx.core.trading;
 
+import java.util.List;
 import org.calx.core.book.OrderBook;
 import org.calx.core.book.Orders;
 import org.calx.core.clearing.Clearing;
 import org.calx.core.defaults.Reduction;
 import org.calx.core.liveness.Cancellation;
 import org.calx.core.reference.Instruments;
+import org.calx.core.trading.ClosingOrders.Closing;
+import org.calx.margin.LiquidationPlan;
 import org.calx.model.CancelReason;
 import org.calx.model.Currency;
 import org.calx.model.OrderType;
 import org.calx.model.RejectReason;
 import org.calx.model.ShortText;
-import org.calx.model.Side;
 import org.calx.model.TimeInForce;
 
 /**
  * Brings an account whose equity does not cover its requirement back, a step at a time: what it owes is taken from its collateral, then its orders
- * go, and if that is not enough a part of its largest position is closed in the book. The account's own limits and kill switch do not hold for it.
+ * go, and if that is not enough lots are closed in the book: those of {@link LiquidationPlan}, or before protocol
+ * version 11 a part of its largest position. The account's own limits and kill switch do not hold for it.
  */
 public final class Liquidations {
     /** The label of the orders by which positions are closed. */
@@ -26,7 +29,7 @@ public final class Liquidations {
 
     private final TradingTables tables;
     private final OrderChecks checks;
-    private final ImpliedPrices implied;
+    private final ClosingOrders closing;
     private final OrderRemoval removal;
     private final OrderIntake intake;
     private final Matching matching;
@@ -34,18 +37,19 @@ public final class Liquidations {
     private final Clearing clearing;
     private final Instruments instruments;
     private final OrderEntry order = new OrderEntry();
+    private List<Closing> chosen = List.of();
 
     Liquidations(
             TradingTables tables,
             OrderChecks checks,
-            ImpliedPrices implied,
+            ClosingOrders closing,
             OrderRemoval removal,
             OrderIntake intake,
             Matching matching,
             TouchedOrders touched) {
         this.tables = tables;
         this.checks = checks;
-        this.implied = implied;
+        this.closing = closing;
         this.removal = removal;
         this.intake = intake;
         this.matching = matching;
@@ -67,7 +71,7 @@ public final class Liquidations {
         boolean isOwed = clearing.equityMicros(accountId, currency) < 0
                 && clearing.collateral().countedMicros(accountId, currency) > 0;
         boolean hasOrders = hasOrders(accountId);
-        RejectReason reason = isOwed || hasOrders ? RejectReason.NONE : choose(accountId, currency);
+        RejectReason reason = isOwed || hasOrders ? RejectReason.NONE : choose(accountId, currency, nowNs);
         if (reason != RejectReason.NONE) {
             return reason;
         }
@@ -83,13 +87,34 @@ public final class Liquidations {
         }
         if (hasOrders) {
             cancelOrders(accountId);
-            if (clearing.missingMicros(accountId, currency) <= 0 || choose(accountId, currency) != RejectReason.NONE) {
+            if (clearing.missingMicros(accountId, currency) <= 0
+                    || choose(accountId, currency, nowNs) != RejectReason.NONE) {
                 return RejectReason.NONE;
             }
         }
-        touched.add(accountId, order.instrumentId);
-        matching.enter(intake.accept(order, nowNs), order, true);
+        close(accountId, nowNs);
         return RejectReason.NONE;
+    }
+
+    /** Enters the chosen orders. Where a leg of a hedge fills only in part, the later ones close as small a part. */
+    private void close(int accountId, long nowNs) {
+        long filledLots = 1;
+        long plannedLots = 1;
+        for (Closing next : chosen) {
+            int id = next.instrumentId();
+            long lots = LiquidationPlan.share(next.lots(), filledLots, plannedLots);
+            long before = clearing.positionLots(accountId, id);
+            if (lots > 0 && closing.hasPrice(id, closing.side(accountId, id))) {
+                set(accountId, id, lots);
+                touched.add(accountId, id);
+                matching.enter(intake.accept(order, nowNs), order, true);
+            }
+            long closed = Math.abs(before - clearing.positionLots(accountId, id));
+            if (closed < lots) {
+                filledLots = closed;
+                plannedLots = next.lots();
+            }
+        }
     }
 
     private boolean hasOrders(int accountId) {
@@ -140,54 +165,58 @@ public final class Liquidations {
         }
     }
 
-    /** Makes {@link #order} the one that closes a part of the largest position for which there is a price, the first of equal ones. */
-    private RejectReason choose(int accountId, Currency currency) {
+    /** Chooses the orders of the step, or says why there are none. */
+    private RejectReason choose(int accountId, Currency currency, long nowNs) {
         boolean holdsAny = false;
-        int chosen = NONE;
+        for (int id = 1; id <= instruments.highestId(); id++) {
+            holdsAny |= isHeld(accountId, id, currency);
+        }
+        chosen = tables.isOpenVenue() ? closing.plan(accountId, currency, nowNs) : partOfLargest(accountId, currency);
+        if (chosen.isEmpty()) {
+            return holdsAny ? RejectReason.NO_OPPOSITE_ORDERS : RejectReason.NOTHING_TO_REDUCE;
+        }
+        set(accountId, chosen.getFirst().instrumentId(), chosen.getFirst().lots());
+        return checks.checkRoom(order);
+    }
+
+    private boolean isHeld(int accountId, int instrumentId, Currency currency) {
+        return clearing.positionLots(accountId, instrumentId) != 0 && instruments.currency(instrumentId) == currency;
+    }
+
+    /** The rule of earlier protocol versions: a part of the largest position for which there is a price, the first of equal ones. */
+    private List<Closing> partOfLargest(int accountId, Currency currency) {
+        int largest = NONE;
         long largestMicros = -1;
         for (int id = 1; id <= instruments.highestId(); id++) {
-            long lots = clearing.positionLots(accountId, id);
-            if (lots != 0 && tables.products().spec(instruments.productId(id)).currency() == currency) {
-                long micros = Math.abs(lots
+            if (isHeld(accountId, id, currency)) {
+                long micros = Math.abs(clearing.positionLots(accountId, id)
                         * instruments.unitsPerLot(id)
                         * instruments.prices().valuationMicros(id));
-                holdsAny = true;
-                if (micros > largestMicros && hasPrice(id, lots < 0 ? Side.BUY : Side.SELL)) {
-                    chosen = id;
+                if (micros > largestMicros && closing.hasPrice(id, closing.side(accountId, id))) {
+                    largest = id;
                     largestMicros = micros;
                 }
             }
         }
-        if (chosen == NONE) {
-            return holdsAny ? RejectReason.NO_OPPOSITE_ORDERS : RejectReason.NOTHING_TO_REDUCE;
+        if (largest == NONE) {
+            return List.of();
         }
-        set(accountId, chosen, currency);
-        return checks.checkRoom(order);
-    }
-
-    private boolean hasPrice(int instrumentId, Side side) {
-        int opposite = OrderTable.bookSide(side.opposite());
-        return checks.checkTrading(instrumentId) == RejectReason.NONE
-                && !checks.isCall(instrumentId)
-                && implied.bestTicks(instrumentId, opposite) != OrderBook.noPrice(opposite);
-    }
-
-    private void set(int accountId, int instrumentId, Currency currency) {
-        long lots = clearing.positionLots(accountId, instrumentId);
-        long most = tables.products()
-                .parameters(instruments.productId(instrumentId))
-                .maxOrderLots();
+        long most = tables.products().parameters(instruments.productId(largest)).maxOrderLots();
         long part = Reduction.lots(
-                Math.abs(lots),
+                Math.abs(clearing.positionLots(accountId, largest)),
                 clearing.coverMicros(accountId, currency),
                 clearing.requirementMicros(accountId, currency));
+        return List.of(new Closing(largest, Math.min(part, most)));
+    }
+
+    private void set(int accountId, int instrumentId, long lots) {
         order.clear();
         order.accountId = accountId;
         order.instrumentId = instrumentId;
-        order.side = lots < 0 ? Side.BUY : Side.SELL;
+        order.side = closing.side(accountId, instrumentId);
         order.type = OrderType.MARKET;
         order.timeInForce = TimeInForce.IMMEDIATE_OR_CANCEL;
-        order.quantityLots = Math.min(part, most);
+        order.quantityLots = lots;
         order.labelHigh = ShortText.high(LABEL);
         order.labelLow = ShortText.low(LABEL);
     }

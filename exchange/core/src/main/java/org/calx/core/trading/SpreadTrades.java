@@ -161,7 +161,7 @@ final class SpreadTrades {
                 reservedTicks(spreadId, legId, restingSlot),
                 restingFee);
         if (markets.phase(tables.marketOf(legId)) == MarketPhase.CLOSING) {
-            instruments.prices().addClosingTrade(legId, priceTicks, lots);
+            clearing.corrections().countInWindow(legId, priceTicks, lots);
         }
     }
 

@@ -91,7 +91,8 @@ public final class Trading {
                 new Amendments(tables, checks, refusals, rates, removal, matching, image, touched, attributes, prices);
         bracketExits = new BracketExits(
                 tables, brackets, cuts, prices, triggers, intake, removal, matching, image, touched, spreads, logNowNs);
-        liquidations = new Liquidations(tables, checks, implied, removal, intake, matching, touched);
+        liquidations = new Liquidations(
+                tables, checks, new ClosingOrders(tables, checks, implied, calls), removal, intake, matching, touched);
         massQuotes = new MassQuotes(tables, killSwitches, groups, intake, amendments, removal, matching);
     }
 
@@ -212,8 +213,17 @@ public final class Trading {
 
     /** Lets the next of them trade, a bounded number at once, an auction's first. @return how many */
     public int goOn() {
-        int steps = uncrossing.isAny() ? uncrossing.step() : triggers.step(matching, removal, image);
+        int steps = uncrossing.isAny() ? uncrossing.step() : trigger();
         bracketExits.place();
+        return steps;
+    }
+
+    /** A stop may rest beyond daily limits that were set after its entry, where it cannot see the spread order that it crosses. */
+    private int trigger() {
+        int steps = triggers.step(matching, removal, image);
+        if (steps != 0 && dailyLimits.areAny() && tables.isOpenVenue()) {
+            uncrossing.lookAtSpreads();
+        }
         return steps;
     }
 

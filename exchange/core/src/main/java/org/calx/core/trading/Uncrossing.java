@@ -100,6 +100,11 @@ public final class Uncrossing {
         }
     }
 
+    /** Lets orders in spreads trade that cross their legs' books. */
+    void lookAtSpreads() {
+        spreads.begin();
+    }
+
     /** Lets a book trade that has collected orders by itself. From protocol version 11 on {@link #noteResumption} does that. */
     void beginInstrument(int instrumentId) {
         spreads.begin();

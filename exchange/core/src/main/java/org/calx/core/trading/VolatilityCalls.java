@@ -1,9 +1,13 @@
 package org.calx.core.trading;
 
+import static org.calx.core.trading.ReferenceTrades.ANYWHERE;
+import static org.calx.core.trading.ReferenceTrades.NO_TRADE;
+
 import java.util.Arrays;
 import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 import org.calx.core.event.ExchangeEvents;
+import org.calx.core.position.PositionHistory;
 import org.calx.core.reference.Instruments;
 import org.calx.core.reference.Markets;
 import org.calx.core.reference.Products;
@@ -24,12 +28,6 @@ import org.calx.model.Side;
  * lets the leg's call begin after it.
  */
 public final class VolatilityCalls {
-    /** No trade yet on the business date: the settlement price before it counts. */
-    private static final long NO_TRADE = Long.MIN_VALUE;
-
-    /** A call has ended without a trade: the next one may be anywhere, for everybody has had time to come. */
-    private static final long ANYWHERE = Long.MIN_VALUE + 1;
-
     /** The indicative price may be so many times as far away as a trade when a call ends. */
     private static final int EXTENDING = 2;
 
@@ -44,6 +42,7 @@ public final class VolatilityCalls {
     private final LongSupplier logNowNs;
     private final long[] auctionTicks;
     private final long[] lastTicks;
+    private final ReferenceTrades references;
     private final long[] untilNs;
     private final boolean[] isExtended;
     private final int[] passed;
@@ -78,6 +77,7 @@ public final class VolatilityCalls {
         int places = tables.limits().maxInstruments() + 1;
         auctionTicks = new long[places];
         lastTicks = new long[places];
+        references = new ReferenceTrades(lastTicks, auctionTicks);
         untilNs = new long[places];
         isExtended = new boolean[places];
         passed = new int[places];
@@ -172,19 +172,31 @@ public final class VolatilityCalls {
     /** The instrument has traded in its book. */
     void noteTrade(int instrumentId, long priceTicks, boolean isAuction) {
         if (isGuarded(instrumentId)) {
-            boolean isFirst = lastTicks[instrumentId] == ANYWHERE;
-            lastTicks[instrumentId] = priceTicks;
-            auctionTicks[instrumentId] = isAuction || isFirst ? priceTicks : auctionTicks[instrumentId];
+            refer(0, instrumentId, priceTicks, isAuction);
         }
     }
 
-    /** It has traded with an order in a spread. */
+    /** @param ahead 0 for the trade that was cleared last, 1 for the next */
+    private void refer(int ahead, int instrumentId, long priceTicks, boolean isAuction) {
+        PositionHistory history = tables.clearing().corrections().history();
+        if (history.hasBegun()) {
+            references.record(history.lastTradeId() + ahead, instrumentId, priceTicks, isAuction);
+        }
+        references.apply(instrumentId, priceTicks, isAuction);
+    }
+
+    /** The trades around whose prices the ranges lie. */
+    public ReferenceTrades references() {
+        return references;
+    }
+
+    /** Its next trade is with an order in a spread. */
     void noteLegTrade(int instrumentId, long priceTicks) {
         if (isGuarded(instrumentId)) {
             if (isBeyond(instrumentId, priceTicks, 1) && passedCount < passed.length) {
                 passed[passedCount++] = instrumentId;
             }
-            noteTrade(instrumentId, priceTicks, false);
+            refer(1, instrumentId, priceTicks, false);
         }
     }
 

@@ -119,7 +119,8 @@ final class MarketTopics {
                 .map(found -> new StateTopic(
                         channel,
                         Interval.MS_100,
-                        changes -> changes.trades().stream().anyMatch(trade -> trade.instrument() == found),
+                        changes -> changes.corrected().contains(found)
+                                || changes.trades().stream().anyMatch(trade -> trade.instrument() == found),
                         () -> {
                             Candle candle = found.candles(resolution.get()).last();
                             return candle == null ? List.of() : List.of(TradeShape.candle(found, candle));

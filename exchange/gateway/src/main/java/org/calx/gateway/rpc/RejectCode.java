@@ -144,6 +144,7 @@ public record RejectCode(int code, String symbol) {
             case UNKNOWN_DELIVERY -> new RejectCode(20_188, "unknown_delivery");
             case HOUR_NOT_NEXT -> new RejectCode(20_189, "hour_not_next");
             case HOUR_NOT_OVER -> new RejectCode(20_190, "hour_not_over");
+            case FIXINGS_INCOMPLETE -> new RejectCode(20_191, "fixings_incomplete");
             default -> throw new IllegalArgumentException("a reason without a code: " + reason);
         };
     }

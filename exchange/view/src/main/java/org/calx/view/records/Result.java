@@ -1,5 +1,9 @@
 package org.calx.view.records;
 
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import org.calx.model.Decimals;
 import org.calx.view.Transaction;
 import org.calx.view.Transaction.Kind;
@@ -13,6 +17,7 @@ public final class Result {
     private long variationMicros;
     private long premiumMicros;
     private long feeMicros;
+    private final Map<Long, List<Transaction>> byTradeId = new HashMap<>();
 
     void add(Transaction transaction) {
         boolean isPremium = transaction.instrument.spec.kind().isPremiumStyle();
@@ -21,17 +26,38 @@ public final class Result {
         if (isTrade || transaction.kind == Kind.CORRECTION && isPremium) {
             premiumMicros = Math.addExact(premiumMicros, transaction.cashMicros());
             if (!isPremium) {
-                trade(transaction);
+                count(transaction, transaction.priceMicros(), 1);
+            }
+            if (!isPremium && transaction.kind == Kind.TRADE) {
+                byTradeId
+                        .computeIfAbsent(transaction.trade().tradeId(), _ -> new ArrayList<>(1))
+                        .add(transaction);
             }
         } else {
             variationMicros = Math.addExact(variationMicros, transaction.cashMicros());
         }
         feeMicros = Math.addExact(feeMicros, transaction.feeMicros());
+        if (transaction.kind == Kind.CORRECTION) {
+            correct(transaction);
+        }
     }
 
-    private void trade(Transaction transaction) {
-        long units = Math.multiplyExact(Math.absExact(transaction.lots()), transaction.instrument.spec.unitsPerLot());
-        long micros = Math.multiplyExact(units, transaction.priceMicros());
+    /** A trade of these days counts no longer, or at its new price. */
+    private void correct(Transaction correction) {
+        for (Transaction trade : byTradeId.getOrDefault(correction.tradeId(), List.of())) {
+            count(trade, trade.priceMicros(), -1);
+            if (correction.lots() == 0) {
+                count(trade, correction.priceMicros(), 1);
+            }
+        }
+        byTradeId.remove(correction.tradeId());
+    }
+
+    /** @param sign 1 to count its lots, −1 to take them out again */
+    private void count(Transaction transaction, long priceMicros, int sign) {
+        long units =
+                sign * Math.multiplyExact(Math.absExact(transaction.lots()), transaction.instrument.spec.unitsPerLot());
+        long micros = Math.multiplyExact(units, priceMicros);
         if (transaction.lots() > 0) {
             boughtUnits = Math.addExact(boughtUnits, units);
             boughtMicros = Math.addExact(boughtMicros, micros);

@@ -14,4 +14,7 @@ public interface DayListener {
 
     /** A step is held at its gate. It is tried again from time to time; the same is told once. */
     default void onHeld(DayStep step, String why) {}
+
+    /** The step that was just rejected is a final settlement that lacks fixings: an operator should look at it. */
+    default void onExpiryHeld(HeldExpiry held) {}
 }

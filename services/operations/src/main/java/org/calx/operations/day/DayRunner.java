@@ -182,6 +182,7 @@ public final class DayRunner {
         // reason.
         if (putOff(step, reason, OVERTAKEN.contains(reason) ? 1 : 0, nanoTime)) {
             listener.onRefused(step, reason);
+            HeldExpiry.of(venue, step).ifPresent(listener::onExpiryHeld);
         }
     }
 

@@ -20,6 +20,7 @@ import org.calx.operations.calendar.VenueCalendar;
 import org.calx.operations.day.DayPlan;
 import org.calx.operations.day.DayStep;
 import org.calx.operations.day.DayWork;
+import org.calx.operations.day.HeldExpiry;
 import org.calx.operations.day.VenueTime;
 import org.calx.view.MarketView;
 import org.calx.view.SenderView;
@@ -80,7 +81,8 @@ public final class StatusQuery {
                 proposals.stream()
                         .filter(proposal -> proposal.expiresNs() > logNs)
                         .map(proposal -> proposal(venue, proposal))
-                        .toList());
+                        .toList(),
+                HeldExpiry.all(venue));
     }
 
     private List<VenueStatus.SmallHalt> smallHalts() {

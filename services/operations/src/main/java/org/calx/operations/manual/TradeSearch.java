@@ -15,7 +15,7 @@ import org.calx.operations.OperatorError;
 import org.calx.view.VenueMirror;
 
 /**
- * Finds a trade in the recorded events, from the last ones back, to say what it was to an exchange that keeps none. Its business date is
+ * Finds a trade in the recorded events, from the last ones back, to name its terms in a correction. Its business date is
  * that of the next settlement of its instrument, or the present one if there was none.
  */
 public final class TradeSearch implements EventReader {
@@ -95,11 +95,23 @@ public final class TradeSearch implements EventReader {
         switch (event) {
             case ExchangeEvent.ImageBegin _ -> imageRuns = true;
             case ExchangeEvent.ImageEnd _ -> imageRuns = false;
-            case ExchangeEvent.Trade e when e.tradeId() == tradeId -> found = of(e, timestampNs);
-            case ExchangeEvent.BlockTraded e
-            when e.tradeId() == tradeId ->
-                found = new ErrorTrade(
-                        tradeId,
+            case ExchangeEvent.SettlementPriceSet e
+            when !imageRuns && found != null && settledDay == null && e.instrumentId() == found.instrumentId() ->
+                settledDay = e.businessDay();
+            default ->
+                tradeOf(event, 0, timestampNs)
+                        .filter(trade -> trade.tradeId() == tradeId)
+                        .ifPresent(trade -> found = trade);
+        }
+    }
+
+    /** The trade that an event reports, in the book or outside it, on a business date; empty for any other event. */
+    public static Optional<ErrorTrade> tradeOf(ExchangeEvent event, int businessDay, long timestampNs) {
+        return switch (event) {
+            case ExchangeEvent.Trade e -> Optional.of(of(e, businessDay, timestampNs));
+            case ExchangeEvent.BlockTraded e ->
+                Optional.of(new ErrorTrade(
+                        e.tradeId(),
                         e.instrumentId(),
                         e.priceTicks(),
                         e.quantityLots(),
@@ -107,16 +119,13 @@ public final class TradeSearch implements EventReader {
                         e.sellerAccountId(),
                         e.feeMicros(),
                         e.sellerFeeMicros(),
-                        0,
-                        timestampNs);
-            case ExchangeEvent.SettlementPriceSet e
-            when !imageRuns && found != null && settledDay == null && e.instrumentId() == found.instrumentId() ->
-                settledDay = e.businessDay();
-            default -> {}
-        }
+                        businessDay,
+                        timestampNs));
+            default -> Optional.empty();
+        };
     }
 
-    private static ErrorTrade of(ExchangeEvent.Trade trade, long timestampNs) {
+    private static ErrorTrade of(ExchangeEvent.Trade trade, int businessDay, long timestampNs) {
         boolean buys = trade.aggressorSide() == Side.BUY;
         return new ErrorTrade(
                 trade.tradeId(),
@@ -127,7 +136,7 @@ public final class TradeSearch implements EventReader {
                 buys ? trade.restingAccountId() : trade.aggressorAccountId(),
                 buys ? trade.aggressorFeeMicros() : trade.restingFeeMicros(),
                 buys ? trade.restingFeeMicros() : trade.aggressorFeeMicros(),
-                0,
+                businessDay,
                 timestampNs);
     }
 }

@@ -8,6 +8,7 @@ import org.calx.model.MarketPhase;
 import org.calx.model.Privilege;
 import org.calx.model.SenderRole;
 import org.calx.operations.day.DayStep;
+import org.calx.operations.day.HeldExpiry;
 
 /**
  * How a venue's day stands.
@@ -15,9 +16,19 @@ import org.calx.operations.day.DayStep;
  * @param venueTime the venue's time
  * @param smallHalts products and instruments that are halted by themselves
  * @param proposals what waits for a second operator, oldest first
+ * @param heldExpiries months whose final settlement lacks fixings
  */
 public record VenueStatus(
-        Instant venueTime, List<Market> markets, List<SmallHalt> smallHalts, List<Proposal> proposals) {
+        Instant venueTime,
+        List<Market> markets,
+        List<SmallHalt> smallHalts,
+        List<Proposal> proposals,
+        List<HeldExpiry> heldExpiries) {
+
+    /** A status without held expiries. */
+    public VenueStatus(Instant venueTime, List<Market> markets, List<SmallHalt> smallHalts, List<Proposal> proposals) {
+        this(venueTime, markets, smallHalts, proposals, List.of());
+    }
 
     /** A product or instrument that is halted while its market trades. @param since by the log's clock */
     public record SmallHalt(String name, Instant since, String reason) {}

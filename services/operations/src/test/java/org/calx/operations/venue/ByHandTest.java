@@ -52,7 +52,7 @@ class ByHandTest {
     void everyStepOfADayIsDoneOnceHoweverOftenItIsOrdered() {
         ManualDay day = new ManualDay(connect(SERVICE, null));
         Collection<MarketView> markets = day.markets("COMPUTE");
-        venue.publishFixing(LAST_OF_THE_YEAR);
+        venue.publishFixings(LAST_OF_THE_YEAR.withDayOfMonth(1), LAST_OF_THE_YEAR);
 
         assertThat(day.list(markets, RunVenue.CALENDAR.products()).done()).isEqualTo(2);
         assertThat(day.list(markets, RunVenue.CALENDAR.products()).done()).isZero();

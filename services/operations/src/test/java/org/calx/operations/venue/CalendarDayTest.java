@@ -111,7 +111,7 @@ class CalendarDayTest {
         venue.startRunner(new VenueCalendar(RunVenue.CALENDAR.markets(), Map.of("H100", months)));
         venue.runUntil("2026-12-31T12:00:00Z");
         venue.done(venue.operator.setRiskArray(2, 1, ScenarioArray.ofFuture(219_000_000)));
-        venue.publishFixing(LocalDate.of(2026, 12, 31));
+        venue.publishFixings(LAST_OF_THE_YEAR.withDayOfMonth(1), LAST_OF_THE_YEAR);
         venue.runUntil("2027-01-04T12:00:00Z");
 
         assertThat(venue.steps())
@@ -265,7 +265,7 @@ class CalendarDayTest {
 
         venue.runUntil("2026-12-31T22:10:00Z");
         assertThat(venue.refused).containsExactly("COMPUTE 2026-12-31 expire H100-31DEC26: FIXING_MISSING");
-        venue.publishFixing(LAST_OF_THE_YEAR);
+        venue.publishFixings(LAST_OF_THE_YEAR.withDayOfMonth(1), LAST_OF_THE_YEAR);
         venue.runUntil("2027-01-04T00:00:00Z");
 
         assertThat(venue.steps())
@@ -349,7 +349,7 @@ class CalendarDayTest {
 
     private static List<String> days(int killedAt, boolean isCarriedOut) {
         RunVenue venue = new RunVenue(Instant.parse("2026-12-30T12:00:00Z"), LAST_OF_THE_YEAR);
-        venue.publishFixing(LAST_OF_THE_YEAR);
+        venue.publishFixings(LAST_OF_THE_YEAR.withDayOfMonth(1), LAST_OF_THE_YEAR);
         venue.startRunnerThatDies(killedAt, isCarriedOut);
         try {
             venue.runUntil("2027-01-04T00:00:00Z");

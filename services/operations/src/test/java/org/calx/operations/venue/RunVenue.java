@@ -29,6 +29,7 @@ import org.calx.operations.day.DayListener;
 import org.calx.operations.day.DayPlan;
 import org.calx.operations.day.DayRunner;
 import org.calx.operations.day.DayStep;
+import org.calx.operations.day.HeldExpiry;
 import org.calx.operations.day.VenueTime;
 import org.calx.operations.duty.DutyTiers;
 import org.calx.operations.manual.OperatorClient;
@@ -98,6 +99,7 @@ final class RunVenue extends ClockedVenue {
     }
 
     final List<String> refused = new ArrayList<>();
+    final List<String> alerts = new ArrayList<>();
     private int epoch;
     private ExchangeClient client;
     private DayRunner runner;
@@ -155,6 +157,11 @@ final class RunVenue extends ClockedVenue {
             @Override
             public void onRefused(DayStep step, RejectReason reason) {
                 refused.add(step.name() + ": " + reason);
+            }
+
+            @Override
+            public void onExpiryHeld(HeldExpiry held) {
+                alerts.add(held.advice());
             }
 
             @Override

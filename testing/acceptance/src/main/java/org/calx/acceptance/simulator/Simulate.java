@@ -50,7 +50,7 @@ public final class Simulate implements Callable<Integer> {
             description = "Seeds that run at the same time (as many as there are processors).")
     private int threads = Runtime.getRuntime().availableProcessors();
 
-    @Option(names = "--debug", description = "Print the stack trace of a failure.")
+    @Option(names = "--debug", description = "Print the stack trace of a broken promise too, not only of a crash.")
     private boolean debug;
 
     @CommandLine.Spec
@@ -113,7 +113,7 @@ public final class Simulate implements Callable<Integer> {
         System.err.println("calx: simulate: seed " + seed + ": "
                 + (broken instanceof Defect ? broken.getMessage() : broken.toString()));
         System.err.println("repeat: ./calx simulate --seeds 1 --seed " + seed + " --commands " + commands);
-        if (debug) {
+        if (debug || !(broken instanceof Defect) || broken.getCause() != null) {
             broken.printStackTrace();
         }
     }

@@ -77,6 +77,7 @@ public final class Simulation {
         network = new SimulatedNetwork(LogMember.MEMBERS + senderAddresses.length, plan, chance.split(), tally);
         cluster = new Cluster(network, clock, senderAddresses, assembly, judge, plan, chance.split(), tally);
         Calendar calendar = new Calendar();
+        judge.showTradesTo(calendar.trades());
         SecondOperatorLoad second = new SecondOperatorLoad(chance.split());
         operator = new OperatorLoad(calendar, OTHERS, second, clock, chance.split());
         SenderProcess.Surroundings around = new SenderProcess.Surroundings(
@@ -111,9 +112,19 @@ public final class Simulation {
      * Runs to the end.
      *
      * @return the digest of the state that all members have at the end
-     * @throws Defect if a promise is broken
+     * @throws Defect if a promise is broken, or with the exception as its cause if something crashes
      */
     public long run() {
+        try {
+            return runToEnd();
+        } catch (Defect broken) {
+            throw broken;
+        } catch (RuntimeException | AssertionError | StackOverflowError crash) {
+            throw new Defect(crash + " at " + judge.commandAtHand(), crash);
+        }
+    }
+
+    private long runToEnd() {
         while (tally.get(Count.COMMANDS) < commands) {
             tick(REQUESTS_A_TICK, true);
             requireProgress();

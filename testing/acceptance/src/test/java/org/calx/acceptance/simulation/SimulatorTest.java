@@ -11,7 +11,9 @@ import java.util.regex.Pattern;
 import org.calx.acceptance.simulator.Simulate;
 import org.calx.acceptance.simulator.Simulation;
 import org.calx.acceptance.simulator.member.Assembly;
+import org.calx.api.codec.AccountOpenedEncoder;
 import org.calx.app.ExitCode;
+import org.calx.cluster.EventSink;
 import org.junit.jupiter.api.Test;
 
 class SimulatorTest {
@@ -61,6 +63,24 @@ class SimulatorTest {
         String[] arguments = {"--seeds", "3", "--seed", "5", "--commands", "1000"};
         assertThat(run(PlantedInExchange.MakesMoney::new, ExitCode.FAILED, arguments))
                 .contains("seed 5: ", "repeat: ./calx simulate --seeds 1 --seed 5 --commands 1000");
+    }
+
+    @Test
+    void aCrashPrintsItsStackTraceAndTheCommandThatCausedIt() {
+        Supplier<Assembly> crashing = () -> new Assembly() {
+            @Override
+            public EventSink events(int memberId, EventSink real) {
+                return BatchEdit.before(real, (templateId, buffer, at) -> {
+                    if (templateId == AccountOpenedEncoder.TEMPLATE_ID) {
+                        throw new NullPointerException();
+                    }
+                });
+            }
+        };
+
+        assertThat(run(crashing, ExitCode.FAILED, "--seeds", "1", "--commands", "500"))
+                .containsPattern("NullPointerException at entry \\d+, OpenAccount")
+                .contains("at org.calx.acceptance.simulation.SimulatorTest");
     }
 
     @Test

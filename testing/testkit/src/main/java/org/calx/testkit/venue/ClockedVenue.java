@@ -2,6 +2,7 @@ package org.calx.testkit.venue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -125,6 +126,13 @@ public class ClockedVenue {
     /** The index of a date, final. */
     public void publishFixing(LocalDate date) {
         publishFixing(PRODUCT, date);
+    }
+
+    /** The index of every weekday from one date to another, both included, final. */
+    public void publishFixings(LocalDate first, LocalDate last) {
+        first.datesUntil(last.plusDays(1))
+                .filter(date -> date.getDayOfWeek().compareTo(DayOfWeek.SATURDAY) < 0)
+                .forEach(this::publishFixing);
     }
 
     public void publishFixing(int productId, LocalDate date) {

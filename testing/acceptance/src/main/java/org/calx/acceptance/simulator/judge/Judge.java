@@ -9,6 +9,7 @@ import java.util.zip.CRC32C;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.calx.acceptance.simulator.Defect;
+import org.calx.acceptance.simulator.load.RecentTrades;
 import org.calx.acceptance.simulator.load.Request;
 import org.calx.acceptance.simulator.load.Sent;
 import org.calx.acceptance.simulator.log.LogEntry;
@@ -50,6 +51,16 @@ public final class Judge implements Observer {
 
     private int[] eventChecksums = new int[1 << 12];
     private int first = -1;
+    private RecentTrades trades = new RecentTrades();
+
+    /** The entry that a member is carrying out, 0 for none. */
+    private long entryAtHand;
+
+    /** The event that a sender's reader has just got, 0 if an entry was carried out since. */
+    private long eventAtHand;
+
+    /** Of each entry, how many events the stream had after it. */
+    private final List<Integer> eventsAfter = new ArrayList<>();
 
     /** A judge of what was sent. */
     public Judge(Sent sent, Tally tally) {
@@ -61,6 +72,8 @@ public final class Judge implements Observer {
 
     @Override
     public void beforeEntry(int memberId, long index, LogEntry entry) {
+        entryAtHand = index;
+        eventAtHand = 0;
         checksums[memberId].reset();
         if (index == entries.size() + 1) {
             entries.add(entry);
@@ -92,6 +105,7 @@ public final class Judge implements Observer {
         }
         stream.add(event);
         told.add(event);
+        trades.see(event, timestampNs);
         replies.onTime(timestampNs);
     }
 
@@ -102,6 +116,7 @@ public final class Judge implements Observer {
         if (memberId == first) {
             first = -1;
             rememberChecksum(at, checksum);
+            eventsAfter.add(stream.size());
             Request request = judge(index, entries.get(at));
             properties.check(
                     request,
@@ -129,9 +144,7 @@ public final class Judge implements Observer {
             replies.judgeOwn(index, entry, told);
             return null;
         }
-        view.wrap(entry.payload());
-        envelope.wrap(view, MessageHeaderDecoder.ENCODED_LENGTH);
-        Request request = sent.find(envelope.senderId(), envelope.epoch(), envelope.sequence());
+        Request request = request(entry);
         if (request == null) {
             throw new Defect("entry " + index + " of the log is a command that nobody has sent");
         }
@@ -140,6 +153,30 @@ public final class Judge implements Observer {
         replies.judge(
                 index, request, envelope.senderId(), envelope.epoch(), envelope.sequence(), entry.timestampNs(), told);
         return request;
+    }
+
+    private Request request(LogEntry entry) {
+        view.wrap(entry.payload());
+        envelope.wrap(view, MessageHeaderDecoder.ENCODED_LENGTH);
+        return sent.find(envelope.senderId(), envelope.epoch(), envelope.sequence());
+    }
+
+    /** The command that a node was carrying out last, or whose events a reader was applying. */
+    public String commandAtHand() {
+        long index = eventAtHand == 0
+                ? entryAtHand
+                : 1 + eventsAfter.stream().filter(count -> count < eventAtHand).count();
+        if (index == 0 || index > entries.size()) {
+            return "no command";
+        }
+        LogEntry entry = entries.get((int) index - 1);
+        Object what = entry.isTimer() ? "the timer" : entry.isNewLeader() ? "a new leader" : request(entry);
+        return (eventAtHand == 0 ? "" : "event " + eventAtHand + " of ") + "entry " + index + ", " + what;
+    }
+
+    /** Shows the stream's trades to the operators, who correct some. */
+    public void showTradesTo(RecentTrades recent) {
+        trades = recent;
     }
 
     @Override
@@ -161,6 +198,7 @@ public final class Judge implements Observer {
 
     /** A reader of the stream was told an event: its kind is compared, and all of a reply; the end compares all bytes. */
     public void onRead(String reader, long sequence, ExchangeEvent event) {
+        eventAtHand = sequence;
         boolean known = sequence <= stream.size();
         ExchangeEvent made = known ? stream.get((int) sequence - 1) : null;
         boolean same = known && made.getClass() == event.getClass();

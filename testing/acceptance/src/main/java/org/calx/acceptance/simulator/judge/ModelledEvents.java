@@ -101,6 +101,7 @@ final class ModelledEvents {
             ExchangeEvent.GiveUpChanged.class,
             ExchangeEvent.BackstopSet.class,
             ExchangeEvent.HedgerSet.class,
+            ExchangeEvent.FinalSettlementApproved.class,
             ExchangeEvent.ExerciseInstructed.class,
             ExchangeEvent.ExerciseStyleSet.class,
             ExchangeEvent.DeliveryTermsSet.class,

@@ -56,6 +56,7 @@ public final class Calendar {
     private static final int COMMAND_WINDOW = 512;
     private static final int CLIENT_ORDER_ID_WINDOW = 32;
 
+    private final RecentTrades trades = new RecentTrades();
     private final List<InstrumentSpec> live = new ArrayList<>();
     private final List<InstrumentSpec> spreads = new ArrayList<>();
     private final List<InstrumentSpec> single = new ArrayList<>();
@@ -364,5 +365,10 @@ public final class Calendar {
                 tradable.remove(Integer.valueOf(spread.instrumentId()));
             }
         }
+    }
+
+    /** What has traded lately. */
+    public RecentTrades trades() {
+        return trades;
     }
 }

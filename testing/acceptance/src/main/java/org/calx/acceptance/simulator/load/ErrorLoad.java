@@ -8,10 +8,18 @@ import org.calx.model.InstrumentSpec;
 final class ErrorLoad {
     private ErrorLoad() {}
 
-    /** Of a trade that may never have been: whoever orders it says what it was. */
-    static Request correction(InstrumentSpec spec, int today, long nowNs, Chance chance) {
+    /** Mostly of a real trade, else of one that may never have been: whoever orders it says what it was. */
+    static Request correction(RecentTrades trades, InstrumentSpec spec, int today, long nowNs, Chance chance) {
+        ErrorTrade real = chance.perMille(700) ? trades.pick(chance) : null;
+        ErrorTrade trade = real == null ? invented(spec, today, nowNs, chance) : real;
+        return chance.perMille(500)
+                ? new Request.BustTrade(trade)
+                : new Request.AdjustTrade(trade, trade.priceTicks() + chance.between(-5, 5));
+    }
+
+    private static ErrorTrade invented(InstrumentSpec spec, int today, long nowNs, Chance chance) {
         long madeNs = nowNs - (chance.perMille(100) ? 100_000 : 30) * 1_000_000_000L;
-        ErrorTrade trade = new ErrorTrade(
+        return new ErrorTrade(
                 chance.between(0, 60),
                 spec.instrumentId(),
                 Calendar.CENTER_TICKS + chance.between(-5, 5),
@@ -22,8 +30,5 @@ final class ErrorLoad {
                 chance.between(-50_000, 200_000),
                 today - chance.between(0, 1),
                 madeNs);
-        return chance.perMille(500)
-                ? new Request.BustTrade(trade)
-                : new Request.AdjustTrade(trade, trade.priceTicks() + chance.between(-5, 5));
     }
 }

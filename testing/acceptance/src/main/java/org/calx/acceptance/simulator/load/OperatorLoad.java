@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import org.calx.acceptance.simulator.world.Chance;
 import org.calx.acceptance.simulator.world.SimulatedClock;
 import org.calx.api.client.CommandOutcome;
+import org.calx.model.ClearingOrder.ApproveFinalSettlement;
 import org.calx.model.Currency;
 import org.calx.model.FixingStatus;
 import org.calx.model.HaltSubject;
@@ -208,6 +209,10 @@ public final class OperatorLoad implements Load {
             settlements.add(new Request.Settle(spec.instrumentId(), today));
             if (spec.lastTradingDay() == today) {
                 listings.expire(spec);
+                if (fees.hasBegun() && chance.perMille(200)) {
+                    settlements.add(
+                            new Request.OfHouse(new ApproveFinalSettlement(spec.instrumentId(), chance.between(0, 3))));
+                }
                 if (calendar.isFollowed(spec)) {
                     listings.list(spec.productId(), chance.perMille(800) ? days : chance.between(1, 3));
                 }
@@ -258,7 +263,7 @@ public final class OperatorLoad implements Load {
             case 12 -> SessionLoad.keeping(chance);
             case 13 -> rules.policy(spec.productId());
             case 14, 22, 23, 24 -> rules.guards(spec.productId());
-            case 16, 17, 26 -> ErrorLoad.correction(spec, today, clock.nanoTime(), chance);
+            case 16, 17, 26 -> ErrorLoad.correction(calendar.trades(), spec, today, clock.nanoTime(), chance);
             case 21 -> fees.hasBegun() ? fees.next(spec.productId(), accountId) : marks.mark(spec);
             case 27 -> fees.hasBegun() ? house.next(accountId) : marks.mark(spec);
             case 15 -> BlockLoad.rules(spec.productId());

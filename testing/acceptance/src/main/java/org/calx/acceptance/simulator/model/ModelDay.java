@@ -237,6 +237,9 @@ final class ModelDay {
         if (reason == RejectReason.NONE && month.isEmpty()) {
             reason = RejectReason.FIXING_MISSING;
         }
+        if (reason == RejectReason.NONE && state.isOpenVenue) {
+            reason = house.finalFixings.check(instrument);
+        }
         if (reason == RejectReason.NONE) {
             long sum = month.stream().mapToLong(Fixing::priceMicros).sum();
             long unit = (long) month.size() * FIXING_ROUNDING_MICROS;

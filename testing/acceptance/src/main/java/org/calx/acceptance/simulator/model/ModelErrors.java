@@ -13,15 +13,20 @@ final class ModelErrors {
 
     private final ModelState state;
     private final ModelMatching matching;
+    private final ModelRestatements restatements;
     private final Set<Long> corrected = new HashSet<>();
 
     ModelErrors(ModelState state, ModelMatching matching) {
         this.state = state;
         this.matching = matching;
+        restatements = new ModelRestatements(state);
     }
 
     private RejectReason check(ErrorTrade trade) {
         if (trade.quantityLots() < 1 || trade.tradedNs() > state.nowNs) {
+            return RejectReason.INVALID_PARAMETER;
+        }
+        if (state.instruments.get(trade.instrumentId()).isSpread()) {
             return RejectReason.INVALID_PARAMETER;
         }
         if (state.instruments.get(trade.instrumentId()).expired) {
@@ -48,8 +53,10 @@ final class ModelErrors {
                 trade.quantityLots(),
                 trade.buyerAccountId(),
                 trade.sellerAccountId()));
-        giveBack(trade, trade.buyerAccountId(), trade.quantityLots(), trade.buyerFeeMicros());
-        giveBack(trade, trade.sellerAccountId(), -trade.quantityLots(), trade.sellerFeeMicros());
+        if (!restatements.restate(trade, null)) {
+            giveBack(trade, trade.buyerAccountId(), trade.quantityLots(), trade.buyerFeeMicros());
+            giveBack(trade, trade.sellerAccountId(), -trade.quantityLots(), trade.sellerFeeMicros());
+        }
         state.accounts.keySet().forEach(id -> matching.cutAll(id, state.instruments.get(trade.instrumentId())));
         return RejectReason.NONE;
     }
@@ -91,6 +98,9 @@ final class ModelErrors {
                 trade.quantityLots(),
                 trade.buyerAccountId(),
                 trade.sellerAccountId()));
+        if (restatements.restate(trade, newPriceTicks)) {
+            return RejectReason.NONE;
+        }
         ModelInstrument instrument = state.instruments.get(trade.instrumentId());
         long tick = instrument.product.spec.tickMicros();
         long more = instrument.valueMicros(trade.quantityLots(), (newPriceTicks - trade.priceTicks()) * tick);

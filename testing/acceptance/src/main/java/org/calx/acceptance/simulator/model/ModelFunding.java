@@ -77,6 +77,7 @@ final class ModelFunding {
         long most = Math.abs(indexMicros) * instrument.spec.perpetual().fundingLimitBps() / 10_000;
         long funding = Math.max(-most, Math.min(most, mean - indexMicros));
         held.priceTimes.clear();
+        instrument.fundedMicros += funding;
         held.heldNs = 0;
         held.last = new ExchangeEvent.FundingPaid(
                 instrument.spec.instrumentId(), businessDay, mean, indexMicros, funding, state.nowNs);

@@ -4,6 +4,7 @@ import org.calx.acceptance.simulator.load.AccountCommand;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.api.event.ExchangeEvent.BackstopSet;
 import org.calx.model.ClearingOrder;
+import org.calx.model.ClearingOrder.ApproveFinalSettlement;
 import org.calx.model.ClearingOrder.AssignAccount;
 import org.calx.model.ClearingOrder.CallBackstops;
 import org.calx.model.ClearingOrder.CertifyCapacity;
@@ -22,6 +23,7 @@ final class ModelHouse {
     final ModelMembers members;
     final ModelExercises exercises;
     final ModelDeliveries deliveries;
+    final ModelFinalFixings finalFixings;
     private final ModelState state;
     private final ModelGiveUps giveUps;
     private final ModelCloseOuts closeOuts;
@@ -39,6 +41,7 @@ final class ModelHouse {
         exercises = new ModelExercises(state, operator, moves);
         closeOuts = new ModelCloseOuts(state, margin, matching, portfolios, moves);
         deliveries = new ModelDeliveries(state, operator);
+        finalFixings = new ModelFinalFixings(state);
     }
 
     RejectReason carryOut(ClearingOrder order) {
@@ -54,6 +57,7 @@ final class ModelHouse {
             case MeterDelivery c -> deliveries.meter(c);
             case EndDelivery c -> deliveries.end(c);
             case SetPaymentTerm c -> state.terms.set(c);
+            case ApproveFinalSettlement c -> finalFixings.approve(c);
             default -> throw new IllegalStateException("not simulated: " + order);
         };
     }
@@ -88,6 +92,7 @@ final class ModelHouse {
                 || exercises.isTrue(row)
                 || closeOuts.isTrue(row)
                 || deliveries.isTrue(row)
+                || finalFixings.isTrue(row)
                 || state.terms.isTrue(row);
     }
 }

@@ -59,6 +59,13 @@ final class ModelInstrument {
     long lastTicks;
 
     long closingLots;
+
+    /** All funding that a long position has paid, per unit. */
+    long fundedMicros;
+
+    /** The sides of its latest trade. */
+    final List<ModelPosition.Change> lastSides = new ArrayList<>();
+
     long closingTicksLots;
     long riskArrayVersion;
     long[] riskArray;
@@ -335,5 +342,22 @@ final class ModelInstrument {
 
     boolean isInsideBand(Side side, long priceTicks, long nowNs) {
         return isPrice(priceTicks) && reaches(side, bandLimitTicks(side, nowNs), priceTicks);
+    }
+
+    /** The side of a trade that has just changed a position is remembered for corrections. */
+    void remember(ModelPosition.Change side, long tradeId) {
+        side.tradeId = tradeId;
+        call.name(tradeId);
+        side.settledDay = settledDay;
+        side.fundedMicros = fundedMicros;
+        lastSides.removeIf(other -> other.tradeId != tradeId);
+        lastSides.add(side);
+    }
+
+    /** Its latest trade counts in the settlement window. */
+    void countInWindow(long priceTicks, long lots) {
+        closingLots += lots;
+        closingTicksLots += lots * priceTicks;
+        lastSides.forEach(side -> side.isClosing = true);
     }
 }

@@ -1,12 +1,12 @@
 package org.calx.acceptance.simulator.model;
 
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Arrays;
 import java.util.List;
 import org.calx.api.client.OrderRequest;
 import org.calx.api.event.ExchangeEvent;
+import org.calx.margin.LiquidationPlan;
+import org.calx.margin.LiquidationPlan.Position;
 import org.calx.model.CancelReason;
 import org.calx.model.Currency;
 import org.calx.model.OrderType;
@@ -21,9 +21,16 @@ final class ModelLiquidations {
     private final ModelChecks checks;
     private final ModelTrading trading;
     private final ModelMatching matching;
+    private final ModelVolatility volatility;
 
     ModelLiquidations(
-            ModelState state, ModelMargin margin, ModelChecks checks, ModelTrading trading, ModelMatching matching) {
+            ModelState state,
+            ModelMargin margin,
+            ModelChecks checks,
+            ModelTrading trading,
+            ModelMatching matching,
+            ModelVolatility volatility) {
+        this.volatility = volatility;
         this.state = state;
         this.margin = margin;
         this.checks = checks;
@@ -53,7 +60,7 @@ final class ModelLiquidations {
         if (account.orders.isEmpty() && held.isEmpty()) {
             return RejectReason.NOTHING_TO_REDUCE;
         }
-        if (account.orders.isEmpty() && held.stream().noneMatch(instrument -> isPriced(instrument, accountId))) {
+        if (account.orders.isEmpty() && plan(account, held).isEmpty()) {
             return RejectReason.NO_OPPOSITE_ORDERS;
         }
         RejectReason room = checks.checkRoom(order(accountId, held.isEmpty() ? null : held.getFirst(), 1));
@@ -63,21 +70,13 @@ final class ModelLiquidations {
         state.say(begins);
         new ArrayList<>(account.orders).forEach(order -> matching.end(order, CancelReason.LIQUIDATED));
         if (missingMicros(account) > 0) {
-            held.stream()
-                    .filter(instrument -> isPriced(instrument, accountId))
-                    .max(Comparator.comparingLong((ModelInstrument instrument) -> valueMicros(instrument, accountId))
-                            .thenComparing(instrument -> -instrument.spec.instrumentId()))
-                    .ifPresent(instrument -> close(account, instrument));
+            close(account, plan(account, held));
         }
         return RejectReason.NONE;
     }
 
     private long missingMicros(ModelAccount account) {
         return margin.missingMicros(account.accountId);
-    }
-
-    private static long valueMicros(ModelInstrument instrument, int accountId) {
-        return Math.abs(instrument.valueMicros(instrument.positionLots(accountId), instrument.valuationMicros));
     }
 
     private boolean isPriced(ModelInstrument instrument, int accountId) {
@@ -87,22 +86,89 @@ final class ModelLiquidations {
                 && instrument.bestTicks(opposite) != null;
     }
 
-    /** Closes as large a part as is missing of what must be held. */
-    private void close(ModelAccount account, ModelInstrument instrument) {
-        long lots = instrument.positionLots(account.accountId);
-        BigDecimal missing = BigDecimal.valueOf(missingMicros(account));
-        BigDecimal required = BigDecimal.valueOf(margin.requirementMicros(account, Currency.USD));
-        BigDecimal all = BigDecimal.valueOf(Math.abs(lots));
-        BigDecimal part = missing.compareTo(required) >= 0
-                ? all
-                : missing.multiply(all).divide(required, 0, RoundingMode.CEILING);
-        long most = Math.min(Math.abs(lots), instrument.product.parameters.maxOrderLots());
-        OrderRequest order = order(
-                account.accountId,
+    /** The search of {@link LiquidationPlan} has its own tests and is not modelled again; books and margin are the model's. */
+    private List<OrderRequest> plan(ModelAccount account, List<ModelInstrument> held) {
+        int accountId = account.accountId;
+        List<ModelInstrument> priced = held.stream()
+                .filter(instrument -> isPriced(instrument, accountId))
+                .filter(instrument -> isInsideBand(instrument, order(accountId, instrument, 1)))
+                .toList();
+        List<Position> positions = priced.stream()
+                .map(instrument -> position(instrument, accountId))
+                .toList();
+        long[] lots = LiquidationPlan.choose(
+                positions,
+                margin.coverMicros(accountId, Currency.USD),
+                closed -> requirementAfter(account, priced, closed));
+        return Arrays.stream(LiquidationPlan.sequence(positions, lots))
+                .mapToObj(i -> order(accountId, priced.get(i), lots[i]))
+                .toList();
+    }
+
+    private boolean isInsideBand(ModelInstrument instrument, OrderRequest order) {
+        long bestTicks = instrument.bestTicks(order.side().opposite());
+        return ModelInstrument.reaches(order.side(), trading.limitTicks(instrument, order), bestTicks);
+    }
+
+    private Position position(ModelInstrument instrument, int accountId) {
+        OrderRequest request = order(accountId, instrument, 1);
+        Side side = request.side();
+        ModelOrder order = new ModelOrder(
+                0,
+                accountId,
                 instrument,
-                part.min(BigDecimal.valueOf(most)).longValueExact());
-        if (checks.checkRoom(order) == RejectReason.NONE) {
-            trading.enterUnchecked(order);
+                side,
+                request.timeInForce(),
+                false,
+                trading.limitTicks(instrument, request),
+                1);
+        long reachTicks = volatility.reachTicks(order);
+        long bestTicks = instrument.bestTicks(side.opposite());
+        long resting = instrument.side(side.opposite()).stream()
+                .filter(other -> ModelInstrument.reaches(side, reachTicks, other.priceTicks))
+                .limit(state.limits.maxFillsPerCommand())
+                .mapToLong(other -> other.reduceOnly ? 0 : other.shownLots)
+                .sum();
+        long fillable = Math.max(resting, ModelInstrument.reaches(side, reachTicks, bestTicks) ? 1 : 0);
+        long lots = Math.abs(instrument.positionLots(accountId));
+        long maxLots = Math.min(lots, instrument.product.parameters.maxOrderLots());
+        long overMicros = bestTicks * instrument.product.spec.tickMicros()
+                - (instrument.isOption() ? 0 : instrument.valuationMicros);
+        long gainMicros =
+                instrument.valueMicros(-side.sign(), overMicros) - ModelFees.takerMicros(state, order, instrument, 1);
+        return new Position(
+                instrument.product.spec.productId(), lots, maxLots, Math.min(maxLots, fillable), gainMicros);
+    }
+
+    private long requirementAfter(ModelAccount account, List<ModelInstrument> instruments, long[] closedLots) {
+        List<ModelPosition> positions = instruments.stream()
+                .map(each -> each.position(account.accountId))
+                .toList();
+        long[] before = positions.stream().mapToLong(position -> position.lots).toArray();
+        for (int i = 0; i < before.length; i++) {
+            positions.get(i).lots -= Long.signum(before[i]) * closedLots[i];
+        }
+        long requirement = margin.requirementMicros(account, Currency.USD);
+        for (int i = 0; i < before.length; i++) {
+            positions.get(i).lots = before[i];
+        }
+        return requirement;
+    }
+
+    /** After an order that fills in part, the others are as much smaller. */
+    private void close(ModelAccount account, List<OrderRequest> orders) {
+        long filled = 1;
+        long planned = 1;
+        for (OrderRequest wanted : orders) {
+            ModelInstrument instrument = state.instruments.get(wanted.instrumentId());
+            long lots = LiquidationPlan.share(wanted.quantityLots(), filled, planned);
+            long before = instrument.positionLots(account.accountId);
+            if (lots > 0 && isPriced(instrument, account.accountId) && checks.checkRoom(wanted) == RejectReason.NONE) {
+                trading.enterUnchecked(order(account.accountId, instrument, lots));
+            }
+            long closed = Math.abs(before - instrument.positionLots(account.accountId));
+            filled = closed < lots ? closed : filled;
+            planned = closed < lots ? wanted.quantityLots() : planned;
         }
     }
 

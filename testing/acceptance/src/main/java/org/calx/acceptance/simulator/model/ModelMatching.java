@@ -274,8 +274,7 @@ final class ModelMatching {
             clear(resting, priceTicks, lots, makerFee);
         }
         if (instrument.product.market.phase == MarketPhase.CLOSING) {
-            instrument.closingLots += lots;
-            instrument.closingTicksLots += lots * priceTicks;
+            instrument.countInWindow(priceTicks, lots);
         }
         takeFilled(resting, lots);
         linked.forEach(other -> end(other, CancelReason.LINKED_ORDER_FILLED));
@@ -316,6 +315,7 @@ final class ModelMatching {
         long signedLots = side.sign() * lots;
         position.trade(
                 signedLots, instrument.valueMicros(signedLots, priceTicks * instrument.product.spec.tickMicros()));
+        instrument.remember(position.changes.getLast(), state.isOpenVenue ? state.lastTradeId : 0);
         state.say(new ExchangeEvent.PositionChanged(
                 accountId, instrument.spec.instrumentId(), position.lots, position.openValueMicros));
         if (instrument.isOption()) {

@@ -44,6 +44,17 @@ final class ModelPaymentTerms {
         }
     }
 
+    /** A correction changes what an instrument's last settlement has brought an account, if that is not due yet. */
+    void correct(ModelInstrument instrument, int accountId, long paidMicros) {
+        int term = days.getOrDefault(instrument.product.spec.productId(), 0);
+        int dueDay = instrument.settledDay + term;
+        if (term != 0 && paidMicros != 0 && dueDay > instrument.product.market.businessDay) {
+            long sum = of(accountId).merge(dueDay, paidMicros, Long::sum);
+            of(accountId).remove(dueDay, 0L);
+            state.say(new PaymentDeferred(accountId, Currency.USD, dueDay, sum));
+        }
+    }
+
     private NavigableMap<Integer, Long> of(int accountId) {
         return micros.computeIfAbsent(accountId, _ -> new TreeMap<>());
     }

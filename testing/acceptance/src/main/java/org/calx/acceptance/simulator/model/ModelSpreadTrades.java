@@ -157,8 +157,7 @@ final class ModelSpreadTrades {
             trade(leg, priceTicks, lots, ofLeg.side.opposite(), new Party(ofSpread, fee), resting);
         }
         if (leg.product.market.phase == MarketPhase.CLOSING) {
-            leg.closingLots += lots;
-            leg.closingTicksLots += lots * priceTicks;
+            leg.countInWindow(priceTicks, lots);
         }
     }
 

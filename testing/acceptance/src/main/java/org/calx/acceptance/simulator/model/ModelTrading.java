@@ -210,7 +210,7 @@ final class ModelTrading {
         goOn();
     }
 
-    private long limitTicks(ModelInstrument instrument, OrderRequest order) {
+    long limitTicks(ModelInstrument instrument, OrderRequest order) {
         if (ModelStops.isStop(order)) {
             return ModelStops.limitTicks(instrument, order, state.nowNs);
         }

@@ -24,7 +24,8 @@ public final class ModelVenue {
     private final ModelMatching matching = new ModelMatching(state, margin, stops, brackets, volatility);
     private final ModelTrading trading = new ModelTrading(
             state, checks, new ModelRefusals(state, checks, margin), stops, auctions, matching, brackets);
-    private final ModelLiquidations liquidations = new ModelLiquidations(state, margin, checks, trading, matching);
+    private final ModelLiquidations liquidations =
+            new ModelLiquidations(state, margin, checks, trading, matching, volatility);
     private final ModelPortfolioAuctions portfolios = new ModelPortfolioAuctions(state, margin, matching);
     private final ModelCalls calls = new ModelCalls(state, margin);
     private final ModelInterest interest = new ModelInterest(state);

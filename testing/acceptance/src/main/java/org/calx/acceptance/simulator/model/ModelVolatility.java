@@ -17,6 +17,56 @@ final class ModelVolatility {
 
         /** Whether a call has ended without a trade, and there was none since. */
         boolean isUntraded;
+
+        /** What has moved the ranges on this date, oldest first. */
+        final List<Reference> references = new ArrayList<>();
+
+        void add(Reference reference) {
+            references.add(reference);
+            apply(reference);
+        }
+
+        private void apply(Reference reference) {
+            if (reference.priceTicks != null) {
+                lastTicks = reference.priceTicks;
+                auctionTicks = reference.isAuction || isUntraded ? reference.priceTicks : auctionTicks;
+            }
+            isUntraded = reference.priceTicks == null;
+        }
+
+        /** The trade that was noted last gets its id, unless it has one. */
+        void name(long tradeId) {
+            if (!references.isEmpty() && references.getLast().tradeId == Reference.UNNAMED) {
+                references.set(
+                        references.size() - 1,
+                        new Reference(tradeId, references.getLast().priceTicks, references.getLast().isAuction));
+            }
+        }
+
+        /** Goes through the date again without a trade, or with another price of it. */
+        void restate(long tradeId, Long newPriceTicks) {
+            List<Reference> before = List.copyOf(references);
+            reset();
+            for (Reference each : before) {
+                if (each.tradeId != tradeId) {
+                    add(each);
+                } else if (newPriceTicks != null) {
+                    add(new Reference(tradeId, newPriceTicks, each.isAuction));
+                }
+            }
+        }
+
+        void reset() {
+            references.clear();
+            isUntraded = false;
+            auctionTicks = null;
+            lastTicks = null;
+        }
+    }
+
+    /** A trade, or without a price a call that has ended without one. */
+    record Reference(long tradeId, Long priceTicks, boolean isAuction) {
+        static final long UNNAMED = -1;
     }
 
     private final ModelState state;
@@ -74,10 +124,7 @@ final class ModelVolatility {
 
     void noteTrade(ModelInstrument instrument, long priceTicks, boolean isAuction) {
         if (isGuarded(instrument)) {
-            instrument.call.lastTicks = priceTicks;
-            boolean isFixed = isAuction || instrument.call.isUntraded;
-            instrument.call.isUntraded = false;
-            instrument.call.auctionTicks = isFixed ? Long.valueOf(priceTicks) : instrument.call.auctionTicks;
+            instrument.call.add(new Reference(Reference.UNNAMED, priceTicks, isAuction));
         }
     }
 
@@ -152,7 +199,9 @@ final class ModelVolatility {
                     lay(instrument);
                 } else {
                     end(instrument);
-                    instrument.call.isUntraded |= priceTicks == null;
+                    if (priceTicks == null) {
+                        instrument.call.add(new Reference(0, null, false));
+                    }
                     auctions.begin(instrument);
                     halts.hasEnded(instrument);
                 }
@@ -176,9 +225,7 @@ final class ModelVolatility {
     void beginDay(ModelMarket market) {
         for (ModelInstrument instrument : state.instruments.values()) {
             if (instrument.product.market == market) {
-                instrument.call.isUntraded = false;
-                instrument.call.auctionTicks = null;
-                instrument.call.lastTicks = null;
+                instrument.call.reset();
             }
         }
     }

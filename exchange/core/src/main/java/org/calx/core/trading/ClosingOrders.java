@@ -1,0 +1,130 @@
+package org.calx.core.trading;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.calx.core.book.BookSide;
+import org.calx.core.book.OrderBook;
+import org.calx.core.book.Orders;
+import org.calx.core.clearing.Clearing;
+import org.calx.core.clearing.Transfers.Leg;
+import org.calx.core.reference.Instruments;
+import org.calx.margin.LiquidationPlan;
+import org.calx.margin.LiquidationPlan.Position;
+import org.calx.model.Currency;
+import org.calx.model.RejectReason;
+import org.calx.model.Side;
+
+/** Puts an account's positions and the books before {@link LiquidationPlan}, and names the orders that carry its plan out. */
+final class ClosingOrders {
+    private final TradingTables tables;
+    private final OrderChecks checks;
+    private final ImpliedPrices implied;
+    private final VolatilityCalls calls;
+    private final Clearing clearing;
+    private final Instruments instruments;
+
+    /** An order that closes lots of a position. */
+    record Closing(int instrumentId, long lots) {}
+
+    ClosingOrders(TradingTables tables, OrderChecks checks, ImpliedPrices implied, VolatilityCalls calls) {
+        this.tables = tables;
+        this.checks = checks;
+        this.implied = implied;
+        this.calls = calls;
+        clearing = tables.clearing();
+        instruments = tables.instruments();
+    }
+
+    /** Whether the instrument trades and has an order for this side to trade with. */
+    boolean hasPrice(int instrumentId, Side side) {
+        int opposite = OrderTable.bookSide(side.opposite());
+        return checks.checkTrading(instrumentId) == RejectReason.NONE
+                && !checks.isCall(instrumentId)
+                && implied.bestTicks(instrumentId, opposite) != OrderBook.noPrice(opposite);
+    }
+
+    /** The side that closes an account's position. */
+    Side side(int accountId, int instrumentId) {
+        return clearing.positionLots(accountId, instrumentId) < 0 ? Side.BUY : Side.SELL;
+    }
+
+    /** The orders of the next step for an account that has none working, in their sequence; none if closing anything would harm it. */
+    List<Closing> plan(int accountId, Currency currency, long nowNs) {
+        List<Integer> ids = new ArrayList<>();
+        List<Position> positions = new ArrayList<>();
+        for (int id = 1; id <= instruments.highestId(); id++) {
+            boolean isHeld = clearing.positionLots(accountId, id) != 0 && instruments.currency(id) == currency;
+            Position position = isHeld && hasPrice(id, side(accountId, id)) ? position(accountId, id, nowNs) : null;
+            if (position != null) {
+                ids.add(id);
+                positions.add(position);
+            }
+        }
+        long[] lots = LiquidationPlan.choose(
+                positions, clearing.coverMicros(accountId, currency), closed -> clearing.transfers()
+                        .requirementWithMicros(accountId, currency, legs(accountId, ids, closed)));
+        return Arrays.stream(LiquidationPlan.sequence(positions, lots))
+                .mapToObj(i -> new Closing(ids.get(i), lots[i]))
+                .toList();
+    }
+
+    private List<Leg> legs(int accountId, List<Integer> ids, long[] closedLots) {
+        List<Leg> legs = new ArrayList<>();
+        for (int i = 0; i < closedLots.length; i++) {
+            int id = ids.get(i);
+            if (closedLots[i] != 0) {
+                legs.add(new Leg(
+                        id,
+                        side(accountId, id).sign() * closedLots[i],
+                        instruments.prices().valuationMicros(id)));
+            }
+        }
+        return legs;
+    }
+
+    /** Null if the best price is outside the band, where a market order does not trade. */
+    private Position position(int accountId, int id, long nowNs) {
+        Side side = side(accountId, id);
+        long bidTicks = implied.bestTicks(id, BookSide.BID);
+        long askTicks = implied.bestTicks(id, BookSide.ASK);
+        long bestTicks = side == Side.BUY ? askTicks : bidTicks;
+        long limitTicks = tables.risk().marketLimitTicks(id, side, bidTicks, askTicks, nowNs);
+        if (side.sign() * (limitTicks - bestTicks) < 0) {
+            return null;
+        }
+        long lots = Math.abs(clearing.positionLots(accountId, id));
+        long maxLots = Math.min(
+                lots, tables.products().parameters(instruments.productId(id)).maxOrderLots());
+        long reachTicks = calls.isGuarded(id) ? calls.limitTicks(id, side, limitTicks, bestTicks) : limitTicks;
+        // An implied price is good for a lot at least.
+        long fillable = Math.max(restingLots(id, side, reachTicks), side.sign() * (reachTicks - bestTicks) < 0 ? 0 : 1);
+        long paidMicros =
+                bestTicks * instruments.tickMicros(id) - instruments.prices().fillReferenceMicros(id);
+        long gainMicros = -side.sign() * paidMicros * instruments.unitsPerLot(id)
+                - clearing.fees().takerMicros(accountId, id, 1);
+        return new Position(instruments.productId(id), lots, maxLots, Math.min(maxLots, fillable), gainMicros);
+    }
+
+    /** Lots that the orders show which one order could meet up to a limit. Reduce-only orders may be gone by their turn. */
+    private long restingLots(int id, Side side, long limitTicks) {
+        OrderTable table = tables.orders();
+        OrderBook book = table.book(id);
+        int opposite = OrderTable.bookSide(side.opposite());
+        int fillsLeft = tables.limits().maxFillsPerCommand();
+        long lots = 0;
+        for (long ticks = book.bestTicks(opposite);
+                fillsLeft > 0 && ticks != OrderBook.noPrice(opposite) && side.sign() * (limitTicks - ticks) >= 0;
+                ticks = book.nextTicks(opposite, ticks)) {
+            for (int slot = book.firstAt(opposite, ticks);
+                    slot != Orders.NONE && fillsLeft > 0;
+                    slot = book.nextInQueue(slot)) {
+                lots += table.rareTerms().get(slot, RareTerms.REDUCE_ONLY) == 0
+                        ? table.orders().remainingLots(slot)
+                        : 0;
+                fillsLeft--;
+            }
+        }
+        return lots;
+    }
+}

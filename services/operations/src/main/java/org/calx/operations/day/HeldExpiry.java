@@ -1,0 +1,70 @@
+package org.calx.operations.day;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.calx.model.FixingCoverage;
+import org.calx.model.InstrumentKind;
+import org.calx.model.ProtocolVersion;
+import org.calx.model.RejectReason;
+import org.calx.view.InstrumentView;
+import org.calx.view.PublishedFixing;
+import org.calx.view.VenueMirror;
+
+/**
+ * A month future whose trading is over and whose fixings do not let it settle finally.
+ *
+ * @param approved whether two operators have approved it, so that it settles after its market's next close
+ */
+public record HeldExpiry(String instrument, FixingCoverage coverage, boolean approved) {
+
+    /** All of a venue, in the order of their listing. */
+    public static List<HeldExpiry> all(VenueMirror venue) {
+        if (venue.venue().protocolVersion() < ProtocolVersion.OPEN_VENUE.number()) {
+            return List.of();
+        }
+        return venue.listings().live().stream()
+                .filter(HeldExpiry::isDue)
+                .map(month -> new HeldExpiry(month.spec.symbol(), coverageOf(month), month.isFinalSettlementApproved()))
+                .filter(held -> held.coverage.check() != RejectReason.NONE)
+                .toList();
+    }
+
+    /** The one that a step of the day is about, if it is held. */
+    public static Optional<HeldExpiry> of(VenueMirror venue, DayStep step) {
+        return all(venue).stream()
+                .filter(held -> step.kind() == DayStep.Kind.EXPIRE && held.instrument.equals(step.subject()))
+                .findFirst();
+    }
+
+    private static boolean isDue(InstrumentView instrument) {
+        int lastTradingDay = instrument.spec.lastTradingDay();
+        return instrument.spec.kind() == InstrumentKind.MONTH_FUTURE
+                && instrument.deliveryTerms() == null
+                && Math.max(instrument.settledDay(), instrument.product.market.businessDay() - 1) >= lastTradingDay;
+    }
+
+    /** The coverage of a month future by the fixings that are published so far. */
+    public static FixingCoverage coverageOf(InstrumentView month) {
+        return FixingCoverage.of(month.spec, day -> month.product
+                .fixings
+                .on(day)
+                .map(PublishedFixing::fixing)
+                .orElse(null));
+    }
+
+    /** What is wrong and what to do, for operators. */
+    public String advice() {
+        String have = coverage.finals() + " of " + coverage.expected() + " fixings are final";
+        if (approved) {
+            return "final settlement is approved and follows the next close; " + have;
+        }
+        String what = coverage.hasLast()
+                ? "final settlement is stopped: " + have + " and " + coverage.required() + " are required"
+                : "final settlement waits for the final fixing of " + LocalDate.ofEpochDay(coverage.lastDay()) + "; "
+                        + have;
+        return what
+                + ". Publish what is missing, or have two operators run: calx operate final-settlement --instrument "
+                + instrument + " --fixings " + coverage.finals();
+    }
+}

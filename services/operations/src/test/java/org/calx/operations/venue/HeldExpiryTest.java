@@ -1,0 +1,51 @@
+package org.calx.operations.venue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import org.calx.api.client.EventFeed;
+import org.calx.operations.day.HeldExpiry;
+import org.calx.operations.manual.StatusQuery;
+import org.calx.view.Detail;
+import org.calx.view.VenueMirror;
+import org.junit.jupiter.api.Test;
+
+class HeldExpiryTest {
+    private static final LocalDate LAST_OF_THE_YEAR = LocalDate.of(2026, 12, 31);
+
+    @Test
+    void aMonthWithTooFewFixingsAlertsAndExpiresAfterApprovalWhileItsMarketGoesOn() {
+        RunVenue venue = new RunVenue(Instant.parse("2026-12-30T12:00:00Z"), LAST_OF_THE_YEAR);
+        VenueMirror mirror = new VenueMirror(Detail.LISTINGS);
+        EventFeed events = venue.exchange.feed(0);
+        venue.publishFixing(LAST_OF_THE_YEAR.minusDays(1));
+        venue.startRunner();
+        venue.runUntil("2026-12-31T22:10:00Z");
+        venue.publishFixing(LAST_OF_THE_YEAR);
+
+        venue.runUntil("2027-01-04T12:00:00Z");
+
+        assertThat(venue.alerts)
+                .satisfiesExactly(
+                        waiting -> assertThat(waiting).contains("waits for the final fixing of 2026-12-31; 1 of 23"),
+                        stopped -> assertThat(stopped)
+                                .contains("stopped: 2 of 23 fixings are final and 19 are required")
+                                .endsWith("final-settlement --instrument H100-31DEC26 --fixings 2"));
+        assertThat(venue.steps())
+                .endsWith("2027-01-03T23:00Z 2027-01-04 open")
+                .noneMatch(step -> step.contains("expire"));
+        while (events.poll(mirror, 100) > 0) {
+            // Until nothing is left.
+        }
+        assertThat(StatusQuery.ask(mirror, RunVenue.CALENDAR, venue.exchange::feed)
+                        .heldExpiries())
+                .extracting(HeldExpiry::instrument)
+                .containsExactly("H100-31DEC26");
+
+        venue.done(venue.operator.approveFinalSettlement(1, 2));
+        venue.runUntil("2027-01-04T22:10:00Z");
+
+        assertThat(venue.steps()).contains("2027-01-04T22:00Z expire 1");
+    }
+}
