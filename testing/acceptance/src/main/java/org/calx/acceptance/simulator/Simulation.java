@@ -118,10 +118,14 @@ public final class Simulation {
         try {
             return runToEnd();
         } catch (Defect broken) {
-            throw broken;
+            throw broken.getCause() == null ? broken : crashed(broken.getMessage(), broken.getCause());
         } catch (RuntimeException | AssertionError | StackOverflowError crash) {
-            throw new Defect(crash + " at " + judge.commandAtHand(), crash);
+            throw crashed(crash.toString(), crash);
         }
+    }
+
+    private Defect crashed(String what, Throwable crash) {
+        return new Defect(what + " at " + judge.commandAtHand(), crash);
     }
 
     private long runToEnd() {
