@@ -52,7 +52,7 @@ final class ModelDay {
         this.keeping = keeping;
     }
 
-    RejectReason setPhase(int marketId, int businessDay, MarketPhase phase) {
+    RejectReason setPhase(int marketId, int businessDay, MarketPhase phase, ModelStops stops) {
         if (phase == MarketPhase.AUCTION && !keeping.holdsAuctions()) {
             return RejectReason.INVALID_PARAMETER;
         }
@@ -87,6 +87,7 @@ final class ModelDay {
             volatility.changePhase(market, phase);
             if (phase == MarketPhase.OPEN || phase == MarketPhase.CLOSING) {
                 auctions.begin(market);
+                stops.noteOpening(marketId);
             }
             if (begins) {
                 parameters.beginDay(marketId, businessDay);

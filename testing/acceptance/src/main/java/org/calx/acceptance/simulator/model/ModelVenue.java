@@ -6,7 +6,6 @@ import org.calx.acceptance.simulator.load.Request;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.model.Currency;
 import org.calx.model.Fixing;
-import org.calx.model.MarketPhase;
 import org.calx.model.RejectReason;
 import org.calx.model.SenderRole;
 
@@ -316,14 +315,7 @@ public final class ModelVenue {
             case Request.ActivateParameters r -> parameters.activate(r.version(), r.digest());
             case Request.CancelParameters r -> parameters.cancel(r.version());
             case Request.PublishFixing r -> publish(r.fixing());
-            case Request.SetPhase r -> {
-                RejectReason reason = day.setPhase(r.marketId(), r.businessDay(), r.phase());
-                if (reason == RejectReason.NONE
-                        && (r.phase() == MarketPhase.OPEN || r.phase() == MarketPhase.CLOSING)) {
-                    stops.noteOpening(r.marketId());
-                }
-                yield reason;
-            }
+            case Request.SetPhase r -> day.setPhase(r.marketId(), r.businessDay(), r.phase(), stops);
             case Request.SetHalt r -> halts.set(r, auctions, matching);
             case Request.Settle r -> day.settle(r.instrumentId(), r.businessDay());
             case Request.PayFunding r -> day.fund(r.instrumentId(), r.businessDay());
