@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
  */
 public final class PaymentReference {
     private static final int MODULUS = 97;
-    private static final Pattern DEPOSIT = Pattern.compile("RF(\\d{2})(CALX(\\d{5}))(?!\\d)");
-    private static final Pattern WITHDRAWAL = Pattern.compile("RF(\\d{2})(CALXW(\\d{9}))(?!\\d)");
+    private static final Pattern DEPOSIT = pattern("CALX", 5);
+    private static final Pattern WITHDRAWAL = pattern("CALXW", 9);
 
     private PaymentReference() {}
 
@@ -53,12 +53,19 @@ public final class PaymentReference {
         return find(WITHDRAWAL, text);
     }
 
+    /** A blank may stand between any two characters. A digit directly after the last one makes it another number; one after a blank does not. */
+    private static Pattern pattern(String name, int digits) {
+        return Pattern.compile(
+                "R ?F(?: ?\\d){2} ?" + String.join(" ?", name.split("")) + "((?: ?\\d){" + digits + "})(?!\\d)");
+    }
+
     private static OptionalLong find(Pattern pattern, String text) {
-        Matcher matcher = pattern.matcher(text.replaceAll("[^\\p{Alnum}]", "").toUpperCase(Locale.ROOT));
+        Matcher matcher = pattern.matcher(text.replaceAll("[^\\p{Alnum}]+", " ").toUpperCase(Locale.ROOT));
         long found = -1;
         while (matcher.find()) {
-            long number = Long.parseLong(matcher.group(3));
-            if (matcher.group().equals(withCheckDigits(matcher.group(2)))) {
+            long number = Long.parseLong(matcher.group(1).replace(" ", ""));
+            String reference = matcher.group().replace(" ", "");
+            if (reference.equals(withCheckDigits(reference.substring("RF00".length())))) {
                 if (found >= 0 && found != number) {
                     return OptionalLong.empty();
                 }

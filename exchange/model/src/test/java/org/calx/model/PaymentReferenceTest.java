@@ -19,6 +19,8 @@ class PaymentReferenceTest {
         "RF46CALX00001, 1",
         "'Invoice 7, rf46 calx 0000 1 thank you', 1",
         "RF46-CALX-00001/RF46CALX00001, 1",
+        "RF46CALX00001 2026 margin, 1",
+        "RF46 CALX 0000 11, 0",
         "RF45CALX00001, 0",
         "RF46CALX00010, 0",
         "RF46CALX000011, 0",

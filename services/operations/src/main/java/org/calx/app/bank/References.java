@@ -16,16 +16,18 @@ import org.calx.model.PaymentReference;
  * @param withdrawals ids of the withdrawals whose references it carries
  */
 record References(Set<Integer> accounts, Set<Long> withdrawals) {
-    private static final Pattern START = Pattern.compile("(?=RF[0-9]{2}CALX)");
+    private static final Pattern START = Pattern.compile("(?=R ?F(?: ?[0-9]){2} ?C ?A ?L ?X)");
 
     static References of(BankEntry entry) {
         References found = new References(new TreeSet<>(), new TreeSet<>());
-        for (String text : entry.texts()) {
-            // One text may carry several references, and each of them counts.
-            for (String part : START.split(letters(text))) {
-                PaymentReference.accountIn(part).ifPresent(found.accounts::add);
-                PaymentReference.withdrawalIn(part).ifPresent(found.withdrawals::add);
-            }
+        // Banks wrap a remittance text into several elements, in the middle of a reference too.
+        String text = String.join(" ", entry.texts())
+                .replaceAll("[^\\p{Alnum}]+", " ")
+                .toUpperCase(Locale.ROOT);
+        // One text may carry several references, and each of them counts.
+        for (String part : START.split(text)) {
+            PaymentReference.accountIn(part).ifPresent(found.accounts::add);
+            PaymentReference.withdrawalIn(part).ifPresent(found.withdrawals::add);
         }
         return found;
     }
