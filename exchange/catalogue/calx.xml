@@ -735,7 +735,7 @@
         <field name="accountId" id="2" type="int32"/>
         <data name="name" id="3" type="varText"/>
     </sbe:message>
-    <sbe:message name="RegisterApiKey" id="8" description="Registers a key for gateways." calx:operator="true">
+    <sbe:message name="RegisterApiKey" id="8" description="Registers a key for gateways. From protocol version 11 on, a registered key without scopes revokes it." calx:operator="true">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="apiKey" id="2" type="ApiKey" calx:name="key"/>
         <data name="keyId" id="3" type="varText"/>
@@ -1311,7 +1311,7 @@
         <field name="accountId" id="2" type="int32"/>
         <data name="name" id="3" type="varText"/>
     </sbe:message>
-    <sbe:message name="ApiKeyRegistered" id="110" description="A key may be used at gateways.">
+    <sbe:message name="ApiKeyRegistered" id="110" description="A key may be used at gateways, or is revoked if it has no scopes.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="apiKey" id="2" type="ApiKey" calx:name="key"/>
         <data name="keyId" id="3" type="varText"/>

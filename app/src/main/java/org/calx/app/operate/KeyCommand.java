@@ -16,8 +16,10 @@ import org.calx.gateway.auth.DerivedKeys;
 import org.calx.gateway.auth.MasterKey;
 import org.calx.model.ApiKey;
 import org.calx.model.OperatorCommand;
+import org.calx.model.ProtocolVersion;
 import org.calx.operations.manual.OperatorClient;
 import org.calx.venue.VenueFolder;
+import org.calx.view.WithdrawalView;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,6 +27,32 @@ import picocli.CommandLine.Option;
 /** {@code calx operate key}. */
 @Command(name = "key", description = "Manage customers' API keys.")
 final class KeyCommand {
+    private static final int ALL_INSTRUMENTS = 0;
+
+    /** The key to revoke. */
+    static final class KeyId {
+        @Option(
+                names = {"--client-id", "--key"},
+                required = true,
+                paramLabel = "ID",
+                description = "The key's client_id.")
+        private String id;
+
+        ApiKey find(OperatorClient operator) {
+            int needed = ProtocolVersion.OPEN_VENUE.number();
+            if (operator.venue().venue().protocolVersion() < needed) {
+                throw new UserError(
+                        ExitCode.FAILED,
+                        "keys can be revoked from protocol version " + needed + " on; see calx protocol");
+            }
+            return operator.venue()
+                    .keys()
+                    .find(id)
+                    .orElseThrow(() ->
+                            new UserError(ExitCode.NOT_FOUND, "there is no key " + id + ", or it is already revoked"));
+        }
+    }
+
     /** What a key may do. */
     enum Scope {
         READ(ApiKey.READ),
@@ -89,6 +117,55 @@ final class KeyCommand {
                 operator,
                 new OperatorCommand.RegisterApiKey(key),
                 new Reply("client_id      " + key.keyId() + "\nclient_secret  " + secret, fields));
+    }
+
+    @Command(
+            name = "revoke",
+            description = "Revoke an API key for good. Its tokens and connections end at every gateway.")
+    int revoke(
+            @Mixin OperatorOptions venue,
+            @Mixin KeyId id,
+            @Option(names = "--cancel", description = "Also cancel the account's open orders and pending withdrawals.")
+                    boolean cancel) {
+        return venue.run(operator -> {
+            ApiKey key = id.find(operator);
+            revoke(operator, key);
+            String text = "key " + key.keyId() + " of account " + key.accountId() + " is revoked";
+            if (cancel) {
+                text += "; its orders and " + cancelAll(operator, key.accountId())
+                        + " pending withdrawals are cancelled";
+            }
+            return new Reply(text, Map.of("revoked", key.keyId()));
+        });
+    }
+
+    private static void revoke(OperatorClient operator, ApiKey key) {
+        operator.send("key " + key.keyId(), operator.client().registerApiKey(key.revoked()));
+        operator.finish();
+    }
+
+    /** @return how many withdrawals were returned to the account */
+    private static int cancelAll(OperatorClient operator, int account) {
+        List<WithdrawalView> pending = operator.venue().payments().waiting().stream()
+                .filter(withdrawal -> withdrawal.accountId() == account)
+                .toList();
+        operator.send("orders", operator.client().massCancel(account, ALL_INSTRUMENTS));
+        for (WithdrawalView withdrawal : pending) {
+            long number = withdrawal.withdrawalId();
+            operator.send("withdrawal " + number, operator.client().settleWithdrawal(account, number, false, 0, ""));
+        }
+        operator.finish();
+        return pending.size();
+    }
+
+    @Command(name = "rotate", description = "Revoke an API key and print a new one with the same scopes.")
+    int rotate(@Mixin OperatorOptions venue, @Mixin Secrets secrets, @Mixin KeyId id) {
+        MasterKey master = secrets.open(venue);
+        return venue.run(operator -> {
+            ApiKey key = id.find(operator);
+            revoke(operator, key);
+            return register(operator, master, key.accountId(), key.scopes());
+        });
     }
 
     @Command(name = "list", description = "List API keys, without their secrets.")

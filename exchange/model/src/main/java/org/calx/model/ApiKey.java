@@ -6,7 +6,7 @@ package org.calx.model;
  *
  * @param keyId name of the key, 1 to 32 ASCII characters
  * @param accountId the account it acts for
- * @param scopes bits of {@link #READ}, {@link #TRADE} and {@link #WITHDRAW}
+ * @param scopes bits of {@link #READ}, {@link #TRADE} and {@link #WITHDRAW}; none if the key is revoked
  */
 public record ApiKey(String keyId, int accountId, int scopes) {
 
@@ -18,4 +18,14 @@ public record ApiKey(String keyId, int accountId, int scopes) {
 
     /** May ask to have money paid out. */
     public static final int WITHDRAW = 4;
+
+    /** The registration that revokes this key, from {@link ProtocolVersion#OPEN_VENUE} on. Its id can never be used again. */
+    public ApiKey revoked() {
+        return new ApiKey(keyId, accountId, 0);
+    }
+
+    /** Whether it has no scopes left. */
+    public boolean isRevoked() {
+        return scopes == 0;
+    }
 }

@@ -8,13 +8,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.model.ApiKey;
 
-/** The keys that the exchange has registered. May be read by any thread. */
+/** The keys that the exchange has registered and not revoked. May be read by any thread. */
 public final class ApiKeys {
     private final Map<String, ApiKey> byId = new ConcurrentHashMap<>();
 
     boolean apply(ExchangeEvent event, long sequence, long timestampNs) {
         if (event instanceof ExchangeEvent.ApiKeyRegistered(var key)) {
-            byId.put(key.keyId(), key);
+            byId.compute(key.keyId(), (_, _) -> key.isRevoked() ? null : key);
             return true;
         }
         return false;

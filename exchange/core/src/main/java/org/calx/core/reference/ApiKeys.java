@@ -25,6 +25,12 @@ public final class ApiKeys {
 
     /** Why the key cannot be registered, or {@link RejectReason#NONE}. */
     public RejectReason checkRegister(ApiKey key, Accounts accounts, ProtocolVersion version) {
+        if (key.isRevoked() && version.compareTo(ProtocolVersion.OPEN_VENUE) >= 0) {
+            ApiKey known = find(key.keyId());
+            return known != null && known.accountId() == key.accountId()
+                    ? RejectReason.NONE
+                    : RejectReason.INVALID_PARAMETER;
+        }
         boolean hasWithdrawals = version.compareTo(ProtocolVersion.SPREADS_AND_PROTECTIONS) >= 0;
         int scopes = ApiKey.READ | ApiKey.TRADE | (hasWithdrawals ? ApiKey.WITHDRAW : 0);
         if (Names.isNotName(key.keyId())
@@ -42,9 +48,13 @@ public final class ApiKeys {
         return accounts.exists(key.accountId()) ? RejectReason.NONE : RejectReason.UNKNOWN_ACCOUNT;
     }
 
-    /** Adds a checked key. */
+    /** Adds a checked key. A revoked key keeps its place, so that its id is never registered again and a state image skips no row. */
     public void register(ApiKey key) {
-        keys.add(key);
+        if (key.isRevoked()) {
+            keys.set(keys.indexOf(find(key.keyId())), key);
+        } else {
+            keys.add(key);
+        }
     }
 
     /** The key with this id, or null. */

@@ -30,6 +30,26 @@ class ReferenceTablesTest {
     }
 
     @Test
+    void aRevokedKeyIsNeverRegisteredAgainAndOlderProtocolsCannotRevoke() {
+        Accounts accounts = new Accounts(2);
+        accounts.open(1, "alice");
+        ApiKeys keys = new ApiKeys(2);
+        ApiKey key = new ApiKey("k", 1, ApiKey.TRADE);
+        keys.register(key);
+        assertThat(keys.checkRegister(key.revoked(), accounts, ProtocolVersion.MEMBERS_AND_DELIVERY))
+                .isEqualTo(RejectReason.INVALID_PARAMETER);
+        assertThat(keys.checkRegister(new ApiKey("k", 2, 0), accounts, ProtocolVersion.OPEN_VENUE))
+                .isEqualTo(RejectReason.INVALID_PARAMETER);
+        assertThat(keys.checkRegister(key.revoked(), accounts, ProtocolVersion.OPEN_VENUE))
+                .isEqualTo(RejectReason.NONE);
+
+        keys.register(key.revoked());
+        assertThat(keys.find("k").isRevoked()).isTrue();
+        assertThat(keys.checkRegister(key, accounts, ProtocolVersion.OPEN_VENUE))
+                .isEqualTo(RejectReason.ALREADY_DEFINED);
+    }
+
+    @Test
     void anIdOrNameIsDefinedOnce() {
         assertThat(markets.checkDefine(new MarketSpec(1, "POWER", 1))).isEqualTo(RejectReason.ALREADY_DEFINED);
         assertThat(markets.checkDefine(new MarketSpec(2, "COMPUTE", 1))).isEqualTo(RejectReason.ALREADY_DEFINED);

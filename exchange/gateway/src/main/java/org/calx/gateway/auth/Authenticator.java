@@ -70,7 +70,7 @@ public final class Authenticator {
             case "client_signature" -> identity = bySignature(params).continuing(present);
             case "refresh_token" -> {
                 Tokens.Refresh held = tokens.redeem(params.text("refresh_token"));
-                identity = held.identity();
+                identity = requireRegistered(held.identity());
                 lifetimeMs = scope.shorten(held.lifetimeMs());
             }
             default ->
@@ -149,12 +149,20 @@ public final class Authenticator {
 
     /** Whom an access token stands for. */
     public Identity byToken(String token) {
-        return tokens.identify(token);
+        return requireRegistered(tokens.identify(token));
     }
 
     /** Checks that an identity's token is still good. */
     public void requireAlive(Identity identity) {
         tokens.requireAlive(identity);
+    }
+
+    /** Checks that an identity's key has not been revoked since it signed in. @throws RpcException {@link ErrorCode#UNAUTHORIZED} */
+    public Identity requireRegistered(Identity identity) {
+        if (keys.find(identity.keyId()).isEmpty()) {
+            throw new RpcException(ErrorCode.UNAUTHORIZED, "key_revoked");
+        }
+        return identity;
     }
 
     /** Ends the signing in that an identity comes from, with all its tokens. */

@@ -231,6 +231,7 @@ public final class Dispatcher {
         if (identity == null) {
             throw new RpcException(ErrorCode.AUTHORIZATION_REQUIRED, "sign in with public/auth first");
         }
+        context.authenticator().requireRegistered(identity);
         boolean allowed =
                 switch (access) {
                     case TRADE -> identity.mayTrade();

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import org.calx.api.client.CommandOutcome;
+import org.calx.api.event.ExchangeEvent;
 import org.calx.gateway.auth.Authenticator;
 import org.calx.gateway.auth.Identity;
 import org.calx.gateway.channel.Subscriber;
@@ -25,6 +26,18 @@ final class SessionMethods {
 
     SessionMethods(RpcContext context) {
         this.context = context;
+        context.client().addReader((_, _, _, event) -> {
+            if (event instanceof ExchangeEvent.ApiKeyRegistered(var key) && key.isRevoked()) {
+                signedIn.removeKey(key.keyId())
+                        .forEach(session -> Thread.startVirtualThread(() -> end(session, "the API key was revoked")));
+            }
+        });
+    }
+
+    /** The key is checked afterwards, so that a concurrent revocation either finds the connection or is seen here. */
+    private void track(Session session, Identity identity) {
+        signedIn.add(session, identity);
+        context.authenticator().requireRegistered(identity);
     }
 
     void register(MethodRegistry methods) {
@@ -44,7 +57,7 @@ final class SessionMethods {
         Session session = call.session();
         Authenticator.Login login = context.authenticator().login(call.params(), session.identity());
         Identity identity = login.identity();
-        signedIn.add(session, identity);
+        track(session, identity);
         OptionalLong graceNs = context.graceNs(identity.accountId());
         boolean isGuarded = graceNs.isPresent() && identity.mayTrade() && session.connection() != null;
         if (!isGuarded || session.guards().current(identity.accountId()).isPresent()) {
@@ -74,7 +87,7 @@ final class SessionMethods {
         context.authenticator().logout(identity);
         signedIn.remove(identity.signIn()).stream()
                 .filter(session -> session != call.session())
-                .forEach(this::end);
+                .forEach(session -> end(session, "logged out at another connection"));
         context.guards().end(call.session().guards(), SessionEnd.DISABLED);
         call.session().signIn(null);
         Subscriber connection = call.session().connection();
@@ -86,10 +99,10 @@ final class SessionMethods {
     }
 
     /** Ends another connection of the same signing in; its orders are guarded as if it had broken. */
-    private void end(Session other) {
+    private void end(Session other, String reason) {
         other.signIn(null);
         context.guards().end(other.guards(), SessionEnd.DROPPED);
-        other.connection().close("logged out at another connection");
+        other.connection().close(reason);
     }
 
     private CompletionStage<JsonNode> setHeartbeat(Call call) {
@@ -107,7 +120,7 @@ final class SessionMethods {
     }
 
     private CompletionStage<ArrayNode> subscribePrivately(Call call) {
-        signedIn.add(call.session(), call.identity());
+        track(call.session(), call.identity());
         return subscribe(call, call.identity());
     }
 

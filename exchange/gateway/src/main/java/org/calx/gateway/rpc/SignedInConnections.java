@@ -1,18 +1,17 @@
 package org.calx.gateway.rpc;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.function.Predicate;
 import org.calx.gateway.auth.Identity;
 import org.calx.gateway.auth.SignIn;
 import org.calx.gateway.session.Session;
 
 /** Which connections live on which signing in. A connection that is gone is forgotten by itself. */
 final class SignedInConnections {
-    private final Map<Session, Set<SignIn>> connections = new WeakHashMap<>();
+    private final Map<Session, Map<SignIn, String>> connections = new WeakHashMap<>();
 
     /**
      * Remembers that a connection lives on an identity's signing in; an HTTP request is over before it could end.
@@ -25,16 +24,25 @@ final class SignedInConnections {
         }
         if (session.connection() != null) {
             connections
-                    .computeIfAbsent(session, unknown -> Collections.newSetFromMap(new WeakHashMap<>()))
-                    .add(identity.signIn());
+                    .computeIfAbsent(session, unknown -> new WeakHashMap<>())
+                    .put(identity.signIn(), identity.keyId());
         }
     }
 
     /** Takes out the connections that live on a signing in which has ended. */
-    synchronized List<Session> remove(SignIn ended) {
+    List<Session> remove(SignIn ended) {
+        return remove(signIns -> signIns.containsKey(ended));
+    }
+
+    /** Takes out the connections that have signed in or subscribed with a key. */
+    List<Session> removeKey(String keyId) {
+        return remove(signIns -> signIns.containsValue(keyId));
+    }
+
+    private synchronized List<Session> remove(Predicate<Map<SignIn, String>> hasEnded) {
         List<Session> removed = new ArrayList<>();
         connections.forEach((session, signIns) -> {
-            if (signIns.contains(ended)) {
+            if (hasEnded.test(signIns)) {
                 removed.add(session);
             }
         });

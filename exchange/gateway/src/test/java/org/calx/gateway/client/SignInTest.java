@@ -8,6 +8,7 @@ import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicReference;
 import org.calx.gateway.rate.Rate;
 import org.calx.gateway.session.GatewayLimits;
+import org.calx.model.ApiKey;
 import org.calx.testkit.client.TestClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -98,6 +99,26 @@ class SignInTest {
                                 .asInt())
                         .isEqualTo(13_009);
             }
+        }
+    }
+
+    @Test
+    void revokingAKeyEndsItsTokensAndConnectionsAndNoOthers() {
+        JsonNode login = signIn(client);
+        other.result("private/subscribe", with(login).replace("}", ",\"channels\":[\"user.orders.any.any.raw\"]}"));
+        try (TestClient reader = new TestClient(venue).signIn(GatewayVenue.READER_KEY, GatewayVenue.READER_SECRET)) {
+            venue.done(venue.operator.registerApiKey(new ApiKey(GatewayVenue.KEY, GatewayVenue.TRADER_ACCOUNT, 0)));
+
+            assertThat(client.closeCode()).isEqualTo(1_000);
+            assertThat(other.closeCode()).isEqualTo(1_000);
+            assertThat(reader.result("private/get_positions", "{}")).isEmpty();
+            assertThat(reader.error("private/get_positions", with(login)).toString())
+                    .contains("key_revoked");
+            assertThat(reader.error("public/auth", refresh(login)).toString()).contains("key_revoked");
+            assertThat(reader.error("public/auth", login(GatewayVenue.KEY, GatewayVenue.SECRET))
+                            .get("code")
+                            .asInt())
+                    .isEqualTo(13_004);
         }
     }
 
