@@ -69,10 +69,14 @@ final class Bridge {
     }
 
     /** Takes the second row of a time that the clock shows twice: the mean of both stands. */
-    void average(double[] row) {
-        double[] first = cells.getLast();
+    void average(double[] row, long seconds) {
+        int at = clock.lastIndexOf(seconds);
+        if (at < 0) {
+            return;
+        }
+        double[] first = cells.get(at);
         cells.set(
-                cells.size() - 1,
+                at,
                 java.util.stream.IntStream.range(0, row.length)
                         .mapToDouble(column -> (first[column] + row[column]) / 2)
                         .toArray());

@@ -126,7 +126,7 @@ final class EvenSteps {
                         (isLocal || !times.isUniversal()) && spacing.isWithinDay() && offsets(clock[at]) > 1;
                 doubled += isSecondRound ? 0 : 1;
                 if (isSecondRound) {
-                    bridge.average(cells);
+                    bridge.average(cells, clock[at]);
                 } else {
                     rejectConflict(order[at - 1], order[at]);
                 }

@@ -48,9 +48,9 @@ record PowerColumns(
             Pattern.compile("hub|region(id)?|country|name"));
 
     private static final Pattern PRICE = Pattern.compile(
-            ".*(price|preis|prix|precio|prezzo|/mwh|auktion|auction|total_lmp).*|[a-z]{2}[0-9]? \\(eur\\)|value|lmp");
+            ".*(price|preis|prix|precio|prezzo|/mwh|auktion|auction|total_lmp).*|[a-z]{2}[0-9]? \\(eur\\)|value|lmp|spp");
     private static final Pattern OTHER = Pattern.compile(
-            ".*(intraday|volume|volumen|currency|month|monat|/kwh|congestion|loss|system_energy).*|price[ _]?(area|type|unit)");
+            ".*(intraday|volume|volumen|currency(?!/mwh)|month|monat|/kwh|congestion|loss|system_energy).*|price[ _]?(area|type|unit)");
 
     /**
      * Finds the columns; without a column of times or prices the lists say so.

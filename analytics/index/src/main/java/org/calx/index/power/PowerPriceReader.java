@@ -146,7 +146,9 @@ public final class PowerPriceReader {
         if (offset != null && offset.getTotalSeconds() != 0 && !time.getRules().isValidOffset(period.start(), offset)) {
             foreignOffset = offset;
         }
-        String zone = columns.zone() < 0 ? zoneOfFile : ZoneNames.ofCell(cells[columns.zone()]);
+        String zone = columns.zone() < 0 || cells[columns.zone()].isEmpty()
+                ? zoneOfFile
+                : ZoneNames.ofCell(cells[columns.zone()]);
         for (PowerColumns.Price price : columns.prices()) {
             String cell = cells[price.column()];
             if (!UserTable.isAbsent(cell)) {

@@ -1,5 +1,6 @@
 package org.calx.index.power;
 
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,7 +35,9 @@ final class PowerSeries {
         List<String> variant = keys.stream()
                 .map(key -> MAIN_AUCTION.matcher(key).matches() ? "" : key)
                 .toList();
-        return zones.computeIfAbsent(zone.toUpperCase(Locale.ROOT), _ -> new Zone(zone, new LinkedHashMap<>()))
+        return zones.computeIfAbsent(
+                        Normalizer.normalize(zone, Normalizer.Form.NFKC).toUpperCase(Locale.ROOT),
+                        _ -> new Zone(zone, new LinkedHashMap<>()))
                 .variants
                 .computeIfAbsent(variant, _ -> empty.get());
     }

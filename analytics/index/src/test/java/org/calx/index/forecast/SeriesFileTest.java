@@ -14,6 +14,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.calx.index.input.InputException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -121,6 +123,22 @@ class SeriesFileTest {
             int hour = first.plusHours(step - 1).getHour();
             assertThat(ahead[series.steps().place(step) - 1]).as("step " + step).isEqualTo(hour, within(1e-9));
         }
+    }
+
+    /** ENTSO-E marks only the times around the change. */
+    @Test
+    void eachRepeatedHalfHourGetsTheMeanOfItsTwoPrices() throws IOException {
+        String text = Stream.of(
+                        "01:00,1",
+                        "01:30,2",
+                        "02:00 (CEST),10",
+                        "02:30 (CEST),20",
+                        "02:00 (CET),30",
+                        "02:30 (CET),60",
+                        "03:00,3")
+                .collect(Collectors.joining("\n26.10.2025 ", "MTU (CET/CEST),Price\n26.10.2025 ", "\n"));
+
+        assertThat(read(text, 1).values()).containsExactly(1, 2, 20, 40, 3);
     }
 
     /** A day of quarter-hours: the season is found without being asked for. */

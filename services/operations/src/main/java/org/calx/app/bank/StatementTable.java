@@ -129,8 +129,8 @@ public final class StatementTable {
             String code = column == NONE ? currencyCode : table.text(row, column);
             if (status != NONE && NOT_BOOKED.matcher(table.text(row, status)).matches()) {
                 table.tell(row, "left out, as the entry is not booked: " + table.text(row, status));
-            } else if (code.isEmpty()) {
-                throw table.refuseRow(row, "has no currency");
+            } else if (!code.matches("[A-Za-z]{3}")) {
+                throw table.refuseRow(row, "'" + code + "' is no currency code such as USD");
             } else {
                 byCode.computeIfAbsent(code.toUpperCase(Locale.ROOT), _ -> new ArrayList<>())
                         .add(row);
