@@ -77,6 +77,11 @@
     <jvm.exports>--add-exports java.base/jdk.internal.misc=ALL-UNNAMED --add-opens java.base/java.util.zip=ALL-UNNAMED</jvm.exports>
     <!-- A Maven that runs on the JDK of the build compiles in itself, warm from the module before: the launcher says so. -->
     <compiler.fork>true</compiler.fork>
+    <catalogue.folder>${project.basedir}/../catalogue</catalogue.folder>
+    <!-- JUnit tags that do not run; `calx test` with its long option clears this. -->
+    <excludedGroups>long</excludedGroups>
+    <!-- A module of many short tests stops at the first JIT compiler: the second costs it more than it saves. -->
+    <surefire.jitLevel>4</surefire.jitLevel>
     <surefire.forks>2</surefire.forks>
     <!-- Long classes begin before short ones, so that no core idles at the end of a module. -->
     <surefire.order>alphabetical</surefire.order>
@@ -167,7 +172,26 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.2</version></plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.2</version>
+          <executions>
+            <!-- A module with generated sources binds this to a phase. -->
+            <execution>
+              <id>generate-from-catalogue</id>
+              <goals><goal>exec</goal></goals>
+              <configuration>
+                <executable>sh</executable>
+                <arguments>
+                  <argument>${catalogue.folder}/generate.sh</argument>
+                  <argument>${java.home}</argument>
+                  <argument>${project.build.directory}</argument>
+                  <argument>${project.artifactId}</argument>
+                </arguments>
+                <sourceRoot>${project.build.directory}/generated-sources/catalogue</sourceRoot>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.6.0</version></plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-checkstyle-plugin</artifactId><version>3.6.0</version>
@@ -209,7 +233,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
         <configuration>
-          <argLine>${surefire.argLine}</argLine>
+          <argLine>${surefire.argLine} -XX:+UseSerialGC -XX:TieredStopAtLevel=${surefire.jitLevel}</argLine>
           <!-- Many tests wait for processes and clusters, or for one thread that computes. -->
           <forkCount>${surefire.forks}</forkCount>
           <runOrder>${surefire.order}</runOrder>
@@ -218,4 +242,17 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- `calx test MODULE` builds the modules below MODULE without their tests. It selects a module by creating its path
+         under the folder calx.selection. -->
+    <profile>
+      <id>not-selected</id>
+      <activation>
+        <property><name>calx.selection</name></property>
+        <file><missing>${calx.selection}${basedir}</missing></file>
+      </activation>
+      <properties><maven.test.skip>true</maven.test.skip></properties>
+    </profile>
+  </profiles>
 </project>

@@ -9,6 +9,7 @@
   <properties>
     <!-- Clusters of processes fill the machine by themselves. -->
     <surefire.forks>1</surefire.forks>
+    <surefire.jitLevel>1</surefire.jitLevel>
   </properties>
   <dependencies>
     <dependency><groupId>org.calx</groupId><artifactId>cluster</artifactId></dependency>

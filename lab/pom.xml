@@ -6,6 +6,7 @@
   <artifactId>lab</artifactId>
   <name>Calx lab</name>
   <description>What a market is tried out with: scenarios, the demo's programs, chaos, clusters on one machine.</description>
+  <properties><catalogue.folder>${project.basedir}/../exchange/catalogue</catalogue.folder></properties>
   <dependencies>
     <dependency><groupId>org.calx</groupId><artifactId>cluster</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>gateway</artifactId></dependency>
@@ -21,38 +22,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId>
         <executions>
-          <execution>
-            <id>compile-generator</id>
-            <phase>generate-sources</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <executable>${java.home}/bin/javac</executable>
-              <arguments>
-                <argument>-d</argument>
-                <argument>${project.build.directory}/generator</argument>
-                <argument>-sourcepath</argument>
-                <argument>${project.basedir}/../exchange/catalogue</argument>
-                <argument>${project.basedir}/../exchange/catalogue/generator/Generate.java</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <id>generate-from-catalogue</id>
-            <phase>generate-sources</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <executable>${java.home}/bin/java</executable>
-              <arguments>
-                <argument>-cp</argument>
-                <argument>${project.build.directory}/generator</argument>
-                <argument>generator.Generate</argument>
-                <argument>lab</argument>
-                <argument>${project.basedir}/../exchange/catalogue/calx.xml</argument>
-                <argument>${project.build.directory}/generated-sources/catalogue</argument>
-              </arguments>
-              <sourceRoot>${project.build.directory}/generated-sources/catalogue</sourceRoot>
-            </configuration>
-          </execution>
+          <execution><id>generate-from-catalogue</id><phase>generate-sources</phase></execution>
         </executions>
       </plugin>
     </plugins>

@@ -20,58 +20,21 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId>
         <executions>
-          <execution>
-            <id>compile-generator</id>
-            <phase>generate-sources</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <executable>${java.home}/bin/javac</executable>
-              <arguments>
-                <argument>-d</argument>
-                <argument>${project.build.directory}/generator</argument>
-                <argument>-sourcepath</argument>
-                <argument>${project.basedir}/../catalogue</argument>
-                <argument>${project.basedir}/../catalogue/generator/Generate.java</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <id>generate-from-catalogue</id>
-            <phase>generate-sources</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <executable>${java.home}/bin/java</executable>
-              <arguments>
-                <argument>-cp</argument>
-                <argument>${project.build.directory}/generator</argument>
-                <argument>generator.Generate</argument>
-                <argument>api</argument>
-                <argument>${project.basedir}/../catalogue/calx.xml</argument>
-                <argument>${project.build.directory}/generated-sources/catalogue</argument>
-              </arguments>
-              <sourceRoot>${project.build.directory}/generated-sources/catalogue</sourceRoot>
-            </configuration>
-          </execution>
+          <execution><id>generate-from-catalogue</id><phase>generate-sources</phase></execution>
           <execution>
             <id>generate-codecs</id>
             <phase>generate-sources</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
-              <executable>java</executable>
+              <executable>sh</executable>
               <includeProjectDependencies>false</includeProjectDependencies>
               <includePluginDependencies>true</includePluginDependencies>
               <arguments>
-                <argument>--add-exports</argument>
-                <argument>java.base/jdk.internal.misc=ALL-UNNAMED</argument>
-                <argument>-Dsbe.output.dir=${project.build.directory}/generated-sources/sbe</argument>
-                <argument>-Dsbe.target.language=Java</argument>
-                <argument>-Dsbe.validation.stop.on.error=true</argument>
-                <argument>-Dsbe.validation.warnings.fatal=true</argument>
-                <argument>-Dsbe.java.generate.interfaces=true</argument>
-                <argument>-classpath</argument>
+                <argument>${catalogue.folder}/generate.sh</argument>
+                <argument>${java.home}</argument>
+                <argument>${project.build.directory}</argument>
+                <argument>sbe</argument>
                 <classpath/>
-                <argument>uk.co.real_logic.sbe.SbeTool</argument>
-                <argument>${project.basedir}/../catalogue/calx.xml</argument>
               </arguments>
               <sourceRoot>${project.build.directory}/generated-sources/sbe</sourceRoot>
             </configuration>

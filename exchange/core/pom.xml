@@ -16,38 +16,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId>
         <executions>
-          <execution>
-            <id>compile-generator</id>
-            <phase>generate-sources</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <executable>${java.home}/bin/javac</executable>
-              <arguments>
-                <argument>-d</argument>
-                <argument>${project.build.directory}/generator</argument>
-                <argument>-sourcepath</argument>
-                <argument>${project.basedir}/../catalogue</argument>
-                <argument>${project.basedir}/../catalogue/generator/Generate.java</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <id>generate-from-catalogue</id>
-            <phase>generate-sources</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <executable>${java.home}/bin/java</executable>
-              <arguments>
-                <argument>-cp</argument>
-                <argument>${project.build.directory}/generator</argument>
-                <argument>generator.Generate</argument>
-                <argument>core</argument>
-                <argument>${project.basedir}/../catalogue/calx.xml</argument>
-                <argument>${project.build.directory}/generated-sources/catalogue</argument>
-              </arguments>
-              <sourceRoot>${project.build.directory}/generated-sources/catalogue</sourceRoot>
-            </configuration>
-          </execution>
+          <execution><id>generate-from-catalogue</id><phase>generate-sources</phase></execution>
         </executions>
       </plugin>
     </plugins>

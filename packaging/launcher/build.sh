@@ -11,9 +11,12 @@ has_node() {
     && node -e 'const [a, b] = process.versions.node.split(".").map(Number); process.exit(a > 20 || (a === 20 && b >= 19) ? 0 : 1)'
 }
 
+# A command that lowers the priority of Maven and of the checks, or nothing.
+priority=
+
 # Maven's own JVM lives too short for its second compiler to pay.
 run_maven() {
-  (cd "$root" && JAVA_HOME=$jdk MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" mvn -B -ntp -Dcompiler.fork=false "$@")
+  (cd "$root" && JAVA_HOME=$jdk MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" $priority mvn -B -ntp -Dcompiler.fork=false "$@")
 }
 
 # Whether anything under the given paths (files, or folders whose entries came and went) is newer than the stamp.
@@ -46,11 +49,34 @@ with_lock() {
   return $result
 }
 
+# Maven compiles a module again if a dependency was compiled in the same run, but not if that happened in an earlier run for
+# other modules. An extra line in its list of a module's inputs makes it do so.
+mark_stale_modules() {
+  status=target/maven-status/maven-compiler-plugin
+  for module in $all_modules; do
+    main=$root/$module/$status/compile/default-compile
+    tests=$root/$module/$status/testCompile/default-testCompile
+    mark_if_older "$tests" "$main"
+    for name in $(sed -n '/<parent>/!s:.*<groupId>org.calx</groupId><artifactId>\([^<]*\)<.*:\1:p' "$root/$module/pom.xml"); do
+      for used in "$root/$name/$status" "$root"/*/"$name/$status"; do
+        mark_if_older "$main" "$used/compile/default-compile"
+        mark_if_older "$tests" "$used/compile/default-compile"
+      done
+    done
+  done
+}
+
+mark_if_older() {
+  # shellcheck disable=SC3013 # every shell has -nt
+  [ ! -f "$1/createdFiles.lst" ] || [ ! "$2/createdFiles.lst" -nt "$1/createdFiles.lst" ] || echo stale >>"$1/inputFiles.lst"
+}
+
 # Runs Maven for the modules and shows one line per module; the whole output is kept for the case that it fails.
 package() {
   need_maven
   log=$state/build.log
   rm -f "$state/build.failed"
+  mark_stale_modules
   { run_maven -Dstyle.color=never package -Dmaven.test.skip=true -pl "$1" -am 2>&1 || touch "$state/build.failed"; } \
     | tee "$log" | awk '/^\[INFO\] Building Calx [a-z]/ {
       part = $NF; sub(/.*Building Calx /, ""); sub(/ +[0-9][^ ]* +\[.*/, ""); print "calx:   " part " " $0; fflush() }' >&2

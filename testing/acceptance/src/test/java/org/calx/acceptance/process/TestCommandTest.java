@@ -6,9 +6,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.calx.testkit.process.Launcher;
 import org.calx.testkit.process.Running;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,8 +19,8 @@ class TestCommandTest {
     @TempDir
     Path checkout;
 
-    @Test
-    void failedModuleHidesNoOther() throws IOException {
+    @BeforeEach
+    void writeCheckout() throws IOException {
         copy("calx");
         copy("packaging");
         String pom = Files.readString(Launcher.root().resolve("pom.xml"));
@@ -32,16 +34,65 @@ class TestCommandTest {
         module("broken", "", "no Java");
         write(".ci/lint", "#!/bin/sh\nexit 1\n");
         assertThat(checkout.resolve(".ci/lint").toFile().setExecutable(true)).isTrue();
+        write(".ci/expected-skips", "shared/\n");
+    }
 
-        try (Running test = Launcher.startIn(checkout, "test")) {
+    @Test
+    void failedModuleHidesNoOtherAndAnUnexpectedSkipFailsInCi() throws IOException {
+        write("above/src/test/java/org/calx/above/SkippingTest.java", """
+                package org.calx.above;
+                class SkippingTest {
+                    @org.junit.jupiter.api.Test
+                    void needsData() {
+                        org.junit.jupiter.api.Assumptions.assumeTrue(false, "needs ../shared/prices.csv");
+                    }
+                }
+                """);
+        write("above/src/test/java/org/calx/above/UnpreparedTest.java", """
+                package org.calx.above;
+                class UnpreparedTest {
+                    @org.junit.jupiter.api.BeforeAll
+                    static void prepare() {
+                        org.junit.jupiter.api.Assumptions.assumeTrue(false, "curl is not installed");
+                    }
+                    @org.junit.jupiter.api.Test
+                    void needsCurl() {}
+                }
+                """);
+
+        try (Running test = Launcher.startIn(checkout, Map.of("CI", "true"), "test")) {
             assertThat(test.exitCode()).isEqualTo(1);
             assertThat(test.output())
+                    .contains(
+                            "slowest classes:",
+                            "skipped: org.calx.above.SkippingTest: needsData: needs ../shared/prices.csv",
+                            "skipped: org.calx.above.UnpreparedTest: needsCurl: curl is not installed")
+                    .anyMatch(line -> line.matches(" +[\\d.]+ s  org.calx.above.SmallTest"))
                     .endsWith(
                             "failed: check: format",
                             "failed: check: lint",
                             "failed: org.calx.below.SmallTest: holds",
-                            "1 passed, 1 failed");
+                            "failed: unexpected skip (see .ci/expected-skips): org.calx.above.UnpreparedTest: needsCurl",
+                            "1 skipped",
+                            "1 passed, 2 failed");
             assertThat(test.errors()).anyMatch(line -> line.contains("calx: Maven could not build everything"));
+        }
+    }
+
+    /** The failing test below is not run, and the long test is. */
+    @Test
+    void changedModuleIsTestedAlone() throws IOException {
+        String commit = "cd \"$1\" && git init -q && git add . && git -c user.name=a -c user.email=a@example.org commit -qm a";
+        try (Running git = Launcher.shell(Map.of(), commit, checkout.toString())) {
+            assertThat(git.exitCode()).as("%s", git.errors()).isZero();
+        }
+        write("above/src/test/resources/new.txt", "changed");
+
+        try (Running test = Launcher.startIn(checkout, Map.of("CALX_SEED", ""), "test", "--changed", "--long")) {
+            assertThat(test.exitCode()).as("%s", test.output()).isZero();
+            assertThat(test.output())
+                    .anyMatch(line -> line.matches("repeat with CALX_SEED=\\d+"))
+                    .endsWith("2 passed, 0 failed");
         }
     }
 
@@ -60,6 +111,11 @@ class TestCommandTest {
                     @org.junit.jupiter.api.Test
                     void holds() {
                         %s
+                    }
+                    @org.junit.jupiter.api.Test
+                    @org.junit.jupiter.api.Tag("long")
+                    void hasASeed() {
+                        org.junit.jupiter.api.Assertions.assertNotNull(Long.getLong("calx.seed"));
                     }
                 }
                 """.formatted(name, statement));

@@ -39,15 +39,11 @@ public final class Launcher {
 
     /** Starts a command with additional environment. */
     public static Running start(Map<String, String> environment, String... arguments) {
-        return start(ROOT, environment, arguments);
+        return startIn(ROOT, environment, arguments);
     }
 
     /** Starts a command of another checkout. */
-    public static Running startIn(Path checkout, String... arguments) {
-        return start(checkout, Map.of(), arguments);
-    }
-
-    private static Running start(Path checkout, Map<String, String> environment, String... arguments) {
+    public static Running startIn(Path checkout, Map<String, String> environment, String... arguments) {
         List<String> command = new ArrayList<>(List.of(checkout.resolve("calx").toString()));
         command.addAll(List.of(arguments));
         return start(command, environment);

@@ -1,0 +1,26 @@
+#!/bin/sh
+# Generates sources from the catalogue, unless they were generated from the same inputs already.
+# Usage: generate.sh JAVA_HOME TARGET_FOLDER core|api|cluster|lab
+#        generate.sh JAVA_HOME TARGET_FOLDER sbe SBE_CLASS_PATH
+set -eu
+jdk=$1 target=$2 part=$3 sbe_class_path=${4:-}
+catalogue=$(dirname "$0")
+sources=$target/generated-sources/catalogue
+[ "$part" != sbe ] || sources=$target/generated-sources/sbe
+record=$target/generated-$part.sum
+quick=-XX:TieredStopAtLevel=1
+
+inputs=$({ echo "$sbe_class_path" && cat "$0" "$catalogue/calx.xml" "$catalogue"/generator/*.java; } | cksum)
+[ ! -d "$sources" ] || [ "$inputs" != "$(cat "$record" 2>/dev/null)" ] || exit 0
+rm -f "$record"
+
+if [ "$part" = sbe ]; then
+  rm -rf "$sources"
+  "$jdk/bin/java" $quick --add-exports java.base/jdk.internal.misc=ALL-UNNAMED "-Dsbe.output.dir=$sources" \
+    -Dsbe.target.language=Java -Dsbe.validation.stop.on.error=true -Dsbe.validation.warnings.fatal=true \
+    -Dsbe.java.generate.interfaces=true -cp "$sbe_class_path" uk.co.real_logic.sbe.SbeTool "$catalogue/calx.xml"
+else
+  "$jdk/bin/javac" "-J$quick" -d "$target/generator" -sourcepath "$catalogue" "$catalogue/generator/Generate.java"
+  "$jdk/bin/java" $quick -cp "$target/generator" generator.Generate "$part" "$catalogue/calx.xml" "$sources"
+fi
+echo "$inputs" >"$record"
