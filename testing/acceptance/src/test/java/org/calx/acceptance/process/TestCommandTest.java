@@ -82,7 +82,8 @@ class TestCommandTest {
     /** The failing test below is not run, and the long test is. */
     @Test
     void changedModuleIsTestedAlone() throws IOException {
-        String commit = "cd \"$1\" && git init -q && git add . && git -c user.name=a -c user.email=a@example.org commit -qm a";
+        String commit =
+                "cd \"$1\" && git init -q && git add . && git -c user.name=a -c user.email=a@example.org commit -qm a";
         try (Running git = Launcher.shell(Map.of(), commit, checkout.toString())) {
             assertThat(git.exitCode()).as("%s", git.errors()).isZero();
         }
@@ -122,7 +123,7 @@ class TestCommandTest {
     }
 
     private static String modules(String... names) {
-        return "<modules><module>" + String.join("</module><module>", List.of(names)) + "</module></modules>";
+        return "<modules>\n<module>" + String.join("</module>\n<module>", List.of(names)) + "</module>\n</modules>";
     }
 
     private void write(String name, String text) throws IOException {
