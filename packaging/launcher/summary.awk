@@ -16,7 +16,8 @@ function attribute(name) {
 function skip_reason(  reason) {
   reason = attribute("message")
   if (reason == "" && match($0, /(Exception|Error): /)) reason = substr($0, RSTART + RLENGTH)
-  sub(/^Assumption failed: /, "", reason)
+  if (reason == "" && /: $/ && (getline reason) <= 0) reason = ""
+  sub(/^Assumption failed: |^assumption was not met due to: /, "", reason)
   return reason == "" ? "no reason given" : reason
 }
 
@@ -24,6 +25,14 @@ function is_expected(reason,  patterns, i) {
   for (i = split(ENVIRON["EXPECTED_SKIPS"], patterns, "\n"); i > 0; i--)
     if (patterns[i] != "" && reason ~ patterns[i]) return 1
   return 0
+}
+
+function skip(name, reason) {
+  skipped++
+  skip_lines = skip_lines "skipped: " name ": " reason "\n"
+  if (ci != "true" || is_expected(reason)) return
+  unexpected++
+  failure_lines = failure_lines "failed: unexpected skip (see .ci/expected-skips): " name "\n"
 }
 
 function print_slowest(  shown, name, slowest) {
@@ -37,18 +46,15 @@ function print_slowest(  shown, name, slowest) {
   }
 }
 
-/<testsuite / { time = attribute("time"); gsub(/,/, "", time); seconds[attribute("name")] += time }
+/^ *<testsuite / {
+  suite = attribute("name"); cases_before = cases
+  time = attribute("time"); gsub(/,/, "", time); seconds[suite] += time
+}
 /^ *<testcase / { cases++; case_name = attribute("classname") ": " attribute("name"); failed = 0 }
 /^ *<(failure|error)[ >]/ && !failed { failed = 1; failures++; failure_lines = failure_lines "failed: " case_name "\n" }
-/^ *<skipped/ {
-  skipped++
-  reason = skip_reason()
-  skip_lines = skip_lines "skipped: " case_name ": " reason "\n"
-  if (ci == "true" && !is_expected(reason)) {
-    unexpected++
-    failure_lines = failure_lines "failed: unexpected skip (see .ci/expected-skips): " case_name "\n"
-  }
-}
+/^ *<skipped/ { skip(case_name, skip_reason()) }
+# Surefire reports a class whose set-up was skipped as one without tests.
+/^ *<\/testsuite>/ && cases == cases_before { cases++; skip(suite, "an assumption in its @BeforeAll failed") }
 
 END {
   print_slowest()

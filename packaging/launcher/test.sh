@@ -70,6 +70,7 @@ expected_skips() {
 # Tests of these modules only compute: none waits for a process, a socket or a deadline. They run at low priority beside the
 # others, on the cores that those leave idle while they wait.
 computing_modules='model table margin core view index pricing risk operations lab'
+low_priority='nice -n 10'
 
 # Runs Maven for some modules: `maven_for NAME MODULES ARGUMENT...`. The modules below them take part without their tests.
 maven_for() {
@@ -135,18 +136,21 @@ run_everything() {
   # One module runs alone, since two Mavens must not fetch the test runner at the same time.
   test_modules first "$first"
   (
-    priority='nice -n 10'
+    priority=$low_priority
     run_checks
     test_modules computing "$computing"
-    [ "$ui" = no ] || run_page_checks
   ) >"$state/computing.log" 2>&1 &
   computing_lane=$!
   wait "$page_lane"
-  page_lane=
   cat "$state/page.log"
+  (
+    priority=$low_priority
+    [ "$ui" = no ] || run_page_checks
+  ) >"$state/page.log" 2>&1 &
+  page_lane=$!
   test_modules waiting "$waiting"
-  wait "$computing_lane"
-  cat "$state/computing.log"
+  wait "$computing_lane" "$page_lane"
+  cat "$state/computing.log" "$state/page.log"
 }
 
 run_tests() {

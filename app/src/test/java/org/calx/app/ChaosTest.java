@@ -13,12 +13,14 @@ import org.calx.lab.chaos.ChaosTrader;
 import org.calx.lab.chaos.Fault;
 import org.calx.lab.chaos.TraderApi;
 import org.calx.lab.demo.DemoGuests;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
 @Timeout(2_400)
+@Tag("long")
 class ChaosTest {
     private static final String HONEST = "c" + DemoGuests.FIRST_ACCOUNT + "-";
 

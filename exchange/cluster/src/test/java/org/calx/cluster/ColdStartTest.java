@@ -14,6 +14,7 @@ import org.agrona.IoUtil;
 import org.calx.api.client.AeronExchangeClient;
 import org.calx.api.client.EventFeed;
 import org.calx.api.client.ExchangeClient;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +53,7 @@ class ColdStartTest {
     }
 
     @Test
+    @Tag("long")
     void whatTheOthersNeverHadIsCutFromTheRecordedEventsOfTheLast() throws IOException {
         try (ThreeMembers members = losePower(Duration.ZERO);
                 ClientDriver driver = ClientDriver.start(IdleMode.BACKOFF)) {

@@ -9,12 +9,14 @@ import org.calx.api.client.AeronEndpoint;
 import org.calx.api.client.AeronExchangeClient;
 import org.calx.api.client.EventFeed;
 import org.calx.api.client.ExchangeClient;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** As many readers as may be connected, each with a copy of the events at two members. */
 @Timeout(300)
+@Tag("long")
 class ManyReadersTest {
     private static final int SMALL_TERM = 64 * 1024;
 

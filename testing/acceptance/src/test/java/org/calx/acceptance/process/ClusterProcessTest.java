@@ -16,6 +16,7 @@ import org.calx.testkit.process.Launcher;
 import org.calx.testkit.process.Running;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,6 +59,7 @@ class ClusterProcessTest {
     }
 
     @Test
+    @Tag("long")
     void aVenueIsFoundedAtTheNewestProtocolVersionAndGoesToNoneThatAMemberDoesNotKnow() throws Exception {
         String member = line(cluster("start", "--nodes", "1", "--gateways", "1", "--http", "0"), "member-0");
         String door = member.substring(member.indexOf("http://") + "http://".length());

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -18,6 +17,7 @@ import java.util.regex.Pattern;
 import org.calx.app.Main;
 import org.calx.testkit.process.Launcher;
 import org.calx.testkit.process.Running;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Command;
 
@@ -27,17 +27,35 @@ class CommandListTest {
     private static final Pattern ENTRY = Pattern.compile("(?m)^  ([a-z-]+) +\\S");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `\\./calx ([a-z-]+).*\\|$");
     private static final Pattern MORE_IN_ROW = Pattern.compile("`\\./calx ([a-z-]+)");
-    private static final Map<String, String> QUICK_START =
-            Map.of("CALX_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
 
     @Test
+    @Tag("long")
     void launcherStartsEach() throws Exception {
+        assertThat(names(list())).hasSizeGreaterThan(30);
+        assertLauncherStarts(names(list()));
+    }
+
+    /** The launcher starts all commands of the program in the same way, so one of them stands for the others. */
+    @Test
+    void launcherStartsItsOwnCommandsAndTheProgram() throws Exception {
+        List<String> names = new ArrayList<>(names(list().split(CHECKOUT)[1]));
+        names.add("demo");
+        assertLauncherStarts(names);
+    }
+
+    @Test
+    void eachCommandOfTheProgramHasHelp() {
+        assertThat(Main.COMMANDS).allSatisfy(command -> assertThat(
+                        Main.execute(command.getAnnotation(Command.class).name(), "--help"))
+                .isZero());
+    }
+
+    private static void assertLauncherStarts(List<String> names) throws Exception {
         Launcher.assumePackaged();
-        List<Callable<String>> starts = names(list()).stream()
+        List<Callable<String>> starts = names.stream()
                 .filter(CommandListTest::isBuilt)
                 .map(name -> (Callable<String>) () -> askForHelp(name))
                 .toList();
-        assertThat(starts).hasSizeGreaterThan(30);
         List<String> answers = new ArrayList<>();
         try (ExecutorService threads =
                 Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
@@ -75,7 +93,7 @@ class CommandListTest {
     }
 
     private static String askForHelp(String name) {
-        try (Running help = Launcher.start(QUICK_START, name, "--help")) {
+        try (Running help = Launcher.start(name, "--help")) {
             int exitCode = help.exitCode();
             return name + " " + exitCode + " "
                     + help.output().stream().findFirst().orElseGet(() -> String.join(" ", help.errors()));

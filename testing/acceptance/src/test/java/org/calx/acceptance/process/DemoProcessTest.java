@@ -13,12 +13,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.calx.testkit.client.Api;
 import org.calx.testkit.process.Launcher;
 import org.calx.testkit.process.Running;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -74,16 +76,26 @@ class DemoProcessTest {
 
     @Test
     void goesOnAfterAKillWithWhatItHadAcknowledged() {
+        killAndRestart(this::demo);
+    }
+
+    @Test
+    @Tag("long")
+    void theFullMarketWithItsOptionsGoesOnAfterAKill() {
+        killAndRestart(data -> Launcher.start("demo", "--http", "0", "--day", "1h", "--dir", data));
+    }
+
+    private void killAndRestart(Function<String, Running> start) {
         String data = folder.resolve("data").toString();
         String orderId;
-        try (Running demo = demo(data)) {
+        try (Running demo = start.apply(data)) {
             String url = demo.awaitLine("listening ");
             try (Api api = new Api(url, demo.awaitLine("key "))) {
                 orderId = restFarFromTheMarket(api);
             }
             demo.kill();
         }
-        try (Running again = demo(data)) {
+        try (Running again = start.apply(data)) {
             String url = again.awaitLine("listening ");
             try (Api api = new Api(url, again.awaitLine("key "))) {
                 assertThat(api.result("private/get_open_orders").findValuesAsString("order_id"))
@@ -95,25 +107,19 @@ class DemoProcessTest {
         }
     }
 
-    @Test
-    void theEmergencyKeyHaltsAndCancelsWithoutAGateway() {
-        String data = folder.resolve("data").toString();
-        try (Running demo = demo(data)) {
-            String url = demo.awaitLine("listening ");
-            try (Api api = new Api(url, demo.awaitLine("key "))) {
-                restFarFromTheMarket(api);
-                assertThat(emergency("halt", "--dir", data)).containsExactly("markets halted: 2");
-                assertThat(emergency("halt", "--dir", data)).containsExactly("markets halted: 0");
-                assertThat(emergency("cancel", "--all", "--dir", data))
-                        .singleElement()
-                        .asString()
-                        .startsWith("mass cancels done: ");
-                assertThat(api.result("private/get_open_orders")).isEmpty();
-            }
-        }
+    private static void haltAndCancelWithTheEmergencyKey(String data, Api api) {
+        restFarFromTheMarket(api);
+        assertThat(emergency("halt", "--dir", data)).containsExactly("markets halted: 2");
+        assertThat(emergency("halt", "--dir", data)).containsExactly("markets halted: 0");
+        assertThat(emergency("cancel", "--all", "--dir", data))
+                .singleElement()
+                .asString()
+                .startsWith("mass cancels done: ");
+        assertThat(api.result("private/get_open_orders")).isEmpty();
     }
 
     @Test
+    @Tag("long")
     void aHaltLastsForDaysAndThroughAKillUntilAnOperatorLiftsIt() {
         String data = folder.resolve("data").toString();
         List<String> status;
@@ -152,15 +158,20 @@ class DemoProcessTest {
         }
     }
 
+    /** One demo serves all that needs no restart, since starting it takes most of the time. */
     @Test
-    void servesItsHealthAndHoldsItsFolder() throws Exception {
+    void servesItsHealthHoldsItsFolderAndObeysTheEmergencyKey() throws Exception {
         String data = folder.resolve("data").toString();
         try (Running demo = demo(data)) {
             String url = demo.awaitLine("listening ");
             HttpURLConnection ready =
                     (HttpURLConnection) URI.create(url + "/readyz").toURL().openConnection();
             assertThat(ready.getResponseCode()).isEqualTo(200);
-            steerTheMaker(url, demo.awaitLine("key "));
+            String key = demo.awaitLine("key ");
+            steerTheMaker(url, key);
+            try (Api api = new Api(url, key)) {
+                haltAndCancelWithTheEmergencyKey(data, api);
+            }
             try (Running second = demo(data);
                     Running digest = Launcher.start("digest", "--dir", data)) {
                 assertThat(second.exitCode()).isEqualTo(4);

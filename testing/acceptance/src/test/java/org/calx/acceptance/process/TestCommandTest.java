@@ -66,13 +66,13 @@ class TestCommandTest {
                     .contains(
                             "slowest classes:",
                             "skipped: org.calx.above.SkippingTest: needsData: needs ../shared/prices.csv",
-                            "skipped: org.calx.above.UnpreparedTest: needsCurl: curl is not installed")
+                            "skipped: org.calx.above.UnpreparedTest: an assumption in its @BeforeAll failed")
                     .anyMatch(line -> line.matches(" +[\\d.]+ s  org.calx.above.SmallTest"))
                     .endsWith(
                             "failed: check: format",
                             "failed: check: lint",
                             "failed: org.calx.below.SmallTest: holds",
-                            "failed: unexpected skip (see .ci/expected-skips): org.calx.above.UnpreparedTest: needsCurl",
+                            "failed: unexpected skip (see .ci/expected-skips): org.calx.above.UnpreparedTest",
                             "1 skipped",
                             "1 passed, 2 failed");
             assertThat(test.errors()).anyMatch(line -> line.contains("calx: Maven could not build everything"));

@@ -14,13 +14,16 @@ import org.calx.acceptance.simulator.member.Assembly;
 import org.calx.api.codec.AccountOpenedEncoder;
 import org.calx.app.ExitCode;
 import org.calx.cluster.EventSink;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SimulatorTest {
-    private static final int SEEDS = 40;
+    private static final int SEEDS = 60;
+    private static final int FEW_SEEDS = 16;
     private static final int COMMANDS = 5_000;
 
     @Test
+    @Tag("long")
     void manySeedsKeepEveryPromiseAndReachWhatTheyMust() {
         long seed = Long.getLong("calx.seed", 1);
         String report = run(
@@ -30,6 +33,21 @@ class SimulatorTest {
         Matcher spreads = Pattern.compile("\"commoditySpreads\":(\\d+),").matcher(report);
         assertThat(spreads.find()).isTrue();
         assertThat(Integer.parseInt(spreads.group(1))).isGreaterThan(SEEDS / 4);
+    }
+
+    @Test
+    void aFewSeedsKeepEveryPromise() {
+        String seed = Long.toString(Long.getLong("calx.seed", 1));
+        assertThat(run(
+                        Assembly::new,
+                        ExitCode.OK,
+                        "--seeds",
+                        "" + FEW_SEEDS,
+                        "--seed",
+                        seed,
+                        "--commands",
+                        "" + COMMANDS))
+                .startsWith("{\"seeds\":" + FEW_SEEDS + ",");
     }
 
     @Test

@@ -1,9 +1,12 @@
 package org.calx.testkit.process;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -29,10 +32,15 @@ public final class ForeignProgram {
     /** Installs the CCXT package that the checks use, unless it is there. @return its folder */
     public static Path ccxt() throws IOException, InterruptedException {
         Path folder = Path.of("ccxt").toAbsolutePath();
-        if (!Files.isDirectory(folder.resolve("node_modules/ccxt"))) {
-            Run install = run(folder, Map.of(), "npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund");
-            if (install.status != 0) {
-                throw new IOException("npm ci failed in " + folder + ": " + install.output);
+        // Tests run in two processes, of which one at a time may install.
+        try (FileChannel file = FileChannel.open(
+                        Path.of("target/ccxt.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                FileLock _ = file.lock()) {
+            if (!Files.isDirectory(folder.resolve("node_modules/ccxt"))) {
+                Run install = run(folder, Map.of(), "npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund");
+                if (install.status != 0) {
+                    throw new IOException("npm ci failed in " + folder + ": " + install.output);
+                }
             }
         }
         return folder;

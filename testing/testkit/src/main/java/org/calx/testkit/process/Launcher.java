@@ -61,7 +61,7 @@ public final class Launcher {
         builder.environment().put("CALX_BUILD", "never");
         builder.environment().put("CALX_JAVA_HOME", System.getProperty("java.home"));
         // What a JVM compiles in its first minute costs these short-lived ones more than it saves.
-        builder.environment().put("CALX_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+        builder.environment().put("CALX_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
         builder.environment().putAll(environment);
         try {
             return new Running(builder.start());
