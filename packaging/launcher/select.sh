@@ -9,7 +9,7 @@ Usage: calx test [OPTION]... [MODULE | TEST]...
 Runs every test and check, or only the tests that are named.
 
   MODULE      a module's name or folder, such as gateway or exchange/gateway; ui is the web page
-  TEST        a test class or one of its methods, such as OrderBookTest or 'OrderBookTest#someMethod'
+  TEST        a test class or one of its methods, such as ExchangeReplayTest or 'ExchangeReplayTest#someMethod'
   --changed   the modules with files that differ from the upstream branch, or from main
   --long      also the tests tagged "long" (chaos, many seeds, long drills), with a new seed
   --no-ui     leave out the web page
