@@ -91,6 +91,6 @@ select_tests() {
   seed=${CALX_SEED:-}
   case ${seed#-} in *[!0-9]*) die 2 "CALX_SEED must be a whole number, not '$seed'" ;; esac
   [ $long = no ] || [ -n "$seed" ] || seed=$(($(od -An -N4 -tu4 /dev/urandom) / 2))
-  options="${seed:+-Dcalx.seed=$seed} ${classes:+-Dtest=$classes}"
+  options="${seed:+-Dcalx.seed=$seed} ${classes:+-Dtest=$classes -Dsurefire.failIfNoSpecifiedTests=false}"
   [ $long = no ] || options="$options -DexcludedGroups="
 }

@@ -1,5 +1,6 @@
 # Summarises JUnit XML reports. Cases are counted one by one, since a suite's own sum leaves some out.
-# Environment: EXPECTED_SKIPS, one regular expression a line; CHECKS, the lines of failed checks. Variable: ci.
+# Environment: EXPECTED_SKIPS, one regular expression a line; CHECKS, the lines of failed checks.
+# Variables: ci; named, the test classes that were asked for.
 
 function plain(text) {
   gsub(/&#10;/, " ", text); gsub(/&quot;/, "\"", text); gsub(/&apos;/, "\047", text)
@@ -61,7 +62,9 @@ END {
   printf "%s", skip_lines
   if (ENVIRON["CHECKS"] != "") print ENVIRON["CHECKS"]
   printf "%s", failure_lines
+  none_ran = named != "" && !cases
+  if (none_ran) print "failed: no test ran for " named "; check the name, or add --long for a long test"
   if (skipped > unexpected) printf "%d skipped\n", skipped - unexpected
   printf "%d passed, %d failed\n", cases - failures - skipped, failures + unexpected
-  exit failures + unexpected > 0
+  exit failures + unexpected > 0 || none_ran
 }

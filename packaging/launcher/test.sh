@@ -59,7 +59,7 @@ check() {
 summary() {
   find "$root" \( -path '*/node_modules' -o -path '*/.git' \) -prune -o \
     \( -path '*/surefire-reports/TEST-*.xml' -o -path "$state/reports/*.xml" \) -newer "$state/tests.begun" -exec cat {} + \
-    | EXPECTED_SKIPS=$(expected_skips) CHECKS=$(cat "$state/checks.failed") awk -v "ci=${CI:-}" -f "$root/packaging/launcher/summary.awk"
+    | EXPECTED_SKIPS=$(expected_skips) CHECKS=$(cat "$state/checks.failed") awk -v "ci=${CI:-}" -v "named=$classes" -f "$root/packaging/launcher/summary.awk"
 }
 
 expected_skips() {
@@ -69,8 +69,8 @@ expected_skips() {
 
 # Tests of these modules only compute: none waits for a process, a socket or a deadline. They run at low priority beside the
 # others, on the cores that those leave idle while they wait.
-computing_modules='model table margin core view index pricing risk operations lab'
-low_priority='nice -n 10'
+computing_modules='model table margin core view index pricing risk files operations lab'
+low_priority='nice -n 5'
 
 # Runs Maven for some modules: `maven_for NAME MODULES ARGUMENT...`. The modules below them take part without their tests.
 maven_for() {
