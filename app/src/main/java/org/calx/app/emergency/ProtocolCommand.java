@@ -3,6 +3,7 @@ package org.calx.app.emergency;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import org.calx.api.client.CommandOutcome;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
@@ -13,6 +14,9 @@ import org.calx.app.operate.VenueConnection;
 import org.calx.app.operate.WaitingText;
 import org.calx.lab.local.OpsClient;
 import org.calx.operations.manual.OperatorClient;
+import org.calx.venue.Deployment;
+import org.calx.venue.VenueFolder;
+import org.calx.venue.VenueSender;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -22,19 +26,18 @@ import picocli.CommandLine.Option;
  */
 @Command(name = "protocol", description = "Tell the venue's protocol version, or go to the next one.")
 public final class ProtocolCommand implements Callable<Integer> {
-    @Option(
-            names = "--config",
-            required = true,
-            paramLabel = "FILE",
-            description = "Configuration: members, host, sender, key, doors.")
+    @Option(names = "--config", paramLabel = "FILE", description = "Configuration: members, host, sender, key, doors.")
     private Path file;
+
+    @Option(names = "--dir", paramLabel = "FOLDER", description = "A venue's folder, instead of --config.")
+    private Path folder;
 
     @Option(names = "--to", paramLabel = "N", description = "Go to this version: the one after the present one.")
     private Integer next;
 
     @Override
     public Integer call() {
-        EmergencyFile settings = EmergencyFile.readWithDoors(file);
+        EmergencyFile settings = settings();
         int known = knownByAll(settings.doors());
         if (next != null && next > known) {
             throw new UserError(
@@ -60,6 +63,23 @@ public final class ProtocolCommand implements Callable<Integer> {
                             : "protocol version " + next);
             return ExitCode.OK;
         }
+    }
+
+    private EmergencyFile settings() {
+        if ((file == null) == (folder == null)) {
+            throw new UserError(ExitCode.USAGE, "give either --config or --dir");
+        }
+        if (file != null) {
+            return EmergencyFile.readWithDoors(file);
+        }
+        VenueFolder venue = VenueFolder.of(folder);
+        Deployment deployment = Deployment.inForce(venue);
+        List<HostPort> admins = IntStream.range(0, deployment.nodes().size())
+                .mapToObj(node -> deployment.admin(Deployment.Admin.NODE, node))
+                .toList();
+        VenueSender operator = VenueSender.OPERATOR;
+        return new EmergencyFile(
+                deployment.nodes(), deployment.clientHost(), operator.id(), venue.key(operator.name()), admins);
     }
 
     /** The newest version that all members know. @throws UserError if one does not tell */

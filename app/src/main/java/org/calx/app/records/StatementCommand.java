@@ -1,5 +1,7 @@
 package org.calx.app.records;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
@@ -9,6 +11,8 @@ import org.calx.app.StoppedNodes;
 import org.calx.app.UserError;
 import org.calx.cluster.DamagedFileException;
 import org.calx.cluster.StoppedNode;
+import org.calx.venue.Deployment;
+import org.calx.venue.VenueFolder;
 import org.calx.view.records.Statement;
 import org.calx.view.records.StatementException;
 import org.calx.view.records.StatementReader;
@@ -44,6 +48,11 @@ public final class StatementCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (VenueFolder.isVenue(folder)
+                && Deployment.inForce(new VenueFolder(folder)).isRunning()) {
+            System.out.print(written(new VenueFolder(folder)));
+            return ExitCode.OK;
+        }
         Statement statement = read();
         if (form.csv) {
             StatementCsv.lines(statement, System.out::println);
@@ -53,6 +62,24 @@ public final class StatementCommand implements Callable<Integer> {
             StatementText.lines(statement, System.out::println);
         }
         return ExitCode.OK;
+    }
+
+    /** A running node's data cannot be opened, but its day runner writes each statement after the close. */
+    private String written(VenueFolder venue) {
+        if (form.json || !account.matches("\\d{1,9}")) {
+            throw new UserError(ExitCode.CONFLICT, "while the venue runs, give the account's number and no --json");
+        }
+        Path file = venue.statements()
+                .resolve(LocalDate.ofEpochDay(day()).toString())
+                .resolve(account + (form.csv ? ".csv" : ".txt"));
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw new UserError(
+                    ExitCode.NOT_FOUND,
+                    "cannot read " + file + "; statements are written after the close of their date",
+                    e);
+        }
     }
 
     private Statement read() {

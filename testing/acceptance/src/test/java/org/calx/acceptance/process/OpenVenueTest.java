@@ -119,7 +119,8 @@ class OpenVenueTest {
             Path statements = folder.resolve("rehearsal/statements/2026-08-05");
             Poll.until("both have a statement", () -> Stream.of("1.txt", "2.txt")
                     .allMatch(name -> Files.exists(statements.resolve(name))));
-            assertThat(statements.resolve("1.txt")).content().contains("alice", "H100-30SEP26");
+            assertThat(succeed("calx statement --dir rehearsal --account 1 --date 2026-08-05"))
+                    .contains("alice", "H100-30SEP26");
             BigDecimal computed = computedIndex("2026-08-05,H100,");
             Poll.until("the fixing is published", () -> computed.compareTo(indexPrice(alice)) == 0);
 
