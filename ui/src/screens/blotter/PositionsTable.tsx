@@ -56,8 +56,8 @@ export function PositionsTable({ positions }: { positions: Position[] }) {
     sticky: true,
     cell: (position) => <ClosePosition position={position} />,
   };
-  // Under portfolio margin a position may have no margin of its own.
-  if (positions.some(({ initialMargin }) => initialMargin !== null)) {
+  // Under portfolio margin a position has no margin of its own, which the API reports as 0.
+  if (positions.some(({ initialMargin }) => initialMargin)) {
     columns.push({
       key: 'margin',
       head: t('blotter.margin'),

@@ -95,6 +95,7 @@ public final class Transaction {
     long lots;
     long positionLots;
     JournalKind entryKind;
+    int otherAccountId;
     MoveReason moveReason;
     long cashJournalId;
     long cashMicros;
@@ -121,6 +122,11 @@ public final class Transaction {
         this.timestampNs = timestampNs;
         this.eventSequence = eventSequence;
         balanceMicros = account.balanceMicros(currency);
+    }
+
+    /** The account that a {@link Kind#TRANSFER} came from or went to; 0 for any other kind. */
+    public int otherAccountId() {
+        return otherAccountId;
     }
 
     /** The trade of which it is one side, else null. */

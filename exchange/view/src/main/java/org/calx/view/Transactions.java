@@ -242,6 +242,10 @@ final class Transactions {
         if (!isSettled) {
             add(new Transaction(kind, account, null, entry.currency(), latestDay(), timestampNs, sequence));
             last.entryKind = entry.kind();
+            if (kind == Kind.TRANSFER) {
+                last.otherAccountId =
+                        entry.debitAccountId() == account.accountId ? entry.creditAccountId() : entry.debitAccountId();
+            }
             last.bankReference = bankEntry == null ? "" : bankEntry.bankReference();
             return;
         }

@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** What the formats have in common. */
 final class Documents {
     static final String TITLE = "Calx API";
-    static final String DEFAULT_HOST = "localhost:8090";
+    static final String DEFAULT_HOST = "localhost:8080";
     static final String OVERVIEW =
             "JSON-RPC 2.0 in the shape of Deribit's API v2, over a WebSocket at `/ws/api/v2` or HTTP at"
                     + " `/api/v2`. Amounts are whole lots. Prices and money are exact decimals: do not parse them as binary floats."

@@ -28,6 +28,7 @@ public final class ChannelHub implements ChangeListener {
     private final MarketTopics marketTopics;
     private final UserTopics userTopics;
     private final VenueTopics venueTopics;
+    private final DeribitTopics deribitTopics;
     private final ServiceTopics serviceTopics = new ServiceTopics();
     private final Map<String, Topic> topics = new LinkedHashMap<>();
     private final Map<Subscriber, Map<String, Subscription>> subscriptions = new HashMap<>();
@@ -41,6 +42,7 @@ public final class ChannelHub implements ChangeListener {
         marketTopics = new MarketTopics(mirror);
         userTopics = new UserTopics(marketTopics, mirror);
         venueTopics = new VenueTopics(mirror, notes);
+        deribitTopics = new DeribitTopics(mirror);
         for (Interval interval : Interval.values()) {
             due.put(interval, new LinkedHashSet<>());
             flushedNs.put(interval, nanoTime.getAsLong());
@@ -103,7 +105,11 @@ public final class ChannelHub implements ChangeListener {
                     .find(identity.accountId())
                     .flatMap(account -> userTopics.make(channel, account).or(() -> serviceTopics.make(channel)));
         }
-        return marketTopics.make(channel).or(() -> venueTopics.make(channel)).or(() -> serviceTopics.make(channel));
+        return marketTopics
+                .make(channel)
+                .or(() -> venueTopics.make(channel))
+                .or(() -> deribitTopics.make(channel))
+                .or(() -> serviceTopics.make(channel));
     }
 
     /** The channels that services have declared. */
@@ -119,10 +125,12 @@ public final class ChannelHub implements ChangeListener {
      */
     public boolean publish(String channel, int accountId, JsonNode data) {
         Topic topic = topics.get(channel.startsWith(USER_PREFIX) ? channel + "#" + accountId : channel);
-        if (topic != null) {
+        // Whatever a service is called, it cannot publish on the gateway's own channels.
+        if (topic instanceof ServiceTopics.Relayed) {
             topic.send(data);
+            return true;
         }
-        return topic != null;
+        return false;
     }
 
     /** Publishes which services are available. */

@@ -42,7 +42,7 @@ public final class ServiceTopics {
     }
 
     /** A topic whose messages come through {@link Topic#send}, not from the exchange. */
-    private static final class Relayed extends Topic {
+    static final class Relayed extends Topic {
         private final Supplier<List<JsonNode>> first;
 
         Relayed(String channel, Supplier<List<JsonNode>> first) {

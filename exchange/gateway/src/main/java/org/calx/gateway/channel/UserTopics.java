@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.calx.gateway.json.Json;
 import org.calx.gateway.shape.AccountShape;
 import org.calx.gateway.shape.DutyShape;
+import org.calx.gateway.shape.MmpShape;
 import org.calx.gateway.shape.OrderShape;
 import org.calx.gateway.shape.TradeShape;
 import org.calx.model.Currency;
@@ -17,6 +18,7 @@ import org.calx.view.Changes;
 import org.calx.view.InstrumentView;
 import org.calx.view.OrderView;
 import org.calx.view.PositionView;
+import org.calx.view.QuoteGroupView;
 import org.calx.view.UserTrade;
 import org.calx.view.VenueMirror;
 import tools.jackson.databind.JsonNode;
@@ -25,6 +27,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Reads the names of an account's channels and makes their topics. */
 final class UserTopics {
+    private static final String MMP_PREFIX = "user.mmp_trigger.";
+
     private final MarketTopics markets;
     private final VenueMirror mirror;
 
@@ -42,6 +46,9 @@ final class UserTopics {
         }
         if (last == 2 && parts[1].equals("portfolio")) {
             return Optional.of(portfolio(channel, account, parts[2]));
+        }
+        if (channel.startsWith(MMP_PREFIX)) {
+            return Optional.of(mmpTriggers(channel, account, channel.substring(MMP_PREFIX.length())));
         }
         if (last < 3) {
             return Optional.empty();
@@ -137,5 +144,14 @@ final class UserTopics {
                 .filter(currency -> currencies.size() == 1 || account.has(currency))
                 .map(currency -> AccountShape.summary(account, currency))
                 .toList();
+    }
+
+    /** A named group spans all indices, so it is reported whichever index is asked for. */
+    private Topic mmpTriggers(String channel, AccountView account, String index) {
+        Predicate<QuoteGroupView> wanted = group -> "any".equals(index)
+                || group.name().equalsIgnoreCase(index)
+                || mirror.listings().productByCode(group.name()).isEmpty();
+        return new StateTopic(channel, Interval.RAW, changes -> true, () -> MmpShape.frozen(account, wanted, mirror)
+                .toList());
     }
 }

@@ -26,6 +26,13 @@ final class AccountTypes {
             @Field("The position in units of the underlying.")
             long sizeCurrency,
 
+            @Field(
+                    value = "Always 0: margin is computed for the portfolio. See the account summary.",
+                    unit = Units.MONEY)
+            BigDecimal initialMargin,
+
+            @Field(value = "Always 0.", unit = Units.MONEY) BigDecimal maintenanceMargin,
+
             @Field(value = "Average cost of the open lots.", unit = Units.PRICE)
             BigDecimal averageEntryPrice,
 

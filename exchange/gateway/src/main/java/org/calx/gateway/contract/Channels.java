@@ -9,16 +9,23 @@ import org.calx.gateway.contract.BookTypes.GroupedBook;
 import org.calx.gateway.contract.BookTypes.OrderByOrderBook;
 import org.calx.gateway.contract.BookTypes.Trade;
 import org.calx.gateway.contract.InstrumentTypes.Fixing;
+import org.calx.gateway.contract.InstrumentTypes.IndexValue;
+import org.calx.gateway.contract.InstrumentTypes.InstrumentState;
+import org.calx.gateway.contract.InstrumentTypes.PlatformState;
 import org.calx.gateway.contract.OrderTypes.InstrumentChanges;
 import org.calx.gateway.contract.OrderTypes.Order;
 import org.calx.gateway.contract.OrderTypes.UserTrade;
+import org.calx.gateway.contract.ProtectionTypes.MmpStatus;
 import org.calx.gateway.contract.ProtectionTypes.QuotingObligation;
 import org.calx.gateway.contract.SessionTypes.ServiceStatus;
 import org.calx.gateway.contract.SessionTypes.Venue;
+import org.calx.gateway.contract.TickerTypes.OptionMark;
 import org.calx.gateway.contract.TickerTypes.Quote;
 import org.calx.gateway.contract.TickerTypes.Ticker;
+import org.calx.gateway.contract.TickerTypes.TickerChange;
 import org.calx.service.method.ChannelDeclaration;
 import org.calx.service.method.Schemas;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Declarations of the gateway's own channels. */
 final class Channels {
@@ -38,6 +45,23 @@ final class Channels {
             one("ticker.{instrument_name}.{interval}", Ticker.class, "The ticker, whenever it changes." + INTERVAL),
             one("quote.{instrument_name}", Quote.class, "The best bid and offer, whenever they change."),
             one("chart.trades.{instrument_name}.{resolution}", Candle.class, "The current candle."),
+            new ChannelDeclaration(
+                    "incremental_ticker.{instrument_name}",
+                    "The ticker, then the fields that have changed, at most once a second.",
+                    tickerChange()),
+            list(
+                    "markprice.options.{index_name}",
+                    OptionMark.class,
+                    "The marks of all options on an index, then new marks, at most once a second."),
+            one(
+                    "deribit_price_index.{index_name}",
+                    IndexValue.class,
+                    "The latest fixing of an index, then each new one."),
+            one(
+                    "instrument.state.{kind}.{currency}",
+                    InstrumentState.class,
+                    "Listings, openings, closings and expiries."),
+            one("platform_state", PlatformState.class, "Whether each product is halted, then each change."),
             one("calx.index.{index_name}", Fixing.class, "Each fixing of an index."),
             one(
                     "calx.quote_requests.{instrument_name}",
@@ -60,9 +84,20 @@ final class Channels {
                     InstrumentChanges.class,
                     "The account's orders, trades and position in one message per instrument." + SELECTION + INTERVAL),
             one("user.portfolio.{currency}", AccountSummary.class, "Balances and margin. The currency may be `any`."),
+            one(
+                    "user.mmp_trigger.{index_name}",
+                    MmpStatus.class,
+                    "Each market-maker protection group that is or becomes frozen. The index may be `any`."),
             one("user.calx.duties", QuotingObligation.class, "Each quoting obligation, at most once a second."));
 
     private Channels() {}
+
+    /** A ticker of which any field may be absent. */
+    private static ObjectNode tickerChange() {
+        ObjectNode schema = Schemas.of(TickerChange.class);
+        schema.putArray("required").add("type").add("instrument_name").add("timestamp");
+        return schema;
+    }
 
     private static ChannelDeclaration one(String name, Class<?> type, String description) {
         return new ChannelDeclaration(name, description, Schemas.of(type));

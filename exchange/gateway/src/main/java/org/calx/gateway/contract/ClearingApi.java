@@ -15,6 +15,8 @@ import org.calx.gateway.contract.ClearingTypes.Subaccount;
 import org.calx.gateway.contract.ClearingTypes.TakeUpRequest;
 import org.calx.gateway.contract.ClearingTypes.TransferReceipt;
 import org.calx.gateway.contract.ClearingTypes.TransferRequest;
+import org.calx.gateway.contract.FundsTypes.PaymentQuery;
+import org.calx.gateway.contract.FundsTypes.TransferPage;
 import org.calx.gateway.rpc.ErrorCode;
 import org.calx.model.RejectReason;
 import org.calx.service.method.Access;
@@ -39,6 +41,12 @@ final class ClearingApi {
                             RejectReason.NOT_SAME_MEMBER,
                             RejectReason.CLIENT_MONEY,
                             RejectReason.INSUFFICIENT_CASH)),
+            MethodSpec.query(
+                            "private/get_transfers",
+                            Access.READ,
+                            "Lists cash transfers between the account and others of its clearing member.")
+                    .params(PaymentQuery.class)
+                    .returns(TransferPage.class),
             MethodSpec.command("private/calx.give_up", Access.TRADE, "Offers part of a position to another account.")
                     .params(GiveUpRequest.class)
                     .returns(GiveUpId.class)

@@ -28,6 +28,8 @@ public final class Declarations {
                     "private/edit",
                     NOT_OFFERED + " reject_post_only trigger trigger_price trigger_offset mmp display_amount"
                             + " trigger_fill_condition otoco_config"),
+            Map.entry("private/edit_by_label", "advanced valid_until reject_post_only trigger_price mmp"),
+            Map.entry("private/cancel_quotes", "detailed freeze_quotes min_delta max_delta quote_set_id currency_pair"),
             Map.entry("private/cancel_all", MASS_CANCEL),
             Map.entry("private/cancel_all_by_instrument", MASS_CANCEL),
             Map.entry("private/cancel_all_by_currency", MASS_CANCEL),

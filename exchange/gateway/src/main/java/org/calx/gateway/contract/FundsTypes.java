@@ -87,6 +87,30 @@ final class FundsTypes {
             @Field("Total number of deposits.") int count,
             @Field("This page, newest first.") List<Deposit> data) {}
 
+    record Transfer(
+            @Field("Number of its event.") long id,
+            @Field("Always `subaccount`.") String type,
+            @Field("Always `confirmed`.") String state,
+            @Field("Currency.") String currency,
+            @Field(value = "Amount.", unit = Units.MONEY) BigDecimal amount,
+
+            @Field(
+                    value = "Out of the account, or into it.",
+                    values = {"payment", "income"})
+            String direction,
+
+            @Field("The other account's id.") String otherSide,
+
+            @Field(value = "When it was booked.", unit = Units.TIMESTAMP)
+            long createdTimestamp,
+
+            @Field(value = "Same as `created_timestamp`.", unit = Units.TIMESTAMP)
+            long updatedTimestamp) {}
+
+    record TransferPage(
+            @Field("Total number of transfers.") int count,
+            @Field("This page, newest first.") List<Transfer> data) {}
+
     record DepositAddress(
             @Field("The reference to put on a bank transfer.")
             String address,

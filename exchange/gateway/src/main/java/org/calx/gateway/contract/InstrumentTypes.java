@@ -167,6 +167,42 @@ final class InstrumentTypes {
             @Field(value = "Bought with one lot of the spread; negative if sold.", unit = Units.LOTS)
             long amount) {}
 
+    record InstrumentState(
+            @Field("Instrument.") String instrumentName,
+
+            @Field(
+                    value = "Listed, trading continuously, not trading continuously, or expired.",
+                    values = {"created", "started", "closed", "terminated"})
+            String state,
+
+            @Field(value = "Time of the change.", unit = Units.TIMESTAMP)
+            long timestamp) {}
+
+    record PlatformState(
+            @Field("The product's code.") String priceIndex,
+
+            @Field("Whether the product or its market is halted.")
+            boolean locked) {}
+
+    record ExpirationQuery(
+            @Field(value = "A settlement currency, a product, `any`, or `grouped` for each product.", byDefault = "any")
+            String currency,
+
+            @Field(
+                    value = "Kind of instrument.",
+                    byDefault = "any",
+                    values = {"any", "future", "option"})
+            String kind) {}
+
+    record IndexValue(
+            @Field("Name of the index.") String indexName,
+
+            @Field(value = "The latest fixing.", unit = Units.PRICE)
+            BigDecimal price,
+
+            @Field(value = "When it was published.", unit = Units.TIMESTAMP)
+            long timestamp) {}
+
     record ContractSize(
             @Field("Units (GPU-hours, MWh) in one lot.") long contractSize) {}
 

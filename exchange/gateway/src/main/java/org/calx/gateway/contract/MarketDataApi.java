@@ -24,6 +24,7 @@ import org.calx.gateway.contract.InstrumentTypes.ByInstrument;
 import org.calx.gateway.contract.InstrumentTypes.Combo;
 import org.calx.gateway.contract.InstrumentTypes.ContractSize;
 import org.calx.gateway.contract.InstrumentTypes.CurrencyInfo;
+import org.calx.gateway.contract.InstrumentTypes.ExpirationQuery;
 import org.calx.gateway.contract.InstrumentTypes.Fixing;
 import org.calx.gateway.contract.InstrumentTypes.IndexHistoryQuery;
 import org.calx.gateway.contract.InstrumentTypes.IndexPrice;
@@ -33,6 +34,7 @@ import org.calx.gateway.contract.TickerTypes.BookSummary;
 import org.calx.gateway.contract.TickerTypes.Ticker;
 import org.calx.service.method.Access;
 import org.calx.service.method.MethodSpec;
+import tools.jackson.databind.JsonNode;
 
 /** Declarations of the methods under "Market data". */
 final class MarketDataApi {
@@ -53,6 +55,13 @@ final class MarketDataApi {
                     .params(ByInstrument.class)
                     .returns(ContractSize.class)
                     .errors(Errors.NOT_FOUND),
+            MethodSpec.query(
+                            "public/get_expirations",
+                            Access.PUBLIC,
+                            "Lists the expiry dates of live instruments by kind. Unless `currency` is `any`, they are nested"
+                                    + " under lower-case currency codes.")
+                    .params(ExpirationQuery.class)
+                    .returns(JsonNode.class),
             MethodSpec.query("public/get_combos", Access.PUBLIC, "Lists live spreads with their legs.")
                     .params(ByCurrency.class)
                     .returnsList(Combo.class),

@@ -44,7 +44,7 @@ final class OrderEntryTypes {
             Optional<BigDecimal> price,
 
             @Field(
-                    value = "By default `good_til_cancelled`; for a market order `immediate_or_cancel`.",
+                    value = "By default `good_til_cancelled`; which for a market order means `immediate_or_cancel`.",
                     values = {"good_til_cancelled", "good_til_day", "immediate_or_cancel", "fill_or_kill"})
             Optional<String> timeInForce,
 
@@ -171,6 +171,35 @@ final class OrderEntryTypes {
 
     record Amendment(
             @JsonUnwrapped ByOrder byOrder, @JsonUnwrapped OrderChange orderChange) {}
+
+    record AmendmentByLabel(
+            @JsonUnwrapped ByInstrument byInstrument,
+
+            @Field("The label of exactly one open order in the instrument.")
+            String label,
+
+            @JsonUnwrapped OrderChange orderChange) {}
+
+    record ClosingOrder(
+            @JsonUnwrapped ByInstrument byInstrument,
+
+            @Field(
+                    value = "Order type.",
+                    values = {"limit", "market"})
+            String type,
+
+            @Field(value = "Needed by `limit`.", unit = Units.PRICE)
+            Optional<BigDecimal> price) {}
+
+    record QuoteSelection(
+            @Field(
+                    value = "Which of the other parameters select the quotes.",
+                    values = {"all", "instrument", "instrument_kind", "currency"})
+            String cancelType,
+
+            @Field("With `instrument`.") Optional<String> instrumentName,
+            @Field("With `instrument_kind`.") Optional<String> kind,
+            @Field("With `currency` or `instrument_kind`.") Optional<String> currency) {}
 
     record CancelFilter(
             @Field(

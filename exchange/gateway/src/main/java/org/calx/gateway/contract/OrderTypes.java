@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.calx.gateway.contract.AccountTypes.Position;
 import org.calx.gateway.contract.BookTypes.Trade;
+import org.calx.gateway.contract.InstrumentTypes.ByCurrency;
 import org.calx.gateway.contract.InstrumentTypes.ByCurrencyAndKind;
 import org.calx.gateway.contract.InstrumentTypes.ByInstrument;
 import org.calx.gateway.contract.OrderEntryTypes.ByOrder;
@@ -63,6 +64,7 @@ final class OrderTypes {
             boolean reduceOnly,
 
             @Field("Always false.") boolean isLiquidation,
+            @Field("Always false.") boolean riskReducing,
             @Field("Always false.") boolean replaced,
             @Field("Always true.") boolean api,
             @Field("Always false.") boolean web,
@@ -149,6 +151,7 @@ final class OrderTypes {
             @Field("Currency of the fee.") String feeCurrency,
             @Field("Whether the order is post-only.") boolean postOnly,
             @Field("Always false.") boolean reduceOnly,
+            @Field("Always false.") boolean riskReducing,
             @Field("The account.") int userId,
             @Field("Number of the trade's event.") long eventSequence,
             @Field(value = "Always null.", nullable = true) String matchingId,
@@ -185,6 +188,12 @@ final class OrderTypes {
 
             @Field(value = "Latest time of the last change.", unit = Units.TIMESTAMP)
             Optional<Long> endTimestamp) {}
+
+    record OrdersByLabel(
+            @JsonUnwrapped ByCurrency byCurrency,
+
+            @Field("The label; leave it out for orders without one.")
+            Optional<String> label) {}
 
     record OrdersByCurrency(
             @JsonUnwrapped ByCurrencyAndKind byCurrencyAndKind,

@@ -1,6 +1,7 @@
 package org.calx.gateway.contract;
 
 import java.util.List;
+import org.calx.gateway.contract.OrderEntryTypes.QuoteSelection;
 import org.calx.gateway.contract.ProtectionTypes.ByGroup;
 import org.calx.gateway.contract.ProtectionTypes.BySession;
 import org.calx.gateway.contract.ProtectionTypes.CancelOnDisconnect;
@@ -58,6 +59,14 @@ final class ProtectionApi {
                             ErrorCode.AMOUNT_NOT_WHOLE,
                             RejectReason.QUOTE_GROUP_FROZEN,
                             RejectReason.KILL_SWITCH)),
+            MethodSpec.of(
+                            "private/cancel_quotes",
+                            Access.TRADE,
+                            RateClass.CANCEL,
+                            "Cancels quotes, and any other orders in an MMP group. Returns their number.")
+                    .params(QuoteSelection.class)
+                    .returns(Long.class)
+                    .errors(Errors.of(ErrorCode.NOT_FOUND, ErrorCode.NOT_IMPLEMENTED)),
             MethodSpec.query(
                             "private/calx.get_duties",
                             Access.READ,

@@ -158,6 +158,26 @@ final class TickerTypes {
             @Field("Options only.") Optional<Greeks> greeks,
             @Field("Statistics of the last 24 hours.") Stats stats) {}
 
+    record TickerChange(
+            @Field(
+                    value = "The first message is a snapshot.",
+                    values = {"snapshot", "change"})
+            String type,
+
+            @JsonUnwrapped Ticker ticker) {}
+
+    record OptionMark(
+            @Field("The option.") String instrumentName,
+
+            @Field(value = "Time of the data.", unit = Units.TIMESTAMP)
+            long timestamp,
+
+            @Field(value = "Mark price.", unit = Units.PRICE)
+            BigDecimal markPrice,
+
+            @Field(value = "Implied volatility of the mark.", unit = Units.FRACTION, nullable = true)
+            BigDecimal iv) {}
+
     record DailyLimits(
             @Field(value = "Lower limit.", unit = Units.PRICE)
             BigDecimal lowest,

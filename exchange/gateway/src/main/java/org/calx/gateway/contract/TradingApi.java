@@ -6,12 +6,14 @@ import org.calx.gateway.contract.BookTypes.TradesByInstrument;
 import org.calx.gateway.contract.InstrumentTypes.ByCurrencyAndKind;
 import org.calx.gateway.contract.InstrumentTypes.ByInstrument;
 import org.calx.gateway.contract.OrderEntryTypes.Amendment;
+import org.calx.gateway.contract.OrderEntryTypes.AmendmentByLabel;
 import org.calx.gateway.contract.OrderEntryTypes.ByClientOrderId;
 import org.calx.gateway.contract.OrderEntryTypes.ByOrder;
 import org.calx.gateway.contract.OrderEntryTypes.CancelAll;
 import org.calx.gateway.contract.OrderEntryTypes.CancelByCurrency;
 import org.calx.gateway.contract.OrderEntryTypes.CancelByInstrument;
 import org.calx.gateway.contract.OrderEntryTypes.CancelByLabel;
+import org.calx.gateway.contract.OrderEntryTypes.ClosingOrder;
 import org.calx.gateway.contract.OrderEntryTypes.NewOrder;
 import org.calx.gateway.contract.OrderTypes.Changes;
 import org.calx.gateway.contract.OrderTypes.ChangesQuery;
@@ -19,6 +21,7 @@ import org.calx.gateway.contract.OrderTypes.Order;
 import org.calx.gateway.contract.OrderTypes.OrderResult;
 import org.calx.gateway.contract.OrderTypes.OrdersByCurrency;
 import org.calx.gateway.contract.OrderTypes.OrdersByInstrument;
+import org.calx.gateway.contract.OrderTypes.OrdersByLabel;
 import org.calx.gateway.contract.OrderTypes.TradesByOrder;
 import org.calx.gateway.contract.OrderTypes.UserTrade;
 import org.calx.gateway.contract.OrderTypes.UserTradePage;
@@ -45,6 +48,17 @@ final class TradingApi {
                     .params(Amendment.class)
                     .returns(OrderResult.class)
                     .errors(Errors.AMENDMENT),
+            MethodSpec.command("private/edit_by_label", Access.TRADE, "Amends the one open order that has a label.")
+                    .params(AmendmentByLabel.class)
+                    .returns(OrderResult.class)
+                    .errors(Errors.AMENDMENT),
+            MethodSpec.command(
+                            "private/close_position",
+                            Access.TRADE,
+                            "Places a reduce-only order for the whole position.")
+                    .params(ClosingOrder.class)
+                    .returns(OrderResult.class)
+                    .errors(Errors.NEW_ORDER),
             MethodSpec.of("private/cancel", Access.TRADE, RateClass.CANCEL, "Cancels one order.")
                     .params(ByOrder.class)
                     .returns(Order.class)
@@ -94,6 +108,18 @@ final class TradingApi {
                     .params(ByInstrument.class)
                     .returnsList(Order.class)
                     .errors(Errors.NOT_FOUND),
+            MethodSpec.query(
+                            "private/get_open_orders_by_label",
+                            Access.READ,
+                            "Lists open orders with a label, oldest first.")
+                    .params(OrdersByLabel.class)
+                    .returnsList(Order.class),
+            MethodSpec.query(
+                            "private/get_order_state_by_label",
+                            Access.READ,
+                            "Lists open and recently closed orders with a label.")
+                    .params(OrdersByLabel.class)
+                    .returnsList(Order.class),
             MethodSpec.query("private/get_order_state", Access.READ, "Returns one order.")
                     .params(ByOrder.class)
                     .returns(Order.class)

@@ -33,6 +33,11 @@ public final class Call {
         return params;
     }
 
+    /** The same caller with other parameters, for a method that is a special case of another. */
+    Call with(Params other) {
+        return new Call(session, identity, other);
+    }
+
     /** Sets what is to happen when the answer's turn to be written has come, before anyone can have read it. */
     void afterAnswer(Runnable task) {
         afterAnswer = task;

@@ -3,9 +3,12 @@ package org.calx.gateway.rpc;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import org.calx.gateway.channel.InstrumentFilter;
 import org.calx.gateway.json.Json;
 import org.calx.model.OrderSelection;
 import org.calx.model.RejectReason;
+import org.calx.view.InstrumentView;
 import org.calx.view.OrderView;
 import tools.jackson.databind.JsonNode;
 
@@ -26,7 +29,8 @@ final class CancelMethods {
                 .bind("private/cancel_all", this::cancelSelected)
                 .bind("private/cancel_all_by_instrument", call -> cancelSelected(call, "instrument_name"))
                 .bind("private/cancel_all_by_currency", call -> cancelSelected(call, "currency"))
-                .bind("private/cancel_by_label", call -> cancelSelected(call, "label"));
+                .bind("private/cancel_by_label", call -> cancelSelected(call, "label"))
+                .bind("private/cancel_quotes", this::cancelQuotes);
     }
 
     private CompletionStage<? extends JsonNode> cancel(Call call) {
@@ -82,9 +86,13 @@ final class CancelMethods {
 
     /** Cancels one by one what the venue, or one of an earlier version, cannot select, those included that are on their way. */
     private CompletionStage<JsonNode> cancelFound(Call call, OrderSelection wanted) {
+        return cancelFound(call, order -> fits(order, wanted) && StopParameters.isOfType(order, call.params()));
+    }
+
+    private CompletionStage<JsonNode> cancelFound(Call call, Predicate<OrderView> wanted) {
         return commands.upToDate()
                 .thenCompose(known -> context.loop().ask(() -> context.account(call.identity()).openOrders().stream()
-                        .filter(order -> fits(order, wanted) && StopParameters.isOfType(order, call.params()))
+                        .filter(wanted)
                         .map(order -> order.orderId)
                         .toList()))
                 .thenCompose(orderIds -> cancelEach(call.identity().accountId(), orderIds))
@@ -116,5 +124,23 @@ final class CancelMethods {
         }
         return cancelled.thenCompose(done ->
                 cancelEach(accountId, orderIds.subList(now, orderIds.size())).thenApply(more -> done + more));
+    }
+
+    /** The event stream does not tell a quote from another order of a protection group, so both are cancelled. */
+    private CompletionStage<JsonNode> cancelQuotes(Call call) {
+        Params params = call.params();
+        Predicate<InstrumentView> wanted =
+                switch (params.text("cancel_type")) {
+                    case "all" -> instrument -> true;
+                    case "instrument" -> Selection.byName(params, context.listings());
+                    case "currency" -> InstrumentFilter.byCurrency(params.text("currency"));
+                    case "instrument_kind" -> Selection.byCurrencyAndKind(params);
+                    default ->
+                        throw RpcException.ofParam(
+                                ErrorCode.NOT_IMPLEMENTED,
+                                "cancel_type",
+                                "must be all, instrument, instrument_kind or currency");
+                };
+        return cancelFound(call, order -> order.quoteGroup() != 0 && wanted.test(order.instrument));
     }
 }

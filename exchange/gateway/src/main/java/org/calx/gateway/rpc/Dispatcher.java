@@ -58,6 +58,7 @@ public final class Dispatcher {
         MethodRegistry methods = new MethodRegistry();
         new SessionMethods(context).register(methods);
         new ReferenceMethods(context).register(methods);
+        new ExpirationMethods(context).register(methods);
         new ComboMethods(context).register(methods);
         new MarketDataMethods(context).register(methods);
         new VenueMethods(context).register(methods);

@@ -6,10 +6,12 @@ import java.util.function.Supplier;
 import org.calx.api.client.CommandOutcome;
 import org.calx.gateway.json.Json;
 import org.calx.gateway.shape.RefusalShape;
+import org.calx.gateway.shape.TickerShape;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.RejectReason;
 import org.calx.view.OrderState;
 import org.calx.view.OrderView;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What the methods on orders have in common: how commands are sent, and what their refusals look like. */
 final class OrderCommands {
@@ -39,6 +41,21 @@ final class OrderCommands {
                     .map(detail -> RpcException.refused(outcome.reason(), detail))
                     .orElseGet(() -> RpcException.refused(outcome.reason()));
         }
+    }
+
+    /** Passes the outcome on, or fails with the current price band if the price was outside it. */
+    CompletionStage<CommandOutcome> checkBand(CommandOutcome outcome, int instrumentId) {
+        if (outcome.reason() != RejectReason.PRICE_OUT_OF_BAND) {
+            return CompletableFuture.completedStage(outcome);
+        }
+        return context.loop().ask(() -> {
+            ObjectNode band = Json.object();
+            TickerShape.addLimits(
+                    band,
+                    context.listings().instrument(instrumentId),
+                    context.mirror().estimatedLogNs());
+            throw RpcException.refused(outcome.reason(), band);
+        });
     }
 
     /** Throws a refusal for too many lots, with how many an order of the instrument may have. */

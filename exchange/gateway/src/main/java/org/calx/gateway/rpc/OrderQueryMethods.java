@@ -33,7 +33,9 @@ final class OrderQueryMethods {
                 .bind("private/get_user_trades_by_currency_and_time", call -> trades(call, byCurrency(call)))
                 .bind("private/get_user_trades_by_instrument", call -> trades(call, byName(call)))
                 .bind("private/get_user_trades_by_instrument_and_time", call -> trades(call, byName(call)))
-                .bind("private/get_user_trades_by_order", this::tradesOfOrder);
+                .bind("private/get_user_trades_by_order", this::tradesOfOrder)
+                .bind("private/get_open_orders_by_label", call -> labelled(call, false))
+                .bind("private/get_order_state_by_label", call -> labelled(call, true));
     }
 
     private Predicate<InstrumentView> byCurrency(Call call) {
@@ -86,5 +88,17 @@ final class OrderQueryMethods {
         return context.readAccount(call.identity(), account -> page.of(
                         account.tradesNewestFirst(), mine -> mine.order().orderId == orderId, UserTrade::trade)
                 .list(TradeShape::userTrade));
+    }
+
+    private CompletionStage<ArrayNode> labelled(Call call, boolean closedToo) {
+        Predicate<InstrumentView> wanted = byCurrency(call);
+        String label = call.params().optionalText("label").orElse("");
+        return context.readAccount(call.identity(), account -> {
+            ArrayNode list = Json.array();
+            (closedToo ? ResumeMethods.orders(account) : account.openOrders().stream())
+                    .filter(order -> order.label.equals(label) && wanted.test(order.instrument))
+                    .forEach(order -> list.add(OrderShape.order(order)));
+            return list;
+        });
     }
 }

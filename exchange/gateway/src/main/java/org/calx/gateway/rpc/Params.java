@@ -45,6 +45,11 @@ public final class Params {
         return values.deepCopy().without("access_token");
     }
 
+    /** These parameters and one more. */
+    Params with(String name, Object value) {
+        return new Params(values.deepCopy().put(name, value.toString()));
+    }
+
     /** A text that must be there. */
     public String text(String name) {
         return optionalText(name).orElseThrow(() -> RpcException.invalid(name, "missing"));

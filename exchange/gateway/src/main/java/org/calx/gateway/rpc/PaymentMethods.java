@@ -36,8 +36,13 @@ final class PaymentMethods {
         methods.bind("private/withdraw", this::withdraw)
                 .bind("private/cancel_withdrawal", this::cancel)
                 .bind("private/get_withdrawals", this::withdrawals)
-                .bind("private/get_deposits", this::deposits)
-                .bind("private/get_current_deposit_address", this::address);
+                .bind(
+                        "private/get_deposits",
+                        call -> transactions(call, Transaction.Kind.DEPOSIT, PaymentShape::deposit))
+                .bind("private/get_current_deposit_address", this::address)
+                .bind(
+                        "private/get_transfers",
+                        call -> transactions(call, Transaction.Kind.TRANSFER, PaymentShape::transfer));
     }
 
     private CompletionStage<JsonNode> withdraw(Call call) {
@@ -89,16 +94,17 @@ final class PaymentMethods {
         });
     }
 
-    private CompletionStage<ObjectNode> deposits(Call call) {
+    private CompletionStage<ObjectNode> transactions(
+            Call call, Transaction.Kind kind, Function<Transaction, ObjectNode> shape) {
         Currency currency = currency(call);
         return context.readAccount(call.identity(), account -> {
             List<Transaction> all = new ArrayList<>();
             account.transactionsNewestFirst().forEachRemaining(transaction -> {
-                if (transaction.kind == Transaction.Kind.DEPOSIT && transaction.currency == currency) {
+                if (transaction.kind == kind && transaction.currency == currency) {
                     all.add(transaction);
                 }
             });
-            return page(call, all, PaymentShape::deposit);
+            return page(call, all, shape);
         });
     }
 

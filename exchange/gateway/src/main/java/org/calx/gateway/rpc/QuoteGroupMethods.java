@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.calx.api.client.CommandOutcome;
 import org.calx.gateway.json.Json;
-import org.calx.gateway.shape.Prices;
+import org.calx.gateway.shape.MmpShape;
 import org.calx.model.Decimals;
 import org.calx.model.QuoteGroupLimits;
 import org.calx.model.RejectReason;
@@ -153,30 +153,18 @@ final class QuoteGroupMethods {
     }
 
     private ArrayNode frozen(Params params, AccountView account) {
-        ArrayNode json = Json.array();
-        long nowNs = context.mirror().estimatedLogNs();
-        account.quoteGroups().values().stream()
-                .filter(group -> name(params).map(group.name()::equals).orElse(true))
-                .filter(group -> group.isFrozen(nowNs))
-                .forEach(group -> json.add(named(group)
-                        .put(
-                                "frozen_until",
-                                group.frozenUntilNs() == QuoteGroupView.UNTIL_RESET
-                                        ? 0
-                                        : Prices.ms(group.frozenUntilNs()))));
-        return json;
-    }
-
-    private ObjectNode named(QuoteGroupView group) {
-        boolean isOfIndex = context.listings().products().stream()
-                .anyMatch(product -> product.spec.code().equals(group.name()));
-        ObjectNode json = Json.object().put(INDEX, isOfIndex ? group.name() : "all");
-        return isOfIndex ? json : json.put(GROUP, group.name());
+        Optional<String> wanted = name(params);
+        return Json.array()
+                .addAll(MmpShape.frozen(
+                                account,
+                                group -> wanted.map(group.name()::equals).orElse(true),
+                                context.mirror())
+                        .toList());
     }
 
     private ObjectNode config(QuoteGroupView group) {
         QuoteGroupLimits limits = group.limits();
-        ObjectNode json = named(group)
+        ObjectNode json = MmpShape.named(group, context.listings())
                 .put("id", group.number())
                 .put("interval", limits.windowNs() / SECOND_NS)
                 .put("frozen_time", limits.freezeNs() / SECOND_NS);

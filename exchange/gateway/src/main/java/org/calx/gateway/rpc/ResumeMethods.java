@@ -78,7 +78,8 @@ final class ResumeMethods {
         return StreamSupport.stream(Spliterators.spliteratorUnknownSize(iterator, Spliterator.ORDERED), false);
     }
 
-    private static Stream<OrderView> orders(AccountView account) {
+    /** Open orders, then closed ones, newest first. */
+    static Stream<OrderView> orders(AccountView account) {
         return Stream.concat(account.openOrders().stream(), stream(account.closedNewestFirst()));
     }
 }

@@ -34,7 +34,9 @@ final class TradingMethods {
     void register(MethodRegistry methods) {
         methods.bind("private/buy", call -> enter(call, Side.BUY))
                 .bind("private/sell", call -> enter(call, Side.SELL))
-                .bind("private/edit", this::edit);
+                .bind("private/edit", this::edit)
+                .bind("private/edit_by_label", this::editByLabel)
+                .bind("private/close_position", this::closePosition);
     }
 
     private CompletionStage<? extends JsonNode> enter(Call call, Side side) {
@@ -55,22 +57,26 @@ final class TradingMethods {
     }
 
     private CompletionStage<? extends JsonNode> submit(Call call, OrderRequest request) {
-        return OrderCommands.send(() -> context.client().submitOrder(request)).thenCompose(outcome -> {
-            commands.checkSize(outcome, request.instrumentId(), request.quantityLots());
-            if (StopParameters.areIn(call.params())) {
-                commands.accepted(outcome, "type", "this venue has no such orders yet");
-            }
-            if (request.terms().minimumLots() != 0) {
-                commands.accepted(outcome, "minimum_amount", "this venue has no minimum yet");
-            }
-            String later = QualifierParameters.later(request.terms());
-            if (later != null) {
-                commands.accepted(outcome, later, "this venue does not have it yet");
-            }
-            commands.accepted(
-                    outcome, "label", "this venue has labels of at most " + ShortText.MAX_LENGTH + " characters yet");
-            return answer(call, outcome);
-        });
+        return OrderCommands.send(() -> context.client().submitOrder(request))
+                .thenCompose(outcome -> commands.checkBand(outcome, request.instrumentId()))
+                .thenCompose(outcome -> {
+                    commands.checkSize(outcome, request.instrumentId(), request.quantityLots());
+                    if (StopParameters.areIn(call.params())) {
+                        commands.accepted(outcome, "type", "this venue has no such orders yet");
+                    }
+                    if (request.terms().minimumLots() != 0) {
+                        commands.accepted(outcome, "minimum_amount", "this venue has no minimum yet");
+                    }
+                    String later = QualifierParameters.later(request.terms());
+                    if (later != null) {
+                        commands.accepted(outcome, later, "this venue does not have it yet");
+                    }
+                    commands.accepted(
+                            outcome,
+                            "label",
+                            "this venue has labels of at most " + ShortText.MAX_LENGTH + " characters yet");
+                    return answer(call, outcome);
+                });
     }
 
     private OrderRequest request(Call call, Side side) {
@@ -141,6 +147,8 @@ final class TradingMethods {
                         .orElseThrow(() -> RpcException.invalid(
                                 "time_in_force",
                                 "must be good_til_cancelled, good_til_day, immediate_or_cancel or fill_or_kill")))
+                // Deribit clients send their default with market orders too, which never rest here.
+                .filter(given -> !atOnce || given != TimeInForce.GOOD_TIL_CANCELLED)
                 .orElse(atOnce ? TimeInForce.IMMEDIATE_OR_CANCEL : TimeInForce.GOOD_TIL_CANCELLED);
     }
 
@@ -174,6 +182,7 @@ final class TradingMethods {
         return known.thenCompose(order -> context.loop().ask(() -> amendment(call, orderId)))
                 .thenCompose(amendment -> OrderCommands.send(
                                 () -> amend(call.identity().accountId(), orderId, amendment))
+                        .thenCompose(outcome -> commands.checkBand(outcome, amendment.instrumentId))
                         .thenApply(outcome -> {
                             commands.checkSize(outcome, amendment.instrumentId, amendment.lots);
                             return outcome;
@@ -187,6 +196,43 @@ final class TradingMethods {
                             "post_only",
                             "this venue cannot keep an edit from trading yet: nothing was changed");
                     return answer(call, outcome);
+                });
+    }
+
+    private CompletionStage<? extends JsonNode> editByLabel(Call call) {
+        InstrumentView instrument = call.params().instrument(context.listings());
+        String label = call.params().text("label");
+        return commands.upToDate()
+                .thenCompose(known -> context.loop().ask(() -> context.account(call.identity()).openOrders().stream()
+                        .filter(order -> order.instrument == instrument && order.label.equals(label))
+                        .toList()))
+                .thenCompose(orders -> {
+                    if (orders.size() != 1) {
+                        throw RpcException.ofParam(
+                                orders.isEmpty() ? ErrorCode.ORDER_NOT_FOUND : ErrorCode.INVALID_PARAMS,
+                                "label",
+                                "exactly one open order in the instrument must have it, but " + orders.size() + " do");
+                    }
+                    return edit(call.with(call.params().with("order_id", orders.getFirst().orderId)));
+                });
+    }
+
+    /** The order is reduce-only, so a fill between reading the position and entering it cannot reverse the position. */
+    private CompletionStage<? extends JsonNode> closePosition(Call call) {
+        InstrumentView instrument = call.params().instrument(context.listings());
+        if (!Set.of("limit", "market").contains(call.params().text("type"))) {
+            throw RpcException.invalid("type", "must be limit or market");
+        }
+        return commands.upToDate()
+                .thenCompose(known -> context.loop().ask(() -> context.account(call.identity())
+                        .position(instrument)
+                        .lots()))
+                .thenCompose(lots -> {
+                    if (lots == 0) {
+                        throw RpcException.refused(RejectReason.NOTHING_TO_REDUCE);
+                    }
+                    Params order = call.params().with("amount", Math.abs(lots)).with("reduce_only", true);
+                    return enter(call.with(order), lots > 0 ? Side.SELL : Side.BUY);
                 });
     }
 

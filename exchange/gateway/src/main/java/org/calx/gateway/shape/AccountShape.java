@@ -29,6 +29,8 @@ public final class AccountShape {
                 .put("direction", direction(position.lots()))
                 .put("size", position.lots())
                 .put("size_currency", position.units())
+                .put("initial_margin", 0)
+                .put("maintenance_margin", 0)
                 .put("average_entry_price", Json.micros(position.averagePriceMicros()))
                 .put("average_price", Json.micros(position.sessionPriceMicros()))
                 .put("mark_price", Json.micros(instrument.markMicros()))

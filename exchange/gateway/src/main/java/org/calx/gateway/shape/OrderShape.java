@@ -37,6 +37,7 @@ public final class OrderShape {
                 .put("reject_post_only", order.postOnly && order.pricing() != Pricing.SLIDING)
                 .put("reduce_only", order.reduceOnly())
                 .put("is_liquidation", false)
+                .put("risk_reducing", false)
                 .put("replaced", false)
                 .put("api", true)
                 .put("web", false)

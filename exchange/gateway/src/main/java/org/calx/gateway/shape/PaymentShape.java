@@ -51,4 +51,18 @@ public final class PaymentShape {
                 .put("received_timestamp", Prices.ms(deposit.timestampNs))
                 .put("updated_timestamp", Prices.ms(deposit.timestampNs));
     }
+
+    /** Cash that moved between two accounts of one clearing member. */
+    public static ObjectNode transfer(Transaction transfer) {
+        return Json.object()
+                .put("id", transfer.eventSequence)
+                .put("type", "subaccount")
+                .put("state", "confirmed")
+                .put("currency", transfer.currency.name())
+                .put("amount", Json.micros(Math.abs(transfer.cashMicros())))
+                .put("direction", transfer.cashMicros() < 0 ? "payment" : "income")
+                .put("other_side", Integer.toString(transfer.otherAccountId()))
+                .put("created_timestamp", Prices.ms(transfer.timestampNs))
+                .put("updated_timestamp", Prices.ms(transfer.timestampNs));
+    }
 }

@@ -85,6 +85,16 @@ public final class TickerShape {
         return json;
     }
 
+    /** An option's mark, with its volatility as a fraction. */
+    public static ObjectNode optionMark(InstrumentView option, long logNowNs) {
+        Figures figures = FIGURES.of(option);
+        return Json.object()
+                .put("instrument_name", option.spec.symbol())
+                .put("timestamp", Prices.ms(logNowNs))
+                .put("mark_price", Json.micros(option.markMicros()))
+                .put("iv", figures == null ? null : figure(figures.markVolatility()));
+    }
+
     private static void addPrices(ObjectNode json, InstrumentView instrument) {
         BigDecimal index =
                 instrument.product.fixings.last().map(TickerShape::value).orElse(null);
@@ -109,7 +119,7 @@ public final class TickerShape {
     }
 
     /** The lowest price at which an order may sell now, and the highest at which one may buy; null if none may. */
-    private static void addLimits(ObjectNode json, InstrumentView instrument, long nowNs) {
+    public static void addLimits(ObjectNode json, InstrumentView instrument, long nowNs) {
         boolean any = PriceLimits.areThere(instrument);
         json.put("min_price", any ? limit(instrument, Side.SELL, nowNs) : null)
                 .put("max_price", any ? limit(instrument, Side.BUY, nowNs) : null);

@@ -51,6 +51,7 @@ public final class TradeShape {
                 .put("fee_currency", order.instrument.product.spec.currency().name())
                 .put("post_only", order.postOnly)
                 .put("reduce_only", false)
+                .put("risk_reducing", false)
                 .put("user_id", order.accountId)
                 .put("event_sequence", mine.trade().eventSequence())
                 .putNull("matching_id");

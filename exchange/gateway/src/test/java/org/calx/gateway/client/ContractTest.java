@@ -21,6 +21,7 @@ import org.calx.gateway.shape.DayPace;
 import org.calx.gateway.shape.DemoMaker;
 import org.calx.gateway.shape.VenueNotes;
 import org.calx.model.MakerDuty;
+import org.calx.model.Side;
 import org.calx.service.method.ChannelDeclaration;
 import org.calx.service.method.MethodDeclaration;
 import org.calx.testkit.client.TestClient;
@@ -114,6 +115,10 @@ class ContractTest {
         }
         api.call("private/buy", "'instrument_name':'%s','amount':1,'type':'market'", GatewayVenue.SYMBOL);
         api.call("private/calx.request_quote", "'instrument_name':'%s'", GatewayVenue.SYMBOL);
+        api.call("private/set_mmp_config", "'index_name':'H100','interval':60,'frozen_time':0,'quantity_limit':1");
+        api.call("private/buy", "'instrument_name':'%s','amount':1,'price':2.50,'mmp':true", GatewayVenue.SYMBOL);
+        venue.makerOrder(Side.SELL, 250, 1);
+        venue.listOptions();
         venue.fix(2_500_000);
         for (ChannelDeclaration channel : channels) {
             do {
@@ -127,6 +132,7 @@ class ContractTest {
                 "instrument_name", GatewayVenue.SYMBOL,
                 "selection", "any.any",
                 "interval", "100ms",
+                "kind", "any",
                 "group", "none",
                 "depth", "5",
                 "resolution", "1",

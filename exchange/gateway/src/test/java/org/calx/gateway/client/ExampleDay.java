@@ -86,6 +86,10 @@ final class ExampleDay {
                 .at("/order/order_id")
                 .asString();
         api.call("private/edit", "'order_id':'%s','amount':3,'price':2.58", open);
+        api.call("private/edit_by_label", DEC + ",'label':'exit','price':2.57");
+        api.call("private/get_open_orders_by_label", USD + ",'label':'exit'");
+        api.call("private/get_order_state_by_label", USD + ",'label':'exit'");
+        api.call("private/close_position", DEC + ",'type':'limit','price':2.59");
         api.call("private/get_order_state", "'order_id':'%s'", open);
         api.call("private/calx.resolve_order", "'client_order_id':'hedge-1'");
         api.call("private/get_user_trades_by_order", "'order_id':'%s'", filled);
@@ -127,6 +131,8 @@ final class ExampleDay {
         venue.makerOrder(Side.SELL, 250, 2);
         api.each("private/get_mmp_status");
         api.call("private/reset_mmp", group);
+        api.call("private/buy", DEC + ",'amount':1,'price':2.40," + group);
+        api.call("private/cancel_quotes", "'cancel_type':'all'");
     }
 
     private void protections() {
@@ -172,6 +178,7 @@ final class ExampleDay {
     private void referenceData() {
         api.call("public/get_instruments", "'currency':'H100','kind':'future'");
         api.call("public/get_instrument", DEC);
+        api.call("public/get_expirations", "'currency':'any','kind':'any'");
         api.call("public/get_contract_size", DEC);
         api.each("public/get_currencies", "public/get_index_price_names");
         api.call("public/get_index_price", "'index_name':'H100'");
@@ -229,6 +236,7 @@ final class ExampleDay {
                 .asLong();
         api.each("private/calx.get_give_ups");
         api.call("private/calx.take_up", "'give_up_id':%d,'accepted':false", id);
+        api.call("private/get_transfers", USD);
         api.call("private/calx.set_backstop", "'product':'H100','amount':20,'discount':0.025");
         api.each("private/calx.get_backstops");
     }

@@ -10,20 +10,7 @@ import java.util.List;
  * @param channels named {@code NAME.…} or {@code user.NAME.…}
  */
 public record ServiceDeclaration(String name, List<MethodDeclaration> methods, List<ChannelDeclaration> channels) {
-    /** The first words of the gateway's own channels. */
-    private static final List<String> RESERVED = List.of(
-            "calx",
-            "user",
-            "book",
-            "ticker",
-            "quote",
-            "trades",
-            "chart",
-            "orders",
-            "changes",
-            "portfolio",
-            "instrument",
-            "markprice");
+    private static final List<String> RESERVED = List.of("calx", "user");
 
     /** @throws IllegalArgumentException if the name is not permitted, or a method or channel is outside the namespace */
     public ServiceDeclaration {
