@@ -96,6 +96,7 @@ final class StatusText {
         fields.put("requiredFixings", held.coverage().required());
         fields.put("lastFixingDate", LocalDate.ofEpochDay(held.coverage().lastDay()));
         fields.put("hasLastFixing", held.coverage().hasLast());
+        fields.put("preliminaryDates", held.preliminaryDates());
         fields.put("approved", held.approved());
         return fields;
     }

@@ -67,6 +67,20 @@ public final class Liquidations {
         if (currency == null) {
             return RejectReason.MARGIN_COVERED;
         }
+        RejectReason reason = step(accountId, currency, nowNs);
+        // A currency in which nothing can be closed must not shield the others.
+        for (int code = currency.ordinal() + 1;
+                reason != RejectReason.NONE && tables.isOpenVenue() && code < Currency.count();
+                code++) {
+            Currency next = Currency.of(code);
+            if (clearing.missingMicros(accountId, next) > 0 && step(accountId, next, nowNs) == RejectReason.NONE) {
+                reason = RejectReason.NONE;
+            }
+        }
+        return reason;
+    }
+
+    private RejectReason step(int accountId, Currency currency, long nowNs) {
         // What is owed in cash comes from collateral first: closing positions would not pay it.
         boolean isOwed = clearing.equityMicros(accountId, currency) < 0
                 && clearing.collateral().countedMicros(accountId, currency) > 0;

@@ -8,7 +8,8 @@ import java.util.Random;
 import org.calx.core.trading.OrderEntry;
 import org.calx.model.Side;
 import org.calx.model.VenueLimits;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Submitting, amending and cancelling take no memory once warm, fills, clearing and images included. */
 class ExchangeAllocationTest {
@@ -28,8 +29,12 @@ class ExchangeAllocationTest {
             new TestVenue(new VenueLimits(16, 8, 4_096, 1_000, 100, 1_024, 256), ACCOUNTS, INSTRUMENTS, events);
     private final long[] orderIds = new long[1_024];
 
-    @Test
-    void warmCommandsAllocateNothing() {
+    @ParameterizedTest(name = "newest protocol version: {0}")
+    @ValueSource(booleans = {false, true})
+    void warmCommandsAllocateNothing(boolean isNewest) {
+        if (isNewest) {
+            venue.goToNewestVersion();
+        }
         long seed = Long.getLong("calx.seed", System.nanoTime());
         System.out.println("ExchangeAllocationTest seed " + seed + " (repeat with -Dcalx.seed)");
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();

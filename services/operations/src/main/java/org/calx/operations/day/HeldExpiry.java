@@ -3,7 +3,9 @@ package org.calx.operations.day;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.calx.model.FixingCoverage;
+import org.calx.model.FixingStatus;
 import org.calx.model.InstrumentKind;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.RejectReason;
@@ -14,9 +16,11 @@ import org.calx.view.VenueMirror;
 /**
  * A month future whose trading is over and whose fixings do not let it settle finally.
  *
+ * @param preliminaryDates days of its period whose fixing is still preliminary, which no approval waives
  * @param approved whether two operators have approved it, so that it settles after its market's next close
  */
-public record HeldExpiry(String instrument, FixingCoverage coverage, boolean approved) {
+public record HeldExpiry(
+        String instrument, FixingCoverage coverage, List<LocalDate> preliminaryDates, boolean approved) {
 
     /** All of a venue, in the order of their listing. */
     public static List<HeldExpiry> all(VenueMirror venue) {
@@ -25,8 +29,12 @@ public record HeldExpiry(String instrument, FixingCoverage coverage, boolean app
         }
         return venue.listings().live().stream()
                 .filter(HeldExpiry::isDue)
-                .map(month -> new HeldExpiry(month.spec.symbol(), coverageOf(month), month.isFinalSettlementApproved()))
-                .filter(held -> held.coverage.check() != RejectReason.NONE)
+                .map(month -> new HeldExpiry(
+                        month.spec.symbol(),
+                        coverageOf(month),
+                        preliminaryDates(month),
+                        month.isFinalSettlementApproved()))
+                .filter(held -> held.coverage.check() != RejectReason.NONE || !held.preliminaryDates.isEmpty())
                 .toList();
     }
 
@@ -44,6 +52,17 @@ public record HeldExpiry(String instrument, FixingCoverage coverage, boolean app
                 && Math.max(instrument.settledDay(), instrument.product.market.businessDay() - 1) >= lastTradingDay;
     }
 
+    private static List<LocalDate> preliminaryDates(InstrumentView month) {
+        return IntStream.rangeClosed(month.spec.firstFixingDay(), month.spec.lastFixingDay())
+                .filter(day -> month.product
+                        .fixings
+                        .on(day)
+                        .filter(each -> each.fixing().status() == FixingStatus.PRELIMINARY)
+                        .isPresent())
+                .mapToObj(LocalDate::ofEpochDay)
+                .toList();
+    }
+
     /** The coverage of a month future by the fixings that are published so far. */
     public static FixingCoverage coverageOf(InstrumentView month) {
         return FixingCoverage.of(month.spec, day -> month.product
@@ -56,6 +75,10 @@ public record HeldExpiry(String instrument, FixingCoverage coverage, boolean app
     /** What is wrong and what to do, for operators. */
     public String advice() {
         String have = coverage.finals() + " of " + coverage.expected() + " fixings are final";
+        if (!preliminaryDates.isEmpty()) {
+            return "final settlement waits for the preliminary fixings of " + preliminaryDates
+                    + " to be published as final; " + have;
+        }
         if (approved) {
             return "final settlement is approved and follows the next close; " + have;
         }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.time.LocalDate;
 import org.calx.api.client.EventFeed;
+import org.calx.model.Fixing;
+import org.calx.model.FixingStatus;
 import org.calx.operations.day.HeldExpiry;
 import org.calx.operations.manual.StatusQuery;
 import org.calx.view.Detail;
@@ -47,5 +49,19 @@ class HeldExpiryTest {
         venue.runUntil("2027-01-04T22:10:00Z");
 
         assertThat(venue.steps()).contains("2027-01-04T22:00Z expire 1");
+    }
+
+    @Test
+    void aPreliminaryFixingInMidMonthIsNamed() {
+        RunVenue venue = new RunVenue(Instant.parse("2026-12-30T12:00:00Z"), LAST_OF_THE_YEAR);
+        LocalDate first = LAST_OF_THE_YEAR.withDayOfMonth(1);
+        venue.done(venue.operator.publishFixing(
+                new Fixing(RunVenue.PRODUCT, (int) first.toEpochDay(), 2_500_000, 5, FixingStatus.PRELIMINARY)));
+        venue.publishFixings(first.plusDays(1), LAST_OF_THE_YEAR);
+        venue.startRunner();
+
+        venue.runUntil("2026-12-31T22:10:00Z");
+
+        assertThat(venue.alerts).singleElement().asString().contains("preliminary fixings of [2026-12-01]");
     }
 }

@@ -16,11 +16,16 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.calx.margin.ScenarioArray;
 import org.calx.model.CommoditySpread;
 import org.calx.model.CommoditySpreads;
 import org.calx.model.Currency;
 import org.calx.model.ErrorTrade;
+import org.calx.model.InstrumentSpec;
 import org.calx.model.MarginPolicy;
+import org.calx.model.ProductClass;
+import org.calx.model.ProductParameters;
+import org.calx.model.ProductSpec;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.RejectReason;
 import org.calx.model.ShortOptionMethod;
@@ -163,6 +168,29 @@ class LiquidationTest {
         quote(JAN, 500);
 
         assertThat(liquidate()).isEqualTo(RejectReason.NOTHING_TO_REDUCE);
+    }
+
+    @Test
+    void aCurrencyInWhichNothingCanBeClosedDoesNotShieldAnother() {
+        int power = 9;
+        venue.done(venue.client.defineProduct(
+                new ProductSpec(4, "BASE", ProductClass.POWER, 1, Currency.EUR, 10_000, "MWh")));
+        venue.done(venue.client.setProductParameters(
+                new ProductParameters(4, 0, 0, 0, 60, 5, 100, 100, 0, 0, 1, 3_600_000_000_000L)));
+        venue.done(venue.client.listInstrument(
+                new InstrumentSpec(power, "BASE", 4, DAY, DAY + 30, DAY + 30, 100, 2_500_000)));
+        venue.done(venue.client.setRiskArray(power, 1, ScenarioArray.ofFuture(30 * USD)));
+        venue.done(venue.client.deposit(EVE, Currency.EUR, 300 * USD));
+        venue.done(venue.client.deposit(MAKER, Currency.EUR, 10_000 * USD));
+        hold(DEC, 10);
+        venue.trade(EVE, MAKER, power, 10, 250);
+        leave(290 * USD);
+        venue.done(venue.client.setMark(power, 2_490_000));
+        quote(power, 10);
+
+        assertThat(liquidate()).isEqualTo(RejectReason.NO_OPPOSITE_ORDERS);
+
+        assertThat(lots(DEC, power)).containsExactly(10L, 9L);
     }
 
     static LongStream seeds() {
