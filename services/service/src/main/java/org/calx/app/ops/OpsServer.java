@@ -33,6 +33,11 @@ public final class OpsServer implements AutoCloseable {
     private final HttpServer server;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
+    static {
+        // For ApiServer, which starts later: the JDK reads this once, for its first server.
+        System.getProperties().putIfAbsent("sun.net.httpserver.nodelay", "true");
+    }
+
     private OpsServer(HttpServer server) {
         this.server = server;
         server.setExecutor(threads);

@@ -45,8 +45,7 @@ public final class ApiServer implements AutoCloseable {
         this.active = active;
         declaration = ApiJson.MAPPER.writeValueAsBytes(api.declaration());
         authorization = ("Bearer " + token).getBytes(StandardCharsets.UTF_8);
-        // Without this, Nagle's algorithm holds each reply's body back for 40 ms. It is read when the first server
-        // starts.
+        // Nagle's algorithm would delay stream messages. The JDK reads this once, for its first server.
         System.getProperties().putIfAbsent("sun.net.httpserver.nodelay", "true");
         server = HttpServer.create(address, ACCEPT_BACKLOG);
         server.setExecutor(threads);
