@@ -24,9 +24,9 @@ try {
   await enter('Token', 'not-the-token');
   await page.getByText('The maker does not know this token.').waitFor();
   await enter('Token', token);
-  await enter('lots', 'many');
+  await enter('Quote size, lots', 'many');
   await page.getByRole('alert').getByText('lots must be').waitFor();
-  await enter('lots', '7');
+  await enter('Quote size, lots', '7');
   await page.getByText('set lots = 7').waitFor();
   if (toExchange.some((sent) => sent.includes(token))) throw new Error('the exchange was sent the token');
 } finally {

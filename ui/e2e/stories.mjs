@@ -105,7 +105,7 @@ async function maker() {
   console.log(await page.locator('#fills tbody').innerText());
   await look('maker');
   for (const lots of ['7', '10']) {
-    await page.getByLabel('lots', { exact: true }).fill(lots);
+    await page.getByLabel('Quote size, lots', { exact: true }).fill(lots);
     await page.keyboard.press('Enter');
     await page.getByText(`×${lots}`, { exact: true }).first().waitFor();
   }

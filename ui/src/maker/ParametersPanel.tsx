@@ -15,9 +15,9 @@ interface ParametersProps {
 
 const EXAMPLE = 'limits.gamma.most = 5\nlimits.gamma.action = stop-side';
 
-/** The parameters by the keys of the maker's file. Only what was edited is sent, all of it as one change. */
+/** The parameters in words, each with its key in the maker's file. Only what was edited is sent, all of it as one change. */
 export function ParametersPanel({ parameters, locked, onChange }: ParametersProps) {
-  const { texts } = useTexts();
+  const { texts, parameter } = useTexts();
   const [edits, setEdits] = useState<ParameterTexts>({});
   const [more, setMore] = useState('');
   const [sending, setSending] = useState(false);
@@ -56,19 +56,28 @@ export function ParametersPanel({ parameters, locked, onChange }: ParametersProp
         }}
       >
         <div className={css.list}>
-          {Object.entries(parameters).map(([key, text]) => (
-            <label key={key}>
-              {key}
-              <input
-                className={css.field}
-                value={edits[key] ?? text}
-                data-edited={key in edits}
-                readOnly={sending || !!locked || key === 'products'}
-                spellCheck={false}
-                onChange={({ target }) => setEdits({ ...edits, [key]: target.value })}
-              />
-            </label>
-          ))}
+          {Object.entries(parameters).map(([key, text]) => {
+            const [label, help] = parameter(key);
+            return (
+              <div key={key}>
+                <label>
+                  {label}
+                  <input
+                    className={css.field}
+                    value={edits[key] ?? text}
+                    data-edited={key in edits}
+                    readOnly={sending || !!locked || key === 'products'}
+                    spellCheck={false}
+                    aria-describedby={`help-${key}`}
+                    onChange={({ target }) => setEdits({ ...edits, [key]: target.value })}
+                  />
+                </label>
+                <small id={`help-${key}`} className="muted">
+                  {help} <code>{key}</code>
+                </small>
+              </div>
+            );
+          })}
         </div>
         <footer>
           <label htmlFor="more">{texts.more}</label>

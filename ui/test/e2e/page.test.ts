@@ -117,7 +117,7 @@ describe('trading', () => {
     await page.fill('input[name=price]', '9.99');
     await submit();
     const text = await outcome('refused');
-    expect(text).toMatch(/A buy may cost [23]\.\d\d at most now\./);
+    expect(text).toMatch(/The highest buy price allowed now is [23]\.\d\d\./);
     expect(text).toContain('PRICE_OUT_OF_BAND · 10011');
     await page.selectOption('[data-testid=language]', 'zh');
     await eventually(() => outcome('refused')).toMatch(/目前买价最高 [23]\.\d\d。/);
@@ -168,7 +168,7 @@ describe('operator', () => {
     await page.click('a[href="#operate"]');
     await page.setInputFiles('[data-testid=operator-key]', { name: 'key.pem', mimeType: '', buffer: key });
     const rate = page.getByRole('listitem').filter({ hasText: 'interest on cash in USD to 3.75% a year' });
-    await rate.getByRole('button', { name: 'Sign too' }).click();
+    await rate.getByRole('button', { name: 'Approve' }).click();
     await rate.waitFor({ state: 'detached' });
     await page.getByTestId('list').click();
     await page.getByRole('button', { name: 'List H100-31MAY27' }).click();

@@ -40,7 +40,7 @@ describe('an order in the list', () => {
     const { amend, type, press } = start();
     type('Price', 'x');
     press('Enter');
-    expect(notices.getState().list.at(-1)?.text).toContain('That is no number');
+    expect(notices.getState().list.at(-1)?.text).toContain('Enter a number');
     type('Price', '2.46');
     press('Enter');
     act(() => screen.getByLabelText('Change order 7').click());
@@ -87,8 +87,8 @@ describe('a position', () => {
       container.querySelectorAll('td')[at]?.textContent,
     ]);
     expect(cells).toContainEqual(['Average entry', '2.50']);
-    expect(cells).toContainEqual(['Result today', '-10.00']);
-    expect(cells).toContainEqual(['Since entry', '+219.00']);
+    expect(cells).toContainEqual(['P&L today', '-10.00']);
+    expect(cells).toContainEqual(['P&L since entry', '+219.00']);
   });
 
   it('is closed by the opposite order at the market, after a question', async () => {

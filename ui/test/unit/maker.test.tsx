@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { act, fireEvent, render, screen } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
 import type { Month, Series } from '../../src/maker/desk';
@@ -5,6 +6,7 @@ import { DutiesPanel } from '../../src/maker/DutiesPanel';
 import { GridPanel } from '../../src/maker/GridPanel';
 import { MakerPage } from '../../src/maker/MakerPage';
 import { ParametersPanel } from '../../src/maker/ParametersPanel';
+import { parameterTexts } from '../../src/maker/parameterTexts';
 import { SmilePanel } from '../../src/maker/SmilePanel';
 import { Refusal } from '../../src/maker/line';
 
@@ -14,7 +16,7 @@ const submit = () => act(() => Promise.resolve(fireEvent.submit(document.querySe
 test('only edits are sent; they outlast new figures and a refusal', async () => {
   const onChange = vi.fn().mockRejectedValueOnce(new Refusal(400, 'lots must be whole')).mockResolvedValue(undefined);
   const { rerender } = render(<ParametersPanel parameters={{ lots: '10', 'hedge-cost': '1' }} onChange={onChange} />);
-  const lots = screen.getByLabelText<HTMLInputElement>('lots');
+  const lots = screen.getByLabelText<HTMLInputElement>('Quote size, lots');
   type(lots, '1.5');
   type(document.querySelector('textarea')!, 'greeks.calls = sign == 1.0 ? vega : 0.0\n');
   rerender(<ParametersPanel parameters={{ lots: '10', 'hedge-cost': '2' }} onChange={onChange} />);
@@ -26,6 +28,19 @@ test('only edits are sent; they outlast new figures and a refusal', async () => 
   await submit();
   expect(screen.queryByRole('alert')).toBeNull();
   expect(lots.value).toBe('10');
+});
+
+test('every parameter that the maker writes has a label in words', () => {
+  const source = ['Parameters', 'TacticsParameters']
+    .map((name) => readFileSync(`../trading/maker/src/main/java/org/calx/maker/${name}.java`, 'utf8'))
+    .join('');
+  const keys = [...source.matchAll(/put\.accept\("([a-z.-]+)",/g)].map(([, key]) => key ?? '');
+  expect(keys.length).toBeGreaterThan(30);
+  expect(Object.keys(parameterTexts.en)).toEqual(expect.arrayContaining(keys));
+
+  render(<ParametersPanel parameters={{ 'limits.loss.most': '5', 'new-key': '1' }} onChange={vi.fn()} />);
+  expect(screen.getByLabelText<HTMLInputElement>('Limit: Loss today').value).toBe('5');
+  expect(screen.getByLabelText<HTMLInputElement>('new-key').value).toBe('1');
 });
 
 test('a link signs in, and its token leaves the address', async () => {

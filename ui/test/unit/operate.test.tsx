@@ -43,9 +43,9 @@ it('an operator reads what another has ordered and signs the same, but nothing t
   render(<ProposalsPanel />, { wrapper: exchange.wrapper });
   const [first, own, unread] = (await screen.findAllByRole('listitem')).map(({ textContent }) => textContent);
   expect(first).toContain('Pays 2.50 EUR out of account 7');
-  expect(own).toContain('Another operator must sign');
+  expect(own).toContain('Another operator must approve');
   expect(unread).toContain('set market guards');
-  fireEvent.click(screen.getByRole('button', { name: 'Sign too' }));
+  fireEvent.click(screen.getByRole('button', { name: 'Approve' }));
   expect(exchange.order).toHaveBeenCalledExactlyOnceWith(payment);
   const withdraw = screen.getAllByRole<HTMLButtonElement>('button', { name: 'Withdraw' })[2]!;
   await waitFor(() => expect(withdraw.disabled).toBe(false));

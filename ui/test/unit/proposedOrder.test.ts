@@ -56,14 +56,18 @@ it('every kind of field has a name for people', () => {
 });
 
 it.each([
-  ['AdjustTrade', 'Gives trade 4711 in H100-31DEC26 the price 2.45', ['Price: 2.50', 'Quantity: 12 lots', 'Buyer: 7']],
+  [
+    'AdjustTrade',
+    'Adjusts trade 4711 in H100-31DEC26 to the price 2.45',
+    ['Price: 2.50', 'Quantity: 12 lots', 'Buyer: 7'],
+  ],
   ['SetInterestRate', 'Sets the interest on cash in USD to 3.75% a year', []],
   [
     'SetCollateralKind',
-    'Sets what collateral US-BILL counts for, as kind 1',
-    ['Counted in: USD', 'Cash of the account: no', 'Haircut: 0.50%', 'Most of an account’s cover: 40.00%'],
+    'Sets the terms of collateral US-BILL, kind 1',
+    ['Counted in: USD', 'Cash of the account: no', 'Haircut: 0.50%', 'Max share of an account’s collateral: 40.00%'],
   ],
-  ['WithdrawCollateral', 'Gives account 1 1.00 of its collateral of kind 1 back', []],
+  ['WithdrawCollateral', 'Returns 1.00 of collateral of kind 1 to account 1', []],
   ['SetOperatorKey', 'Sets the key of sender 23, role operator', ['Public key: none']],
   [
     'SetProductParameters',
@@ -73,7 +77,7 @@ it.each([
   [
     'SetMarginCharges',
     'Sets the margin charges of H100',
-    ['Tiers 2: Tier 2 · First month 2027-04 · Last month 2027-12', 'Price risk credited at most: 5.00'],
+    ['Tiers 2: Tier 2 · First month 2027-04 · Last month 2027-12', 'Cap on credited price risk: 5.00'],
   ],
   [
     'SetCommoditySpreads',
@@ -83,7 +87,7 @@ it.each([
         ' · Credit on the first, bp 5000 · Credit on the second, bp 4000',
     ],
   ],
-  ['SetMarginPolicy', 'Sets how the margin of H100 is counted', ['Rate: 8.00%', 'Larger side alone: yes']],
+  ['SetMarginPolicy', 'Sets the margin policy of H100', ['Rate: 8.00%', 'Larger side only: yes']],
 ] as const)('%s is told in words', (name, title, some) => {
   const message = fromHex(proposed[name]);
   const words = orderWords(readOrder(message)!, 'en', createFormat('en'), listed);

@@ -99,7 +99,7 @@ describe('a refusal', () => {
     const error = new RpcError(10011, 'price_not_allowed', { reason: 'PRICE_OUT_OF_BAND' });
     const result = await refuse(orderOf({ price: '9.99' }), error, { lowestSell: 2.2, highestBuy: 2.7 });
     const { container } = render(<Outcome outcome={result.current.outcome} />);
-    expect(container.textContent).toContain('A buy may cost 2.70 at most now.');
+    expect(container.textContent).toContain('The highest buy price allowed now is 2.70.');
   });
 });
 
@@ -161,14 +161,16 @@ describe('the ticket says before sending', () => {
 
   it('what will happen to the order', () => {
     expect(says({ price: '2.48' })).toBe('Fills now at 2.48.');
-    expect(says({ price: '2.48', lots: '100' })).toBe('94 lots are there at 2.48, the rest would wait.');
+    expect(says({ price: '2.48', lots: '100' })).toBe(
+      '94 lots are available at 2.48; the remainder would rest in the book.',
+    );
     expect(says({ price: '2.46' })).toBe('Waits in the book, 12 lots ahead.');
     expect(says({ price: '2.47' })).toBe('Waits in the book, first in the queue.');
-    expect(says({ price: '2.48', postOnly: true })).toContain('it would be refused');
-    expect(says({ price: '2.48', lots: '100', timeInForce: 'fill_or_kill' })).toContain('Only 94 lots are there');
+    expect(says({ price: '2.48', postOnly: true })).toContain('it would be rejected');
+    expect(says({ price: '2.48', lots: '100', timeInForce: 'fill_or_kill' })).toContain('Only 94 lots are available');
     expect(says({ type: 'market', lots: '188' })).toBe('Fills now at 2.49 on average, at 2.50 at worst.');
     expect(says({ type: 'stop', trigger: '2.60' })).toBe('Waits for a trade at 2.60 or above.');
-    expect(says({ price: '2.48', lots: '501' })).toBe('One order may have 500 lots at most.');
+    expect(says({ price: '2.48', lots: '501' })).toBe('The maximum order size is 500 lots.');
   });
 
   it('what an auction would do with it, and that a contract at its limit takes none', () => {

@@ -1,7 +1,7 @@
 /** What a trader can be told of. */
 export const alerts = {
   tab: 'Alerts',
-  when: 'Tell me when',
+  when: 'Alert me when',
   price: 'Price',
   percent: 'Percent',
   set: 'Set',
@@ -13,17 +13,17 @@ export const alerts = {
     below: '{{instrument}} trades at or below',
     volatilityAbove: 'the volatility of {{instrument}} is at or above',
     volatilityBelow: 'the volatility of {{instrument}} is at or below',
-    marginUsed: 'margin takes as much of my equity',
-    marginCall: 'a margin call is as near, in percent of the price',
-    fills: 'an order of mine trades',
+    marginUsed: 'my margin usage reaches',
+    marginCall: 'the distance to a margin call, in percent of the price, is at most',
+    fills: 'one of my orders is filled',
   },
   waits: {
     above: '{{instrument}} at {{limit}} or above',
     below: '{{instrument}} at {{limit}} or below',
     volatilityAbove: 'Volatility of {{instrument}} at {{limit}} or above',
     volatilityBelow: 'Volatility of {{instrument}} at {{limit}} or below',
-    marginUsed: 'Margin takes {{limit}} of the equity',
+    marginUsed: 'Margin usage at {{limit}} of equity',
     marginCall: 'Margin call within {{limit}} of the price',
-    fills: 'Each own trade',
+    fills: 'Every fill',
   },
 };

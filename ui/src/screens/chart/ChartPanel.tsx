@@ -1,4 +1,4 @@
-import { lazy, Suspense, useState } from 'react';
+import { lazy, Suspense, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useExchange, useSelectedInstrument, useSettings } from '../../services/context';
 import { indexNameOf } from '../../services/index/indexService';
@@ -20,11 +20,16 @@ const IndexChart = lazy(() => import('./IndexChart'));
 
 type Mode = 'contract' | 'index' | 'months' | 'options';
 
+/** With fewer candles a chart is nearly empty, so the panel opens on the index's history instead. */
+const MIN_CANDLES = 6;
+
 /** The contract's price or the benchmark it settles to, drawn or as a table; all months, or the options on them. */
 export function ChartPanel() {
   const { t } = useTranslation();
   const instrument = useSelectedInstrument();
-  const [mode, setMode] = useState<Mode>('contract');
+  const [chosen, setMode] = useState<Mode>();
+  const [sparse, setSparse] = useState<string>();
+  const mode = chosen ?? (instrument && sparse === instrument.name ? 'index' : 'contract');
   const [choice, setChoice] = useState<WidthChoice>('auto');
   const [asTable, setAsTable] = useState(false);
   const modes: readonly { value: Mode; text: string }[] = [
@@ -55,7 +60,7 @@ export function ChartPanel() {
       <div className={css.body} data-testid="chart">
         <Suspense fallback={<Empty>{t('chart.loading')}</Empty>}>
           {instrument && mode === 'contract' && (
-            <ContractView key={instrument.name} {...{ instrument, choice, asTable }} />
+            <ContractView key={instrument.name} {...{ instrument, choice, asTable }} onSparse={setSparse} />
           )}
           {mode === 'months' && <MonthsGrid />}
           {instrument && mode === 'options' && <OptionChain instrument={instrument} />}
@@ -77,11 +82,19 @@ interface ContractViewProps {
   instrument: Instrument;
   choice: WidthChoice;
   asTable: boolean;
+  /** Gets the contract's name if it has hardly traded and its index has a history. */
+  onSparse: (name: string) => void;
 }
 
-function ContractView({ instrument, choice, asTable }: ContractViewProps) {
+function ContractView({ instrument, choice, asTable, onSparse }: ContractViewProps) {
   const { t } = useTranslation();
   const { candles, loading } = useCandles(instrument, choice);
+  const { names, history } = useStore(useExchange().index.store);
+  const fixings = history[indexNameOf(instrument, names) ?? '']?.length ?? 0;
+  const isSparse = !loading && choice === 'auto' && candles.length < MIN_CANDLES && fixings > 1;
+  useEffect(() => {
+    if (isSparse) onSparse(instrument.name);
+  }, [isSparse, instrument.name, onSparse]);
   const look = useLook();
   if (loading) return <Empty>{t('chart.loading')}</Empty>;
   if (candles.length === 0) return <Empty>{t('chart.empty')}</Empty>;

@@ -1,0 +1,117 @@
+/** A parameter's label, with its unit, and a line of help. */
+type Described = readonly [label: string, help: string];
+
+const en = {
+  products: ['Products', 'The products to quote. Changing them needs a restart.'],
+  lots: ['Quote size, lots', 'The size of each bid and offer.'],
+  'level-shift': ['Volatility shift', 'Added to all volatilities; 0.01 is one point.'],
+  'skew-shift': ['Skew shift', 'Added to volatility per unit of ln(strike / forward).'],
+  'least-half-ticks': ['Min edge, half ticks', 'The minimum distance of a quote from fair value.'],
+  'hedge-cost': ['Hedge cost, half-spreads', 'Half-spreads of the future added per lot of delta.'],
+  'slack-ticks': ['Requote tolerance, ticks', 'How much too wide a quote can be before it is replaced.'],
+  'widest-spread-ticks': ['Max futures spread, ticks', 'The widest futures spread whose mid is used.'],
+  'hedge-band-lots': ['Hedge band, lots', 'Delta beyond this is hedged in the future.'],
+  'hedge-slip-ticks': ['Hedge slippage, ticks', 'How far through the market a hedge may trade.'],
+  'most-commands': ['Max quote changes', 'The most changes that one quoting cycle sends.'],
+  'inventory.risk-aversion': ['Risk aversion', 'Higher values skew quotes more against inventory.'],
+  'inventory.volatility-deviation': ['Volatility of volatility', 'How much implied volatility is assumed to move.'],
+  'inventory.intensity': ['Order arrival rate', 'How often a quote at fair value is assumed to trade.'],
+  'inventory.decay': ['Arrival decay', 'How fast trades become rarer as a quote widens.'],
+  'month-band-lots': ['Band per month, lots', 'Lets months offset each other up to this delta; 0 is off.'],
+  'proposals.gamma': ['Gamma band', 'Beyond it the maker suggests a trade; 0 is off.'],
+  'proposals.vega': ['Vega band', 'Beyond it the maker suggests a trade; 0 is off.'],
+  'adverse.weight': ['Adverse selection weight', 'Widens quotes by this multiple of the loss after fills; 0 is off.'],
+  'adverse.horizon': ['Markout horizon', 'How long after a fill its loss is measured, such as 5s.'],
+  'adverse.half-life': ['Markout half-life', 'How fast past losses fade, such as 5m.'],
+  'ladder.deltas': ['Size ladder, deltas', 'The deltas at which the quote size changes.'],
+  'ladder.lots': ['Size ladder, lots', 'The quote size for each of those deltas.'],
+  'buckets.on': ['Vega buckets', 'true lets inventory skew correlated expiries and strikes.'],
+  'buckets.month-correlation': ['Correlation of expiries', 'Between expiries thirty days apart.'],
+  'buckets.deltas': ['Bucket boundaries, deltas', 'The call deltas that separate buckets.'],
+  'buckets.delta-correlation': ['Correlation of buckets', 'Between neighbouring delta buckets.'],
+  'grid.prices': ['Scenario price moves', 'Fractions of the price; 0.1 is 10%.'],
+  'grid.volatilities': ['Scenario volatility moves', '0.01 is one point.'],
+  'grid.days': ['Scenario horizons, days', 'Days of time decay in the scenarios.'],
+  'futures.on': ['Quote futures', 'true quotes futures instead of options. Changing it needs a restart.'],
+  'futures.half-spread-ticks': ['Futures half-spread, ticks', 'The distance of bid and offer from the mark.'],
+  'futures.max-position-lots': ['Max futures position, lots', 'Quotes shrink to stay within it.'],
+  'limits.*.most': ['Limit: *', 'The value above which the limit is breached.'],
+  'limits.*.action': ['On breach: *', 'warn, stop-side, stop-bids, stop-offers, stop, cancel or flatten.'],
+  'greeks.*': ['Custom Greek *', 'A formula that is summed over all positions.'],
+  'shifts.*.months': ['Shift *: months', 'The months that it applies to.'],
+  'shifts.*.strike': ['Shift *: strike', 'The strike at which it applies in full.'],
+  'shifts.*.by': ['Shift *: volatility', '0.01 is one point.'],
+  'events.*.at': ['Event *: time', 'A daily UTC time, an instant, or expiry.'],
+  'events.*.before': ['Event *: lead time', 'How long before the event it applies.'],
+  'events.*.after': ['Event *: time after', 'How long after the event it applies.'],
+  'events.*.months': ['Event *: months', 'The months that it applies to.'],
+  'events.*.widen': ['Event *: width multiplier', 'From 1 to 100.'],
+  'events.*.size': ['Event *: size multiplier', 'From 0 to 1.'],
+  'events.*.action': ['Event *: action', 'A limit action for these months.'],
+} satisfies Record<string, Described>;
+
+const zh: Record<keyof typeof en, Described> = {
+  products: ['品种', '报价的品种，修改后须重启。'],
+  lots: ['报价数量（手）', '每个买单和卖单的数量。'],
+  'level-shift': ['波动率平移', '加到所有波动率上，0.01 为一个点。'],
+  'skew-shift': ['偏度调整', 'ln(行权价 / 远期价) 每单位增加的波动率。'],
+  'least-half-ticks': ['最小价差（半跳）', '报价与理论价的最小距离。'],
+  'hedge-cost': ['对冲成本（半价差）', '每手 Delta 加收的期货半价差倍数。'],
+  'slack-ticks': ['改价容差（跳）', '报价偏宽不超过此值时不改单。'],
+  'widest-spread-ticks': ['期货最大价差（跳）', '期货买卖价差不超过此值时才采用中间价。'],
+  'hedge-band-lots': ['对冲阈值（手）', 'Delta 超出此值时用期货对冲。'],
+  'hedge-slip-ticks': ['对冲滑点（跳）', '对冲单最多超出对手价的跳数。'],
+  'most-commands': ['最大改单数', '每轮报价最多发送的改单数。'],
+  'inventory.risk-aversion': ['风险厌恶系数', '越大，报价随持仓的偏移越大。'],
+  'inventory.volatility-deviation': ['波动率的波动', '假设的隐含波动率变动幅度。'],
+  'inventory.intensity': ['成交到达率', '假设按理论价报价时的成交频率。'],
+  'inventory.decay': ['到达率衰减', '报价变宽时成交减少的速度。'],
+  'month-band-lots': ['单月阈值（手）', '各月份 Delta 在此范围内可相互抵消，0 为关闭。'],
+  'proposals.gamma': ['Gamma 阈值', '超出后给出对冲建议，0 为关闭。'],
+  'proposals.vega': ['Vega 阈值', '超出后给出对冲建议，0 为关闭。'],
+  'adverse.weight': ['逆向选择权重', '按成交后亏损的此倍数加宽报价，0 为关闭。'],
+  'adverse.horizon': ['成交后观察时长', '成交后多久衡量亏损，例如 5s。'],
+  'adverse.half-life': ['亏损半衰期', '历史亏损的衰减速度，例如 5m。'],
+  'ladder.deltas': ['数量阶梯（Delta）', '报价数量发生变化的 Delta。'],
+  'ladder.lots': ['数量阶梯（手）', '各档 Delta 对应的报价数量。'],
+  'buckets.on': ['Vega 分组', '为 true 时，持仓会影响相关到期日和行权价的报价。'],
+  'buckets.month-correlation': ['到期日相关系数', '相隔三十天的到期日之间。'],
+  'buckets.deltas': ['分组边界（Delta）', '划分各组的看涨期权 Delta。'],
+  'buckets.delta-correlation': ['分组相关系数', '相邻 Delta 分组之间。'],
+  'grid.prices': ['情景价格变动', '价格的比例，0.1 即 10%。'],
+  'grid.volatilities': ['情景波动率变动', '0.01 为一个点。'],
+  'grid.days': ['情景期限（天）', '情景中经过的天数。'],
+  'futures.on': ['期货做市', '为 true 时报期货而非期权，修改后须重启。'],
+  'futures.half-spread-ticks': ['期货半价差（跳）', '买卖报价与标记价的距离。'],
+  'futures.max-position-lots': ['期货持仓上限（手）', '报价数量会缩小以不超过此值。'],
+  'limits.*.most': ['限额：*', '超过此值即为超限。'],
+  'limits.*.action': ['超限动作：*', 'warn、stop-side、stop-bids、stop-offers、stop、cancel 或 flatten。'],
+  'greeks.*': ['自定义希腊值 *', '对全部持仓求和的公式。'],
+  'shifts.*.months': ['偏移 *：月份', '适用的月份。'],
+  'shifts.*.strike': ['偏移 *：行权价', '完全适用的行权价。'],
+  'shifts.*.by': ['偏移 *：波动率', '0.01 为一个点。'],
+  'events.*.at': ['事件 *：时间', '每日 UTC 时间、具体时刻或 expiry。'],
+  'events.*.before': ['事件 *：提前时长', '事件前多久开始生效。'],
+  'events.*.after': ['事件 *：延续时长', '事件后继续生效多久。'],
+  'events.*.months': ['事件 *：月份', '适用的月份。'],
+  'events.*.widen': ['事件 *：价差倍数', '1 到 100。'],
+  'events.*.size': ['事件 *：数量倍数', '0 到 1。'],
+  'events.*.action': ['事件 *：动作', '对这些月份执行的限额动作。'],
+};
+
+export const parameterTexts = { en, zh };
+
+/**
+ * Label and help of a key. In keys such as `limits.vega.most` the second part is a name, which takes the place of `*`.
+ * A key that this page does not know is its own label.
+ */
+export function describeParameter(
+  table: Record<string, Described>,
+  key: string,
+  word: (name: string) => string,
+): Described {
+  const [group = '', name = '', ...rest] = key.split('.');
+  const known = [key, [group, '*', ...rest].join('.')].find((each) => Object.hasOwn(table, each));
+  const [label, help] = (known === undefined ? undefined : table[known]) ?? [key, ''];
+  return [label.replace('*', () => (group === 'limits' ? word(name) : name)), help];
+}
