@@ -6,7 +6,7 @@ import org.calx.core.ledger.Ledger;
 import org.calx.core.margin.ContractRates;
 import org.calx.core.margin.Holdings;
 import org.calx.core.margin.Margins;
-import org.calx.core.position.PositionHistory;
+import org.calx.core.margin.PositionHistory;
 import org.calx.core.position.Positions;
 import org.calx.core.reference.InstrumentPrices;
 import org.calx.core.reference.Instruments;

@@ -1,6 +1,5 @@
 package org.calx.core.margin;
 
-import org.calx.core.position.PositionHistory;
 import org.calx.core.position.Positions;
 import org.calx.core.reference.Instrument;
 import org.calx.core.reference.Instruments;

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 import org.calx.core.event.ExchangeEvents;
-import org.calx.core.position.PositionHistory;
+import org.calx.core.margin.PositionHistory;
 import org.calx.core.reference.Instruments;
 import org.calx.core.reference.Markets;
 import org.calx.core.reference.Products;

@@ -1,6 +1,7 @@
-package org.calx.core.position;
+package org.calx.core.margin;
 
 import java.util.function.LongSupplier;
+import org.calx.core.position.Positions;
 import org.calx.core.reference.InstrumentPrices;
 import org.calx.core.snapshot.RowRing;
 import org.calx.core.snapshot.SnapshotReader;
