@@ -44,7 +44,9 @@ final class DayEndVenue extends ClockedVenue implements DayListener {
             new TradingHours(LocalTime.of(17, 0), LocalTime.of(15, 45), LocalTime.of(16, 0)),
             EnumSet.range(DayOfWeek.MONDAY, DayOfWeek.FRIDAY),
             Set.of(LocalDate.of(2026, 12, 25), LocalDate.of(2027, 1, 1)),
-            Map.of(),
+            Map.of(
+                    LocalDate.of(2026, 12, 24),
+                    new TradingHours(LocalTime.of(17, 0), LocalTime.of(12, 0), LocalTime.of(12, 15))),
             Duration.ofMinutes(30));
     private static final VenueCalendar CALENDAR =
             new VenueCalendar(Map.of("COMPUTE", COMPUTE), Map.of("H100", new MonthsAhead(COMPUTE, 2, 730, 2_500_000)));
