@@ -45,6 +45,11 @@ public final class AuctionLots {
         }
     }
 
+    /** Makes a price one of the candidates, whether any lots have it as their limit or not. */
+    void addCandidate(long priceTicks) {
+        limits.putIfAbsent(priceTicks, new Level());
+    }
+
     /**
      * What trades where: see {@link AuctionPrice}. Where lots of the market meet nobody else they trade at the reference price, as far as
      * their worst prices allow.

@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
@@ -93,6 +94,10 @@ public final class PaperBook {
     /** Without any order that depends on the sequence of fills, icebergs need not be matched portion by portion. */
     private boolean isSequenceRelevant;
 
+    private long tradedLots;
+    private long lastBidTicks;
+    private long lastAskTicks;
+
     /** An empty book of an instrument whose lots have this exposure. */
     public PaperBook(Owners owners, LotExposure exposure) {
         this.owners = owners;
@@ -130,11 +135,22 @@ public final class PaperBook {
         while (isCrossed()) {
             match(first(bids), first(asks));
         }
-        long lowestTicks = bestLimitTicks(bids, Long.MIN_VALUE);
-        long highestTicks = bestLimitTicks(asks, Long.MAX_VALUE);
+        if (tradedLots == 0) {
+            return AuctionPrice.NONE;
+        }
+        // The best limits that are left bound the price, even if a market order ahead of them would use their lots up.
+        long lowestTicks = Math.max(lastAskTicks, addBestLimit(bids, Long.MIN_VALUE));
+        long highestTicks = Math.min(lastBidTicks, addBestLimit(asks, Long.MAX_VALUE));
+        long nearestTicks = Math.max(lowestTicks, Math.min(referenceTicks, highestTicks));
         executableLots(Side.BUY);
         executableLots(Side.SELL);
-        return executable.price(Math.max(lowestTicks, Math.min(referenceTicks, highestTicks)));
+        AuctionPrice price = executable.price(nearestTicks);
+        if (price.volumeLots() == tradedLots) {
+            return price;
+        }
+        // The last orders to trade are market orders, whose worst prices exclude every limit.
+        executable.addCandidate(nearestTicks);
+        return executable.price(nearestTicks);
     }
 
     private boolean isCrossed() {
@@ -168,6 +184,9 @@ public final class PaperBook {
         if (isSelfTrade && (bid.order.avoidsSelfTrade() || ask.order.avoidsSelfTrade())) {
             return;
         }
+        tradedLots += lots;
+        lastBidTicks = bid.order.limitTicks();
+        lastAskTicks = ask.order.limitTicks();
         fill(accounts, bid.order, lots);
         fill(accounts, ask.order, lots);
         cutToPosition(bid.order.accountId());
@@ -198,13 +217,15 @@ public final class PaperBook {
         }
     }
 
-    private long bestLimitTicks(NavigableMap<Long, Deque<Entry>> levels, long noneTicks) {
-        return levels.values().stream()
+    /** Makes the best limit that is left on a side a candidate for the price, and returns it. */
+    private long addBestLimit(NavigableMap<Long, Deque<Entry>> levels, long noneTicks) {
+        OptionalLong best = levels.values().stream()
                 .flatMap(Deque::stream)
                 .filter(entry -> !entry.order.isMarket() && accounts.executableLots(entry) > 0)
                 .mapToLong(entry -> entry.order.limitTicks())
-                .findFirst()
-                .orElse(noneTicks);
+                .findFirst();
+        best.ifPresent(executable::addCandidate);
+        return best.orElse(noneTicks);
     }
 
     /** The lots that are left on a side and would trade if each order were filled whole in its turn. */

@@ -114,6 +114,35 @@ class ExecutableQuantityTest {
     }
 
     @Test
+    void aLimitBehindAnUnfilledMarketOrderOfItsAccountBoundsThePrice() {
+        Played played = play(IDA_IS_LONG_SIX + """
+                call
+                ida: sell 6 MAR market auction next
+                ida: sell 6 MAR at 2.95 reduce-only
+                kim: buy 4 MAR at 3.05
+                open
+                """);
+
+        assertThat(played.trades()).containsExactly("MAR 4 2.95");
+    }
+
+    /** Joe's market order was entered when the band ended at 2.90, and so does not trade at Ida's limit. */
+    @Test
+    void marketOrdersWhoseWorstPricesExcludeEveryLimitTradeAtOnePrice() {
+        Played played = play("""
+                call
+                operator: mark MAR 3.40
+                joe: sell 3 MAR market auction next
+                operator: mark MAR 3.00
+                ida: sell 2 MAR at 2.80
+                kim: buy 5 MAR market auction next
+                open
+                """);
+
+        assertThat(played.trades()).containsExactly("MAR 2 3.00", "MAR 3 3.00");
+    }
+
+    @Test
     void decrementTakesAnIcebergPortionByPortion() {
         Played played = play("""
                 ida: sell 12 MAR at 3.00 display 3 as iceberg

@@ -17,10 +17,15 @@ final class ModelAuctionPrice {
     /** The limit orders that would still be there afterwards. */
     private List<ModelOrder> unfilled = List.of();
 
+    /** What must trade at the price: all that has on paper. */
+    private long neededLots = 1;
+
     private ModelAuctionPrice(ModelState state, ModelInstrument instrument) {
         if (state.isOpenVenue) {
             ModelPaper.Auction auction = ModelPaper.auction(state, instrument);
             counted.putAll(auction.traded());
+            neededLots = Math.max(
+                    1, counted.values().stream().mapToLong(Long::longValue).sum() / 2);
             auction.left().forEach((order, lots) -> counted.merge(order, lots, Long::sum));
             unfilled = auction.left().keySet().stream()
                     .filter(order -> order.type == OrderType.LIMIT)
@@ -41,14 +46,14 @@ final class ModelAuctionPrice {
         List<Long> prices = counted.keySet().stream()
                 .filter(order -> order.type == OrderType.LIMIT)
                 .map(order -> order.priceTicks)
-                .filter(at -> volume(at) > 0)
+                .filter(at -> volume(at) >= neededLots)
                 .distinct()
                 .sorted()
                 .toList();
         if (prices.isEmpty()) {
             // Orders of the market meet each other alone, as near the reference as their worst prices allow.
             return Stream.concat(Stream.of(reference), counted.keySet().stream().map(order -> order.priceTicks))
-                    .filter(at -> volume(at) > 0)
+                    .filter(at -> volume(at) >= neededLots)
                     .min(Comparator.comparingLong(at -> Math.abs(at - reference)))
                     .orElse(null);
         }

@@ -163,6 +163,7 @@ final class ModelPaper {
             ModelPaper paper = new ModelPaper(state).add(instrument.bids).add(instrument.asks);
             auction.traded.clear();
             paper.uncross(auction.traded);
+            paper.queue.forEach(copy -> auction.left.putIfAbsent(copy.order, 0L));
             for (Copy next = paper.first(side); next != null; next = paper.first(side)) {
                 paper.queue.remove(next);
                 auction.left.put(next.order, next.remainingLots);
