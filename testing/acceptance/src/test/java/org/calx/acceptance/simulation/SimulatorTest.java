@@ -26,8 +26,9 @@ class SimulatorTest {
     @Tag("long")
     void manySeedsKeepEveryPromiseAndReachWhatTheyMust() {
         long seed = Long.getLong("calx.seed", 1);
-        String report = run(
-                Assembly::new, ExitCode.OK, "--seeds", "" + SEEDS, "--seed", "" + seed, "--commands", "" + COMMANDS);
+        // Enough commands for a year to cascade and a delivery to fail.
+        String report =
+                run(Assembly::new, ExitCode.OK, "--seeds", "" + SEEDS, "--seed", "" + seed, "--commands", "8000");
         System.out.println("SimulatorTest " + report);
         assertThat(report).startsWith("{\"seeds\":" + SEEDS + ",");
         Matcher spreads = Pattern.compile("\"commoditySpreads\":(\\d+),").matcher(report);
