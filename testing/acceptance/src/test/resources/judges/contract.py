@@ -2,18 +2,19 @@
 import json
 import sys
 import urllib.request
+from typing import Any
 
 from jsonschema import Draft7Validator, Draft202012Validator
 from openapi_spec_validator import OpenAPIV31SpecValidator
 
 
-def fetch(name):
+def fetch(name: str) -> Any:
     direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
     with direct.open(f"{sys.argv[1]}/api/{name}.json") as response:
         return json.load(response)
 
 
-def check(validator, document, schema, example):
+def check(validator: Any, document: Any, schema: Any, example: Any) -> None:
     validator({**schema, "components": document["components"]}).validate(example)
 
 
