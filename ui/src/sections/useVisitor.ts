@@ -4,7 +4,11 @@ import type { Visitor } from './section';
 
 /** Whether the gateway offers what only a demo has. The demo's maker flag outlives a lost connection; its clock does not. */
 export const useIsDemo = (): boolean =>
-  useStore(useExchange().venue.store, ({ pace, maker }) => !!pace || !!maker?.demo);
+  useStore(
+    useExchange().venue.store,
+    // A demo on several nodes has ordinary gateways, which differ only by their notice.
+    ({ pace, maker, notice }) => !!pace || !!maker?.demo || !!notice?.startsWith('Demo market with play money'),
+  );
 
 export function useVisitor(): Visitor {
   const { session, operator, services, venue } = useExchange();

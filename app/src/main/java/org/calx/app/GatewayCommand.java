@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import org.calx.api.client.AeronEndpoint;
@@ -24,6 +25,7 @@ import org.calx.gateway.auth.KeyStore;
 import org.calx.gateway.auth.MasterKey;
 import org.calx.gateway.guard.SessionCounts;
 import org.calx.gateway.shape.VenueNotes;
+import org.calx.gateway.web.TlsFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -36,12 +38,14 @@ final class GatewayCommand implements Callable<Integer> {
     @Option(names = "--config", required = true, paramLabel = "FILE", description = "Configuration file.")
     private Path file;
 
+    private Optional<TlsFiles> tls;
     private HistoryStart start;
     private long recordedSequence;
 
     @Override
     public Integer call() {
         GatewaySettings settings = GatewaySettings.read(file);
+        tls = GatewaySettings.tls(file);
         try (GatewayEnd end = new GatewayEnd(END_WITHIN);
                 ClientDriver driver = ClientDriver.start(settings.idle());
                 ExchangeClient client = connect(driver.endpoint(settings.members(), settings.host()), settings);
@@ -54,12 +58,15 @@ final class GatewayCommand implements Callable<Integer> {
                         gateway::isReady,
                         () -> status(settings, gateway, client))) {
             ops.page("/metrics", OpsServer.METRICS, metrics::scrape);
-            System.out.println("gateway " + settings.sender() + " listens on http://"
-                    + settings.http().host() + ":" + gateway.port() + ", ops http://"
-                    + settings.ops().host() + ":" + ops.port());
+            System.out.println("gateway " + settings.sender() + " listens on " + url(settings, gateway)
+                    + ", ops http://" + settings.ops().host() + ":" + ops.port());
             end.await(gateway);
             return ExitCode.OK;
         }
+    }
+
+    private String url(GatewaySettings settings, GatewayServer gateway) {
+        return (tls.isPresent() ? "https://" : "http://") + settings.http().host() + ":" + gateway.port();
     }
 
     private ExchangeClient connect(AeronEndpoint endpoint, GatewaySettings settings) {
@@ -90,6 +97,7 @@ final class GatewayCommand implements Callable<Integer> {
                 .withServices(ServiceEndpoints.read(file))
                 .withOthers(doors::ask);
         config = config.withLimits(config.limits().withMaxConnections(settings.webSockets()));
+        config = tls.map(config::withTls).orElse(config);
         if (settings.terminal().isPresent()) {
             config = config.withTerminal(settings.terminal().get());
         }
@@ -126,6 +134,7 @@ final class GatewayCommand implements Callable<Integer> {
         fields.put("kind", "gateway");
         fields.put("ready", gateway.isReady());
         fields.put("http", settings.http().host() + ":" + gateway.port());
+        fields.put("url", url(settings, gateway));
         fields.put("port", gateway.port());
         fields.put("connections", gateway.openConnections());
         fields.put("lastEventSequence", client.lastEventSequence());

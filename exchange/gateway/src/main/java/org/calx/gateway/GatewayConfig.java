@@ -10,6 +10,7 @@ import org.calx.gateway.forward.ServiceEndpoint;
 import org.calx.gateway.session.GatewayLimits;
 import org.calx.gateway.shape.ProcessState;
 import org.calx.gateway.shape.VenueNotes;
+import org.calx.gateway.web.TlsFiles;
 
 /**
  * How a gateway is set up.
@@ -23,6 +24,7 @@ import org.calx.gateway.shape.VenueNotes;
  * @param clock wall clock, for tokens and signatures
  * @param others how the members and other gateways do; asked when an operator wants to know, and may wait for them
  * @param services the services whose methods and channels it forwards
+ * @param tls its certificate; empty for plain HTTP
  */
 public record GatewayConfig(
         String host,
@@ -33,7 +35,8 @@ public record GatewayConfig(
         GatewayLimits limits,
         InstantSource clock,
         Supplier<List<ProcessState>> others,
-        List<ServiceEndpoint> services) {
+        List<ServiceEndpoint> services,
+        Optional<TlsFiles> tls) {
 
     /** A gateway without services. */
     public GatewayConfig(
@@ -45,7 +48,7 @@ public record GatewayConfig(
             GatewayLimits limits,
             InstantSource clock,
             Supplier<List<ProcessState>> others) {
-        this(host, port, terminalFolder, keys, notes, limits, clock, others, List.of());
+        this(host, port, terminalFolder, keys, notes, limits, clock, others, List.of(), Optional.empty());
     }
 
     /**
@@ -85,31 +88,37 @@ public record GatewayConfig(
 
     /** The same with a web terminal. */
     public GatewayConfig withTerminal(Path folder) {
-        return new GatewayConfig(host, port, Optional.of(folder), keys, notes, limits, clock, others, services);
+        return new GatewayConfig(host, port, Optional.of(folder), keys, notes, limits, clock, others, services, tls);
     }
 
     /** The same with notes. */
     public GatewayConfig withNotes(Supplier<VenueNotes> newNotes) {
-        return new GatewayConfig(host, port, terminalFolder, keys, newNotes, limits, clock, others, services);
+        return new GatewayConfig(host, port, terminalFolder, keys, newNotes, limits, clock, others, services, tls);
     }
 
     /** The same with other limits. */
     public GatewayConfig withLimits(GatewayLimits newLimits) {
-        return new GatewayConfig(host, port, terminalFolder, keys, notes, newLimits, clock, others, services);
+        return new GatewayConfig(host, port, terminalFolder, keys, notes, newLimits, clock, others, services, tls);
     }
 
     /** The same with another clock. */
     public GatewayConfig withClock(InstantSource newClock) {
-        return new GatewayConfig(host, port, terminalFolder, keys, notes, limits, newClock, others, services);
+        return new GatewayConfig(host, port, terminalFolder, keys, notes, limits, newClock, others, services, tls);
     }
 
     /** The same that can ask how members and other gateways do. */
     public GatewayConfig withOthers(Supplier<List<ProcessState>> newOthers) {
-        return new GatewayConfig(host, port, terminalFolder, keys, notes, limits, clock, newOthers, services);
+        return new GatewayConfig(host, port, terminalFolder, keys, notes, limits, clock, newOthers, services, tls);
     }
 
     /** The same with services. */
     public GatewayConfig withServices(List<ServiceEndpoint> newServices) {
-        return new GatewayConfig(host, port, terminalFolder, keys, notes, limits, clock, others, newServices);
+        return new GatewayConfig(host, port, terminalFolder, keys, notes, limits, clock, others, newServices, tls);
+    }
+
+    /** The same with TLS. */
+    public GatewayConfig withTls(TlsFiles files) {
+        return new GatewayConfig(
+                host, port, terminalFolder, keys, notes, limits, clock, others, services, Optional.of(files));
     }
 }

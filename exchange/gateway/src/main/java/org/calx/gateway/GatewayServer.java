@@ -1,6 +1,7 @@
 package org.calx.gateway;
 
 import io.helidon.webserver.WebServer;
+import io.helidon.webserver.WebServerConfig;
 import io.helidon.webserver.http.HttpRouting;
 import io.helidon.webserver.websocket.WsConfig;
 import io.helidon.webserver.websocket.WsRouting;
@@ -11,6 +12,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,6 +41,7 @@ import org.calx.gateway.web.Entrance;
 import org.calx.gateway.web.Health;
 import org.calx.gateway.web.HttpRpc;
 import org.calx.gateway.web.Terminal;
+import org.calx.gateway.web.TlsFiles;
 import org.calx.gateway.web.WebSocketUpgrade;
 import org.calx.view.Detail;
 import org.calx.view.VenueMirror;
@@ -66,7 +69,8 @@ public final class GatewayServer implements AutoCloseable {
     private final Entrance entrance;
     private final String address;
     private final WebServer server;
-    private final Watch watch = new Watch(this::complaint);
+    private final Optional<TlsFiles> tls;
+    private final Watch watch = new Watch(this::check);
     private final BooleanSupplier isReplaced;
     private long knockedNs = System.nanoTime();
 
@@ -106,6 +110,7 @@ public final class GatewayServer implements AutoCloseable {
                 () -> connect(dispatcher, limits),
                 waiting));
         address = config.host();
+        tls = config.tls();
         server = webServer(config, entrance, new ApiRoutes(methods.names(), services::declarations));
     }
 
@@ -125,8 +130,9 @@ public final class GatewayServer implements AutoCloseable {
         documents.route(http);
         Terminal.route(http, config.terminalFolder(), config.notes().get().makerPages());
         WsConfig webSockets = WsConfig.create();
-        return WebServer.builder()
-                .host(config.host())
+        WebServerConfig.Builder server = WebServer.builder();
+        config.tls().ifPresent(files -> server.tls(files.read()));
+        return server.host(config.host())
                 .port(config.port())
                 .shutdownHook(false)
                 .shutdownGracePeriod(Duration.ofMillis(500))
@@ -168,6 +174,12 @@ public final class GatewayServer implements AutoCloseable {
         gateway.services.start(gateway.loop, gateway.hub);
         gateway.watch.start();
         return gateway;
+    }
+
+    /** The periodic work of the watch's thread, which may read files. */
+    private String check() {
+        tls.flatMap(TlsFiles::changed).ifPresent(server::reloadTls);
+        return complaint();
     }
 
     /** What keeps it from going on, empty if nothing does. Called by the watch alone. */

@@ -126,7 +126,7 @@ public final class RunningVenue implements AutoCloseable {
         return processes().stream()
                 .filter(process -> process.kind() == Deployment.Admin.GATEWAY)
                 .flatMap(gateway -> AdminClient.status(gateway.admin()).stream())
-                .map(status -> "http://" + status.path("http").asString())
+                .map(status -> status.path("url").asString())
                 .toList();
     }
 

@@ -22,6 +22,8 @@ import org.calx.service.ServiceProvider;
 public final class VenueFile {
     private static final Set<String> KEYS = Set.of(
             "http",
+            "tls",
+            "insecure-http",
             "nodes",
             "runtime",
             "capacity",
@@ -75,7 +77,7 @@ public final class VenueFile {
                 file.duration("margin.call-time", Duration.ofMinutes(1), MAX_WAIT, Duration.ofHours(2)),
                 Optional.ofNullable(file.duration("margin.liquidate-after", Duration.ofMinutes(1), MAX_WAIT, null)),
                 dayEndText(calendar),
-                file.has("services.gateway") ? file.render("services.gateway") : "",
+                (file.has("services.gateway") ? file.render("services.gateway") : "") + tlsText(),
                 index(),
                 maker(products),
                 RegisteredService.read(file, providers));
@@ -165,6 +167,25 @@ public final class VenueFile {
             text.append(file.has("day-end." + name) ? relocated("day-end." + name, name) : "");
         }
         return text.append("statements = \"../statements\"\n").toString();
+    }
+
+    /** Customers send their secrets to the gateway, so plain HTTP beyond this machine must be asked for. */
+    private String tlsText() {
+        if (file.has("tls")) {
+            file.refuseUnknown("tls", Set.of("certificate", "key"));
+            for (String key : List.of("tls.certificate", "tls.key")) {
+                if (!Files.isRegularFile(file.path(key))) {
+                    throw file.wrong(key, "names a file that does not exist: " + file.path(key));
+                }
+            }
+            return relocated("tls.certificate", "tls.certificate") + relocated("tls.key", "tls.key");
+        }
+        if (!file.address("http").host().matches("localhost|127(\\.\\d+){3}") && !file.yes("insecure-http", false)) {
+            throw file.wrong(
+                    "http",
+                    "is reachable from other machines and would carry secrets unencrypted; add tls { certificate = FILE, key = FILE }, or insecure-http = true behind a proxy on a private network");
+        }
+        return "";
     }
 
     /** A line that sets a path for a generated file, which lies one folder below {@code venue.conf}. */

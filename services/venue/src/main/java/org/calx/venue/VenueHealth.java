@@ -89,7 +89,7 @@ public record VenueHealth(
     private static String detail(VenueProcess process, JsonNode status) {
         return switch (process.kind()) {
             case NODE -> status.path("leads").asBoolean(false) ? "leader" : "follower";
-            case GATEWAY -> "http://" + status.path("http").asString("");
+            case GATEWAY -> status.path("url").asString("");
             default -> status.path("role").asString("");
         };
     }

@@ -152,6 +152,7 @@ class VenueUpdateTest {
             methodology = calx-1     | methodology = median   | methodology must be one of
             time-zone = "Z"          | time-zone = Mars       | markets.COMPUTE.time-zone must be a time zone
             call-time = 2h           | call-time = 0s         | margin.call-time must be a duration
+            127.0.0.1:0              | 0.0.0.0:0              | would carry secrets unencrypted
             heap = 768m              | heap = 768             | heap must be at least 128m
             """)
     void aWrongValueChangesNothing(String from, String to, String message) throws IOException {

@@ -10,6 +10,7 @@ import org.calx.cluster.IdleMode;
 import org.calx.cluster.MemberAddress;
 import org.calx.gateway.session.GatewayLimits;
 import org.calx.gateway.shape.VenueNotes;
+import org.calx.gateway.web.TlsFiles;
 
 /**
  * What a gateway is started with.
@@ -126,7 +127,24 @@ public record GatewaySettings(
             "member-doors",
             "gateway-doors",
             "services",
+            "tls",
             "maker-pages");
+
+    /** The certificate that a file's section names, checked; empty without that section. @throws org.calx.app.UserError if it cannot be used */
+    public static Optional<TlsFiles> tls(Path file) {
+        ConfigFile config = ConfigFile.readWithAnyKeys(file);
+        if (!config.has("tls")) {
+            return Optional.empty();
+        }
+        config.refuseUnknown("tls", Set.of("certificate", "key"));
+        TlsFiles files = new TlsFiles(config.path("tls.certificate"), config.path("tls.key"));
+        try {
+            files.read();
+        } catch (IllegalArgumentException e) {
+            throw config.wrong("tls", "cannot be used: " + e.getMessage());
+        }
+        return Optional.of(files);
+    }
 
     /** The page that comes with this program; the launcher names its folder. */
     private static Optional<Path> installedPage() {

@@ -1,0 +1,165 @@
+package org.calx.gateway.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.WebSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.util.Base64;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import org.calx.gateway.web.TlsFiles;
+import org.calx.testkit.process.Poll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Certificates come from the JDK's keytool, and the client trusts one of them at a time. */
+class TlsTest {
+    private static final String PASSWORD = "password";
+
+    private static KeyStore first;
+    private static KeyStore second;
+
+    @TempDir
+    Path folder;
+
+    @BeforeAll
+    static void createCertificates(@TempDir Path stores) throws Exception {
+        first = selfSigned(stores.resolve("first.p12"), "EC");
+        second = selfSigned(stores.resolve("second.p12"), "RSA");
+    }
+
+    @Test
+    void servesHttpAndWebSocketsAndPicksUpARenewedCertificate() throws Exception {
+        TlsFiles files = write(first, first);
+        try (GatewayVenue venue = new GatewayVenue(config -> config.withTls(files));
+                HttpClient trustsFirst = client(first);
+                HttpClient trustsSecond = client(second)) {
+            int port = URI.create(venue.url()).getPort();
+            assertThat(answers(trustsFirst, "https", port)).isTrue();
+            assertThat(answers(trustsSecond, "https", port)).isFalse();
+            assertThat(answers(trustsFirst, "http", port)).isFalse();
+            CompletableFuture<String> answer = new CompletableFuture<>();
+            WebSocket socket = webSocket(trustsFirst, port, answer);
+
+            write(second, second);
+            Poll.until("the new certificate is served", () -> answers(trustsSecond, "https", port));
+
+            socket.sendText("{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"public/test\"}", true);
+            assertThat(answer.get(1, TimeUnit.MINUTES)).contains("\"result\"");
+            socket.abort();
+
+            write(first, first);
+            Poll.until("a second renewal is served", () -> {
+                try (HttpClient fresh = client(first)) {
+                    return answers(fresh, "https", port);
+                }
+            });
+            trustsFirst.shutdownNow();
+        }
+    }
+
+    @Test
+    void aKeyOfAnotherCertificateIsRejectedAtStartAndIgnoredLater() throws Exception {
+        TlsFiles files = write(first, first);
+        files.read();
+        write(second, first);
+        assertThat(files.changed()).isEmpty();
+        assertThatThrownBy(files::read).hasMessageContaining("is not the key of the first certificate");
+        Files.writeString(folder.resolve("key.pem"), "no key");
+        assertThatThrownBy(files::read).hasMessageContaining("BEGIN PRIVATE KEY");
+    }
+
+    private static WebSocket webSocket(HttpClient client, int port, CompletableFuture<String> answer) {
+        return client.newWebSocketBuilder()
+                .buildAsync(URI.create("wss://127.0.0.1:" + port + "/ws/api/v2"), new WebSocket.Listener() {
+                    @Override
+                    public CompletionStage<?> onText(WebSocket socket, CharSequence text, boolean last) {
+                        answer.complete(text.toString());
+                        return null;
+                    }
+                })
+                .join();
+    }
+
+    private static boolean answers(HttpClient client, String scheme, int port) {
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create(scheme + "://127.0.0.1:" + port + "/api/v2/public/test"))
+                .build();
+        return client.sendAsync(request, BodyHandlers.ofString())
+                .handle((response, failure) ->
+                        failure == null && response.body().contains("\"result\""))
+                .join();
+    }
+
+    private TlsFiles write(KeyStore certificate, KeyStore key) throws IOException, GeneralSecurityException {
+        return new TlsFiles(
+                pem(
+                        "cert.pem",
+                        "CERTIFICATE",
+                        certificate.getCertificate("calx").getEncoded()),
+                pem(
+                        "key.pem",
+                        "PRIVATE KEY",
+                        key.getKey("calx", PASSWORD.toCharArray()).getEncoded()));
+    }
+
+    private Path pem(String name, String label, byte[] bytes) throws IOException {
+        return Files.writeString(
+                folder.resolve(name),
+                "-----BEGIN %s-----\n%s\n-----END %1$s-----\n"
+                        .formatted(label, Base64.getMimeEncoder().encodeToString(bytes)));
+    }
+
+    private static KeyStore selfSigned(Path store, String algorithm) throws Exception {
+        Process keytool = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "keytool")
+                                .toString(),
+                        "-genkeypair",
+                        "-alias",
+                        "calx",
+                        "-keyalg",
+                        algorithm,
+                        "-dname",
+                        "CN=" + algorithm,
+                        "-ext",
+                        "san=ip:127.0.0.1",
+                        "-storepass",
+                        PASSWORD,
+                        "-keystore",
+                        store.toString())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        assertThat(keytool.waitFor()).isZero();
+        return KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray());
+    }
+
+    private static HttpClient client(KeyStore trusted) {
+        return HttpClient.newBuilder().sslContext(trusting(trusted)).build();
+    }
+
+    private static SSLContext trusting(KeyStore trusted) {
+        try {
+            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trust.init(trusted);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, trust.getTrustManagers(), null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}
