@@ -32,10 +32,10 @@
         </composite>
         <composite name="commandEnvelope" description="Who sends a command and which of the sender's commands it is.">
             <type name="senderId" primitiveType="int32" description="The registered sender."/>
-            <type name="epoch" primitiveType="int32" description="The sender's life, raised at each restart."/>
+            <type name="epoch" primitiveType="int32" description="The sender's incarnation, raised at each restart."/>
             <type name="sequence" primitiveType="int64" description="Number of the command within the epoch, from 1."/>
         </composite>
-        <composite name="eventEnvelope" description="Where an event stands in the stream.">
+        <composite name="eventEnvelope" description="An event's position in the stream.">
             <type name="messageLength" primitiveType="uint16" description="Bytes of the whole event with its header: readers skip kinds that they do not know."/>
             <type name="sequence" primitiveType="int64" description="Number of the event, from 1, one above the last."/>
             <type name="timestampNs" primitiveType="int64" description="The log's time of its command, nanoseconds since 1970-01-01."/>
@@ -68,17 +68,17 @@
             <validValue name="IMMEDIATE_OR_CANCEL" description="Fills what it can at once; the rest is cancelled.">2</validValue>
             <validValue name="FILL_OR_KILL" description="Fills in full at once or is cancelled whole.">3</validValue>
         </enum>
-        <enum name="RejectReason" encodingType="uint8" description="Why a command was refused: one constant per cause, never collapsed.">
+        <enum name="RejectReason" encodingType="uint8" description="Why a command was rejected. Each cause has its own constant.">
             <validValue name="NONE" description="Accepted.">0</validValue>
-            <validValue name="VENUE_NOT_OPEN" description="The venue has not been opened: the first command of a log opens it.">1</validValue>
+            <validValue name="VENUE_NOT_OPEN" description="The venue has not been opened yet.">1</validValue>
             <validValue name="UNKNOWN_SENDER" description="The sender is not registered.">2</validValue>
-            <validValue name="STALE_EPOCH" description="The sender has since begun a newer epoch.">3</validValue>
-            <validValue name="COMMAND_TOO_OLD" description="The command's sequence is older than the window of remembered commands: its outcome is no longer known.">4</validValue>
+            <validValue name="STALE_EPOCH" description="The sender has already started a newer epoch.">3</validValue>
+            <validValue name="COMMAND_TOO_OLD" description="The command is older than the deduplication window, so its outcome is no longer known.">4</validValue>
             <validValue name="OUTCOME_UNKNOWN" description="No command with this epoch and sequence is remembered.">5</validValue>
             <validValue name="NOT_AUTHORISED" description="The sender's role does not permit this command or this account.">6</validValue>
-            <validValue name="VENUE_ALREADY_OPEN" description="The venue can be opened once only.">7</validValue>
+            <validValue name="VENUE_ALREADY_OPEN" description="The venue is already open.">7</validValue>
             <validValue name="INVALID_PARAMETER" description="A field of the command is outside its range.">8</validValue>
-            <validValue name="ALREADY_DEFINED" description="Something else is defined under this id or name.">9</validValue>
+            <validValue name="ALREADY_DEFINED" description="This id or name already has a different definition.">9</validValue>
             <validValue name="CAPACITY_REACHED" description="A table has reached the capacity that was set when the venue opened.">10</validValue>
             <validValue name="UNKNOWN_MARKET" description="The market does not exist.">11</validValue>
             <validValue name="UNKNOWN_PRODUCT" description="The product does not exist.">12</validValue>
@@ -87,91 +87,91 @@
             <validValue name="UNKNOWN_INDEX" description="No product settles on this index.">15</validValue>
             <validValue name="WRONG_BUSINESS_DATE" description="The date is not the one that the market or index expects next.">16</validValue>
             <validValue name="WRONG_PHASE" description="The market's phase does not allow this step.">17</validValue>
-            <validValue name="NOT_SETTLED" description="A step that must come first has not been done for this date.">18</validValue>
-            <validValue name="FIXING_MISSING" description="A fixing that is needed has not been published.">19</validValue>
+            <validValue name="NOT_SETTLED" description="A required earlier step has not been completed for this date.">18</validValue>
+            <validValue name="FIXING_MISSING" description="A required fixing has not been published.">19</validValue>
             <validValue name="FIXING_FINAL" description="The fixing is final and cannot be changed.">20</validValue>
             <validValue name="INSTRUMENT_EXPIRED" description="The instrument has expired.">21</validValue>
-            <validValue name="INSTRUMENT_NOT_TRADING" description="The instrument's last trading day is over, its trading has not begun, or its auction is still trading.">22</validValue>
+            <validValue name="INSTRUMENT_NOT_TRADING" description="The instrument is past its last trading day, has not started trading, or is uncrossing its auction.">22</validValue>
             <validValue name="MARKET_CLOSED" description="The market is closed.">23</validValue>
             <validValue name="MARKET_HALTED" description="The market is halted.">24</validValue>
             <validValue name="UNKNOWN_ORDER" description="The account has no such working order.">25</validValue>
             <validValue name="QUANTITY_NOT_POSITIVE" description="The quantity must be at least one lot.">26</validValue>
-            <validValue name="QUANTITY_TOO_LARGE" description="The quantity is above the largest order allowed.">27</validValue>
-            <validValue name="QUANTITY_ALREADY_FILLED" description="The new quantity is not above what has been filled.">28</validValue>
+            <validValue name="QUANTITY_TOO_LARGE" description="The quantity exceeds the maximum order size.">27</validValue>
+            <validValue name="QUANTITY_ALREADY_FILLED" description="The new quantity is not above the filled quantity.">28</validValue>
             <validValue name="TIME_IN_FORCE_NOT_ALLOWED" description="A market order must be immediate-or-cancel or fill-or-kill; a post-only order, and any order in an auction, must be able to rest.">29</validValue>
             <validValue name="PRICE_OUT_OF_BAND" description="The price is outside the band around the reference price.">30</validValue>
-            <validValue name="NO_REFERENCE_PRICE" description="There is no price to set the band or the margin against.">31</validValue>
+            <validValue name="NO_REFERENCE_PRICE" description="There is no reference price for the price band or the margin.">31</validValue>
             <validValue name="NO_OPPOSITE_ORDERS" description="A market order needs resting orders on the opposite side.">32</validValue>
-            <validValue name="POST_ONLY_WOULD_TRADE" description="A post-only order would have traded at once.">33</validValue>
+            <validValue name="POST_ONLY_WOULD_TRADE" description="The post-only order would have traded immediately.">33</validValue>
             <validValue name="DUPLICATE_CLIENT_ORDER_ID" description="The account has used this client order id for another order.">34</validValue>
-            <validValue name="TOO_MANY_ORDERS" description="The account has as many working orders as it is allowed.">35</validValue>
-            <validValue name="BOOK_FULL" description="The table of working orders is full.">36</validValue>
-            <validValue name="POSITION_LIMIT" description="The position that the account's orders could reach is above its limit.">37</validValue>
+            <validValue name="TOO_MANY_ORDERS" description="The account has reached its limit of working orders.">35</validValue>
+            <validValue name="BOOK_FULL" description="The venue has reached its capacity for working orders.">36</validValue>
+            <validValue name="POSITION_LIMIT" description="The account's position and working orders would exceed its position limit.">37</validValue>
             <validValue name="NO_RISK_ARRAY" description="The instrument has no risk array, so its margin cannot be computed.">38</validValue>
-            <validValue name="INSUFFICIENT_MARGIN" description="The account's equity does not cover its requirement with this order.">39</validValue>
+            <validValue name="INSUFFICIENT_MARGIN" description="The account's equity does not cover its margin requirement with this order.">39</validValue>
             <validValue name="INSUFFICIENT_CASH" description="The account's free equity or cash does not cover the withdrawal.">40</validValue>
-            <validValue name="SIGNATURE_MISSING" description="The sender must sign its commands, and this one is not signed.">41</validValue>
-            <validValue name="SIGNATURE_INVALID" description="The signature is not that of the sender's key for this command.">42</validValue>
-            <validValue name="SECOND_OPERATOR_NEEDED" description="The same operator has proposed the same already: another operator must order it.">43</validValue>
-            <validValue name="TOO_MANY_PROPOSALS" description="As many proposals as are allowed wait for a second operator.">44</validValue>
-            <validValue name="TOO_MANY_SESSIONS" description="As many sessions as are allowed are open.">45</validValue>
-            <validValue name="UNKNOWN_SESSION" description="The account has no such session, or it is over.">46</validValue>
-            <validValue name="ACCOUNT_ORDER_LIMIT" description="The order is above the account's own largest order.">47</validValue>
-            <validValue name="FLOATING_LOSS" description="The account's floating loss is too large a share of its equity to open anything.">48</validValue>
-            <validValue name="DRAWDOWN" description="The account's equity has fallen too far from its highest to open anything.">49</validValue>
-            <validValue name="LEVERAGE_LIMIT" description="What the account could hold would be worth more than its leverage allows.">50</validValue>
-            <validValue name="ORDER_RATE" description="The account has sent as many orders as it may in a second.">51</validValue>
-            <validValue name="LATER_PROTOCOL_VERSION" description="The venue's protocol version has no such command: it is of a later version, or of none.">52</validValue>
-            <validValue name="NOT_NEXT_PROTOCOL_VERSION" description="A venue goes to the next protocol version, one at a time and never back.">53</validValue>
-            <validValue name="UNKNOWN_PARAMETERS" description="No set of parameters of this version is staged.">54</validValue>
-            <validValue name="PARAMETERS_DIFFER" description="What is staged under this version is not what was ordered: the digests differ.">55</validValue>
-            <validValue name="PARAMETERS_GAP" description="A listed contract of a product in the set has no array in it, or its month is in a gap between tiers.">56</validValue>
-            <validValue name="STALE_PARAMETERS" description="A set of this or a higher version is or was in force in the market.">57</validValue>
-            <validValue name="NOT_LINKABLE" description="The two orders cannot be linked: limits that may rest, a buy below a sell, neither linked; a linked order cannot be moved.">58</validValue>
-            <validValue name="NOTHING_TO_REDUCE" description="The order may only reduce a position, and the account has none on the other side.">59</validValue>
-            <validValue name="DATE_PASSED" description="The venue time until which the order is good is over already.">60</validValue>
+            <validValue name="SIGNATURE_MISSING" description="The sender must sign its commands, and this command is unsigned.">41</validValue>
+            <validValue name="SIGNATURE_INVALID" description="The signature does not match the command and the sender's key.">42</validValue>
+            <validValue name="SECOND_OPERATOR_NEEDED" description="This operator has already proposed the command. Four-eyes approval requires a different operator.">43</validValue>
+            <validValue name="TOO_MANY_PROPOSALS" description="The limit of pending four-eyes proposals has been reached.">44</validValue>
+            <validValue name="TOO_MANY_SESSIONS" description="The limit of open sessions has been reached.">45</validValue>
+            <validValue name="UNKNOWN_SESSION" description="The account has no such session, or the session has ended.">46</validValue>
+            <validValue name="ACCOUNT_ORDER_LIMIT" description="The quantity exceeds the account's maximum order size.">47</validValue>
+            <validValue name="FLOATING_LOSS" description="The account's unrealised loss exceeds its limit, so it cannot increase positions.">48</validValue>
+            <validValue name="DRAWDOWN" description="The account's drawdown exceeds its limit, so it cannot increase positions.">49</validValue>
+            <validValue name="LEVERAGE_LIMIT" description="The account's positions and working orders would exceed its leverage limit.">50</validValue>
+            <validValue name="ORDER_RATE" description="The account has reached its limit of orders per second.">51</validValue>
+            <validValue name="LATER_PROTOCOL_VERSION" description="The venue's active protocol version does not support this command.">52</validValue>
+            <validValue name="NOT_NEXT_PROTOCOL_VERSION" description="Only the next protocol version can be activated.">53</validValue>
+            <validValue name="UNKNOWN_PARAMETERS" description="No parameter set with this version is staged.">54</validValue>
+            <validValue name="PARAMETERS_DIFFER" description="The digest of the staged parameter set differs from the digest in the command.">55</validValue>
+            <validValue name="PARAMETERS_GAP" description="The parameter set has no risk array or no tier for a listed contract.">56</validValue>
+            <validValue name="STALE_PARAMETERS" description="A parameter set with this or a higher version has already been activated in the market.">57</validValue>
+            <validValue name="NOT_LINKABLE" description="Only two unlinked limit orders that can rest, with the buy below the sell, can be linked. A linked order cannot be repriced.">58</validValue>
+            <validValue name="NOTHING_TO_REDUCE" description="The order is reduce-only, and the account has no opposite position.">59</validValue>
+            <validValue name="DATE_PASSED" description="The order's good-till time has already passed in venue time.">60</validValue>
             <validValue name="UNKNOWN_QUOTE_GROUP" description="The account has no such quote group.">61</validValue>
             <validValue name="QUOTE_GROUP_FROZEN" description="The quote group has reached a limit and is frozen.">62</validValue>
             <validValue name="QUOTE_CROSSED" description="The quote's bid is not below its offer.">63</validValue>
-            <validValue name="QUOTE_TOO_LARGE" description="The quote group's orders on this side of the instrument would have more lots than they may.">64</validValue>
-            <validValue name="ORDER_VALUE_LIMIT" description="The order is worth more than an order of the product may be.">65</validValue>
-            <validValue name="KILL_SWITCH" description="The account's kill switch is pulled: it takes no orders until whoever pulled it lifts it.">66</validValue>
-            <validValue name="BLOCKS_NOT_OFFERED" description="The product has no rules for blocks: none are cleared in it.">67</validValue>
-            <validValue name="BLOCK_TOO_SMALL" description="The block has fewer lots than blocks of the product must have.">68</validValue>
-            <validValue name="UNKNOWN_BLOCK" description="No such block waits for the account: it was confirmed or withdrawn, its time is over, or it is the account's own.">69</validValue>
-            <validValue name="BLOCK_DIFFERS" description="What was entered by the other side has other terms, or another nonce.">70</validValue>
-            <validValue name="BLOCK_COUNTERPARTY" description="The other side of the block may not clear it: its limits or its margin do not allow it.">71</validValue>
-            <validValue name="TOO_MANY_REQUESTS" description="As many requests for quotes as are allowed stand already.">72</validValue>
-            <validValue name="UNKNOWN_TRADE" description="The venue has made no trade with this number.">73</validValue>
-            <validValue name="TRADE_CORRECTED" description="The trade was taken back already, or has been given another price.">74</validValue>
-            <validValue name="CORRECTION_TOO_LATE" description="The trade was made longer ago than trades can be corrected.">75</validValue>
+            <validValue name="QUOTE_TOO_LARGE" description="The quote would exceed the quote group's size limit for this side of the instrument.">64</validValue>
+            <validValue name="ORDER_VALUE_LIMIT" description="The order's value exceeds the product's limit.">65</validValue>
+            <validValue name="KILL_SWITCH" description="The account's kill switch is active, so new orders are blocked until it is lifted.">66</validValue>
+            <validValue name="BLOCKS_NOT_OFFERED" description="Block trades are not enabled for this product.">67</validValue>
+            <validValue name="BLOCK_TOO_SMALL" description="The quantity is below the product's minimum block size.">68</validValue>
+            <validValue name="UNKNOWN_BLOCK" description="No such block trade is pending for the account. It was confirmed, withdrawn, has expired, or is the account's own.">69</validValue>
+            <validValue name="BLOCK_DIFFERS" description="The terms or the nonce differ from those that the counterparty entered.">70</validValue>
+            <validValue name="BLOCK_COUNTERPARTY" description="The block trade would exceed the counterparty's limits or margin.">71</validValue>
+            <validValue name="TOO_MANY_REQUESTS" description="The limit of open RFQs has been reached.">72</validValue>
+            <validValue name="UNKNOWN_TRADE" description="No trade with this id exists.">73</validValue>
+            <validValue name="TRADE_CORRECTED" description="The trade has already been busted or price-adjusted.">74</validValue>
+            <validValue name="CORRECTION_TOO_LATE" description="The time limit for correcting this trade has passed.">75</validValue>
             <validValue name="INSTRUMENT_HALTED" description="The instrument is halted, by an operator or because its price has reached a daily limit.">76</validValue>
-            <validValue name="MARGIN_COVERED" description="The account's equity covers what it must hold.">77</validValue>
+            <validValue name="MARGIN_COVERED" description="The account's equity covers its margin requirement.">77</validValue>
             <validValue name="POSITIONS_LEFT" description="The account still has positions or orders.">78</validValue>
             <validValue name="NOTHING_OWED" description="The account owes nothing in the currency.">79</validValue>
-            <validValue name="UNKNOWN_WITHDRAWAL" description="The account has asked for no such withdrawal, or it is paid, cancelled or given back.">80</validValue>
-            <validValue name="TOO_MANY_WITHDRAWALS" description="As many withdrawals of the account as are allowed wait to be paid.">81</validValue>
-            <validValue name="ENTRY_BOOKED" description="This entry of the bank's is booked already.">82</validValue>
-            <validValue name="ENTRY_TOO_OLD" description="The bank's entry is so old that it is no longer known whether it is booked.">83</validValue>
-            <validValue name="NO_CALL_TIME" description="The venue has set no time in which margin calls must be met.">84</validValue>
-            <validValue name="DEFAULT_OPEN" description="An account owes more than it has: until that is borne, nothing is paid back from the default fund.">85</validValue>
-            <validValue name="UNKNOWN_PROPOSAL" description="Nothing waits for a second operator under this number.">86</validValue>
+            <validValue name="UNKNOWN_WITHDRAWAL" description="The account has no such pending withdrawal. It may have been paid, cancelled or returned.">80</validValue>
+            <validValue name="TOO_MANY_WITHDRAWALS" description="The account has reached its limit of pending withdrawals.">81</validValue>
+            <validValue name="ENTRY_BOOKED" description="This bank statement entry has already been booked.">82</validValue>
+            <validValue name="ENTRY_TOO_OLD" description="The bank statement entry is too old to be checked for duplicates.">83</validValue>
+            <validValue name="NO_CALL_TIME" description="The venue has not set a deadline for margin calls.">84</validValue>
+            <validValue name="DEFAULT_OPEN" description="Default fund withdrawals are blocked while a default is open.">85</validValue>
+            <validValue name="UNKNOWN_PROPOSAL" description="No four-eyes proposal with this number is pending.">86</validValue>
             <validValue name="AUCTION_RUNNING" description="The account's portfolio is being auctioned.">87</validValue>
-            <validValue name="UNKNOWN_AUCTION" description="No such auction of a portfolio runs: it is over, or never began.">88</validValue>
-            <validValue name="NOT_INVITED" description="The auction is for members of the default fund, or the portfolio is the account's own.">89</validValue>
-            <validValue name="UNKNOWN_COLLATERAL" description="The venue has declared no such kind of collateral.">90</validValue>
-            <validValue name="INSUFFICIENT_COLLATERAL" description="The account has less of this collateral, or needs it to cover what it must hold.">91</validValue>
-            <validValue name="NOT_SAME_MEMBER" description="The accounts are not of one clearing member, or this one may not move their money.">92</validValue>
-            <validValue name="CLIENT_MONEY" description="What is a client's goes to its member only as agreed fees, or for margin and settlement that the member has advanced.">93</validValue>
-            <validValue name="NOT_EXERCISABLE" description="The instrument is no option that can be exercised at this time.">94</validValue>
-            <validValue name="UNKNOWN_GIVE_UP" description="No such give-up waits for this account on this business date.">95</validValue>
-            <validValue name="POSITION_TOO_SMALL" description="The account holds fewer lots than that.">96</validValue>
-            <validValue name="NO_BACKSTOP" description="No backstop participant takes the position at this discount and can cover it.">97</validValue>
+            <validValue name="UNKNOWN_AUCTION" description="No such portfolio auction is running.">88</validValue>
+            <validValue name="NOT_INVITED" description="Only default fund contributors may bid in this auction, and an account cannot bid for its own portfolio.">89</validValue>
+            <validValue name="UNKNOWN_COLLATERAL" description="The venue has not declared this collateral type.">90</validValue>
+            <validValue name="INSUFFICIENT_COLLATERAL" description="The account holds too little of this collateral, or needs it to cover its margin requirement.">91</validValue>
+            <validValue name="NOT_SAME_MEMBER" description="The accounts belong to different clearing members, or this account may not transfer their funds.">92</validValue>
+            <validValue name="CLIENT_MONEY" description="Client money can move to the clearing member only as agreed fees, or to repay margin and settlement advances.">93</validValue>
+            <validValue name="NOT_EXERCISABLE" description="The instrument is not an option that can be exercised now.">94</validValue>
+            <validValue name="UNKNOWN_GIVE_UP" description="No such give-up is pending for this account on this business date.">95</validValue>
+            <validValue name="POSITION_TOO_SMALL" description="The quantity exceeds the account's position.">96</validValue>
+            <validValue name="NO_BACKSTOP" description="No backstop participant accepts this discount and has enough margin for the position.">97</validValue>
             <validValue name="NOT_LOCKED" description="The instrument has no order at a daily limit.">98</validValue>
-            <validValue name="UNKNOWN_DELIVERY" description="No such delivery runs.">99</validValue>
-            <validValue name="HOUR_NOT_NEXT" description="Hours of a delivery are metered once each, in their order.">100</validValue>
+            <validValue name="UNKNOWN_DELIVERY" description="No such delivery is in progress.">99</validValue>
+            <validValue name="HOUR_NOT_NEXT" description="Delivery hours must be metered in order, once each.">100</validValue>
             <validValue name="HOUR_NOT_OVER" description="The hour has not ended in venue time.">101</validValue>
-            <validValue name="FIXINGS_INCOMPLETE" description="Too few days of the contract month have a final fixing: two operators must approve its final settlement.">102</validValue>
+            <validValue name="FIXINGS_INCOMPLETE" description="Too few days of the contract month have a final fixing, so its final settlement needs four-eyes approval.">102</validValue>
         </enum>
         <enum name="CancelReason" encodingType="uint8" description="Why an order left the book unfilled, whole or in part.">
             <validValue name="REQUESTED" description="Its owner cancelled it.">0</validValue>
@@ -190,7 +190,7 @@
             <validValue name="REDUCE_ONLY" description="It may only reduce a position, and there is none left that it could.">13</validValue>
             <validValue name="GOOD_TIL_DATE" description="The venue time until which it was good is over.">14</validValue>
             <validValue name="QUOTE_GROUP_LIMIT" description="Its quote group has reached a limit.">15</validValue>
-            <validValue name="QUOTE_REFUSED" description="The quote that was to take its place was refused.">16</validValue>
+            <validValue name="QUOTE_REFUSED" description="The quote that was to replace it was rejected.">16</validValue>
             <validValue name="KILL_SWITCH" description="Its account's kill switch was pulled.">17</validValue>
             <validValue name="UNFILLED_IN_AUCTION" description="What the one auction that it took part in has left of it.">18</validValue>
             <validValue name="LIQUIDATED" description="Its account's equity did not cover what it must hold.">19</validValue>
@@ -286,7 +286,7 @@
             <validValue name="LIQUIDATE_ACCOUNT" description="Takes the next step of an account's liquidation.">37</validValue>
             <validValue name="SET_FUND_CONTRIBUTION" description="Calls an account's contribution to the default fund, or pays it back.">38</validValue>
             <validValue name="SET_HOUSE_CAPITAL" description="Pays in or out the house's own capital against defaults.">39</validValue>
-            <validValue name="CLOSE_DEFAULT" description="Has others bear what an account owes.">40</validValue>
+            <validValue name="CLOSE_DEFAULT" description="Runs the default waterfall on an account's debt.">40</validValue>
             <validValue name="SETTLE_WITHDRAWAL" description="Says that a requested withdrawal is paid, or gives the money back.">41</validValue>
             <validValue name="SET_MARGIN_CALL_TIME" description="Sets how long accounts have to meet margin calls.">42</validValue>
             <validValue name="CALL_MARGIN" description="Calls accounts that have less than they must hold.">43</validValue>
@@ -298,10 +298,10 @@
             <validValue name="PRICE_COLLATERAL" description="Sets the price of a kind of collateral.">49</validValue>
             <validValue name="DEPOSIT_COLLATERAL" description="Books collateral received.">50</validValue>
             <validValue name="WITHDRAW_COLLATERAL" description="Gives collateral back.">51</validValue>
-            <validValue name="ASSIGN_ACCOUNT" description="Has a clearing member stand for an account.">52</validValue>
+            <validValue name="ASSIGN_ACCOUNT" description="Assigns an account to a clearing member.">52</validValue>
             <validValue name="SET_SETTLEMENT_PRICE" description="Orders a daily settlement price.">53</validValue>
             <validValue name="CLOSE_OUT" description="Ends positions or deliveries without their holders.">54</validValue>
-            <validValue name="CERTIFY_CAPACITY" description="Lets GPUs stand for deliveries.">55</validValue>
+            <validValue name="CERTIFY_CAPACITY" description="Certifies GPUs for deliveries.">55</validValue>
             <validValue name="METER_DELIVERY" description="Says what was delivered in an hour.">56</validValue>
             <validValue name="FINISH_DAY_STEP" description="Says that a step of a day's end is done.">57</validValue>
             <validValue name="WAIVE_DAY_STEP" description="Lets a day's end go on without a step.">58</validValue>
@@ -324,7 +324,7 @@
         </composite>
         <enum name="ProposalStatus" encodingType="uint8" description="What became of a command that needs two operators.">
             <validValue name="MADE" description="One operator has ordered it: it waits for another.">0</validValue>
-            <validValue name="APPROVED" description="Another operator has ordered the same: it is carried out, or refused, in this command.">1</validValue>
+            <validValue name="APPROVED" description="A second operator approved it: it is executed or rejected in this command.">1</validValue>
             <validValue name="EXPIRED" description="Nobody else has ordered it in time.">2</validValue>
             <validValue name="WITHDRAWN" description="An operator has withdrawn it.">3</validValue>
         </enum>
@@ -410,11 +410,11 @@
             <validValue name="FUNDING" description="Funding of a perpetual, between its holders through the clearing account.">7</validValue>
             <validValue name="FUND_CONTRIBUTION" description="An account's cash paid into its part of the default fund, or back.">8</validValue>
             <validValue name="HOUSE_CAPITAL" description="The house's own capital against defaults, paid in or out.">9</validValue>
-            <validValue name="DEFAULT_LOSS" description="What a defaulter owes, borne by a part of the default fund or by the house's capital.">10</validValue>
-            <validValue name="ASSESSMENT" description="What a defaulter owes, borne by a member beyond its part of the default fund.">11</validValue>
+            <validValue name="DEFAULT_LOSS" description="A defaulter's debt, absorbed by a default fund contribution or the house's capital.">10</validValue>
+            <validValue name="ASSESSMENT" description="A defaulter's debt, absorbed by a clearing member beyond its default fund contribution.">11</validValue>
             <validValue name="GAINS_HAIRCUT" description="What a defaulter owes, taken off what another account has gained.">12</validValue>
             <validValue name="INTEREST" description="Interest on an account's cash.">13</validValue>
-            <validValue name="AUCTION_PAYMENT" description="What a defaulter's portfolio was taken over for in an auction, from the bidder or to him.">14</validValue>
+            <validValue name="AUCTION_PAYMENT" description="The auction price of a defaulter's portfolio, paid by or to the bidder.">14</validValue>
             <validValue name="COLLATERAL" description="Cash that an account has set aside to cover margin in another currency, or got back.">15</validValue>
             <validValue name="COLLATERAL_TAKEN" description="Collateral of an account that owes, taken by the house at its value after the haircut.">16</validValue>
             <validValue name="TRANSFER" description="Cash moved between accounts of one clearing member.">17</validValue>
@@ -427,7 +427,7 @@
         <enum name="MarginCallStatus" encodingType="uint8" description="What became of a margin call.">
             <validValue name="ISSUED" description="The account has to pay in, or to trade, until the deadline.">0</validValue>
             <validValue name="MET" description="Its equity covers what it must hold again.">1</validValue>
-            <validValue name="MISSED" description="The deadline has passed. The call stands until it is met.">2</validValue>
+            <validValue name="MISSED" description="The deadline has passed. The call stays open until it is met.">2</validValue>
         </enum>
         <enum name="WithdrawalStatus" encodingType="uint8" description="What became of money that an account wants to have paid out.">
             <validValue name="REQUESTED" description="It is held back until it is paid.">0</validValue>
@@ -576,7 +576,7 @@
             <type name="fills" primitiveType="int32" description="Fills."/>
             <type name="quoteLots" primitiveType="int64" description="Lots that its orders may have on one side of an instrument at once, whatever has been traded."/>
         </composite>
-        <composite name="MarketGuards" description="What protects a product's market beside its parameters; zero switches a guard off." calx:text="product={productId} maxOrderValue={maxOrderValueMicros} dailyLimitBps={dailyLimitBps} widenedLimitBps={widenedLimitBps} limitHalt={limitHaltNs} volatileLimitBps={volatileLimitBps} staticRangeBps={staticRangeBps} dynamicRangeBps={dynamicRangeBps} volatilityCall={volatilityCallNs}">
+        <composite name="MarketGuards" description="A product's price controls; zero disables a control." calx:text="product={productId} maxOrderValue={maxOrderValueMicros} dailyLimitBps={dailyLimitBps} widenedLimitBps={widenedLimitBps} limitHalt={limitHaltNs} volatileLimitBps={volatileLimitBps} staticRangeBps={staticRangeBps} dynamicRangeBps={dynamicRangeBps} volatilityCall={volatilityCallNs}">
             <type name="productId" primitiveType="int32" description="The product."/>
             <type name="maxOrderValueMicros" primitiveType="int64" description="Most that an order may be worth at its limit, in money."/>
             <type name="dailyLimitBps" primitiveType="int32" description="How far prices of futures may go in a day from the last settlement price, in ten-thousandths of it."/>
@@ -635,13 +635,13 @@
             <type name="timeShareBps" primitiveType="int32" description="Share of the trading time, in ten-thousandths."/>
             <type name="answerShareBps" primitiveType="int32" description="Share of the requests for quotes that must be answered, in ten-thousandths."/>
             <type name="answerNs" primitiveType="int64" description="How soon, log time."/>
-            <type name="shownNs" primitiveType="int64" description="How long an answer stands unless it trades, log time."/>
+            <type name="shownNs" primitiveType="int64" description="How long a response must rest unless it trades, in log time."/>
             <type name="fillGraceNs" primitiveType="int64" description="How long after a fill a missing quote counts as one, venue time."/>
             <type name="lastDaysFree" primitiveType="int32" description="Calendar days before a contract's last trading day, and that day, on which it is not owed."/>
             <type name="firstDay" primitiveType="int32" description="The first business date that counts, days since 1970-01-01."/>
             <type name="tier" primitiveType="int32" description="The tier of fees that a kept duty earns, 0 for none."/>
         </composite>
-        <composite name="ErrorTrade" description="A trade as its event has told it, which is to be corrected: the exchange keeps no trades.">
+        <composite name="ErrorTrade" description="The trade to correct, as reported by its event.">
             <type name="tradeId" primitiveType="int64"/>
             <type name="instrumentId" primitiveType="int32"/>
             <type name="priceTicks" primitiveType="int64"/>
@@ -704,7 +704,7 @@
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="limits" id="2" type="VenueLimits"/>
     </sbe:message>
-    <sbe:message name="RegisterSender" id="2" description="Lets a sender send commands." calx:operator="true">
+    <sbe:message name="RegisterSender" id="2" description="Registers a sender, which may then submit commands." calx:operator="true">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="newSenderId" id="2" type="int32" calx:name="senderId"/>
         <field name="role" id="3" type="SenderRole"/>
@@ -735,24 +735,24 @@
         <field name="accountId" id="2" type="int32"/>
         <data name="name" id="3" type="varText"/>
     </sbe:message>
-    <sbe:message name="RegisterApiKey" id="8" description="Registers a key for gateways. From protocol version 11 on, a registered key without scopes revokes it." calx:operator="true">
+    <sbe:message name="RegisterApiKey" id="8" description="Registers an API key for the gateways. From protocol version 11 on, registering a known key without scopes revokes it." calx:operator="true">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="apiKey" id="2" type="ApiKey" calx:name="key"/>
         <data name="keyId" id="3" type="varText"/>
     </sbe:message>
-    <sbe:message name="Deposit" id="9" description="Credits cash received from outside." calx:operator="true">
+    <sbe:message name="Deposit" id="9" description="Credits a cash deposit." calx:operator="true">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="currency" id="3" type="Currency"/>
         <field name="amountMicros" id="4" type="int64"/>
     </sbe:message>
-    <sbe:message name="Withdraw" id="10" description="Debits cash paid to outside." calx:operator="true">
+    <sbe:message name="Withdraw" id="10" description="Debits a cash withdrawal." calx:operator="true">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="currency" id="3" type="Currency"/>
         <field name="amountMicros" id="4" type="int64"/>
     </sbe:message>
-    <sbe:message name="SetVenueClock" id="11" description="Tells how venue time runs against log time." calx:operator="true">
+    <sbe:message name="SetVenueClock" id="11" description="Sets the offset and rate of venue time relative to log time." calx:operator="true">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="venueBaseNs" id="2" type="int64"/>
         <field name="logBaseNs" id="3" type="int64"/>
@@ -785,7 +785,7 @@
         <field name="instrumentId" id="2" type="int32"/>
         <field name="businessDay" id="3" type="int32"/>
     </sbe:message>
-    <sbe:message name="ExpireInstrument" id="17" description="Settles an instrument finally and closes it." calx:operator="true">
+    <sbe:message name="ExpireInstrument" id="17" description="Runs an instrument's final settlement and closes it." calx:operator="true">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="instrumentId" id="2" type="int32"/>
         <field name="businessDay" id="3" type="int32"/>
@@ -804,7 +804,7 @@
         <field name="label" id="11" type="ShortText"/>
         <field name="sessionNumber" id="12" type="int64" sinceVersion="3" description="The sender's session that it is entered in, 0 for none."/>
     </sbe:message>
-    <sbe:message name="AmendOrder" id="19" description="Changes an order's price and whole quantity, fills included.">
+    <sbe:message name="AmendOrder" id="19" description="Changes an order's price and total quantity, including fills.">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="orderId" id="3" type="int64"/>
@@ -821,56 +821,56 @@
         <field name="accountId" id="2" type="int32"/>
         <field name="instrumentId" id="3" type="int32"/>
     </sbe:message>
-    <sbe:message name="QueryOutcome" id="22" description="Asks what became of another command of the same sender.">
+    <sbe:message name="QueryOutcome" id="22" description="Queries the outcome of another command from the same sender.">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="queriedEpoch" id="2" type="int32" calx:name="epoch"/>
         <field name="queriedSequence" id="3" type="int64" calx:name="sequence"/>
     </sbe:message>
-    <sbe:message name="RequestImage" id="23" description="Asks for a state image in the event stream.">
+    <sbe:message name="RequestImage" id="23" description="Requests a state image in the event stream.">
         <field name="envelope" id="1" type="commandEnvelope"/>
     </sbe:message>
-    <sbe:message name="SetOperatorKey" id="24" sinceVersion="2" description="Sets or replaces the key of a sender that signs, registering it if need be; with no key (all zero) revokes it." calx:operator="true">
+    <sbe:message name="SetOperatorKey" id="24" sinceVersion="2" description="Sets or replaces a sender's signing key, and registers the sender if needed. An all-zero key revokes it." calx:operator="true">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="operatorSenderId" id="2" type="int32" calx:name="senderId"/>
         <field name="role" id="3" type="SenderRole"/>
         <field name="key" id="4" type="PublicKey"/>
     </sbe:message>
-    <sbe:message name="OpenSession" id="40" sinceVersion="3" description="Begins a session: orders entered in it are cancelled when its client is gone. The outcome's reference is the exchange's id of it.">
+    <sbe:message name="OpenSession" id="40" sinceVersion="3" description="Opens a cancel-on-disconnect session. The outcome's reference is the session's id at the exchange.">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="sessionNumber" id="3" type="int64" description="From 1 to 2^48 - 1, the sender's own, never used again."/>
         <field name="graceNs" id="4" type="int64" description="How long orders outlive a connection that broke, 0 to 60 s."/>
     </sbe:message>
-    <sbe:message name="ResumeSession" id="41" sinceVersion="3" description="Goes on with a session under a new number, at this sender or another.">
+    <sbe:message name="ResumeSession" id="41" sinceVersion="3" description="Resumes a session under a new number, from the same or another sender.">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="sessionNumber" id="3" type="int64"/>
         <field name="sessionId" id="4" type="int64" description="The exchange's id of the session."/>
     </sbe:message>
-    <sbe:message name="EndSession" id="42" sinceVersion="3" description="Reports that a session of this sender is over.">
+    <sbe:message name="EndSession" id="42" sinceVersion="3" description="Ends one of this sender's sessions.">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="sessionNumber" id="2" type="int64"/>
         <field name="how" id="3" type="SessionEnd"/>
     </sbe:message>
-    <sbe:message name="Heartbeat" id="43" sinceVersion="3" description="Says that the sender is there, and with it the clients of all its sessions; a sender with sessions that is silent for 10 s loses them.">
+    <sbe:message name="Heartbeat" id="43" sinceVersion="3" description="Keeps the sender and all its sessions alive. A sender that is silent for 10 s loses its sessions.">
         <field name="envelope" id="1" type="commandEnvelope"/>
     </sbe:message>
-    <sbe:message name="CancelAllAfter" id="44" sinceVersion="3" description="Sets an account's countdown, after which its orders are cancelled unless it is set again.">
+    <sbe:message name="CancelAllAfter" id="44" sinceVersion="3" description="Sets an account's dead man's switch: its orders are cancelled unless the countdown is renewed.">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="durationNs" id="3" type="int64" description="1 s to 24 h, or 0 for none."/>
     </sbe:message>
-    <sbe:message name="SetCancelOnDisconnect" id="45" sinceVersion="3" description="Says whether connections that sign in for an account begin a session by themselves.">
+    <sbe:message name="SetCancelOnDisconnect" id="45" sinceVersion="3" description="Sets whether an account's new connections open a cancel-on-disconnect session automatically.">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="enabled" id="3" type="BooleanType"/>
         <field name="graceNs" id="4" type="int64"/>
     </sbe:message>
-    <sbe:message name="SetProtocolVersion" id="50" sinceVersion="4" description="Takes the venue to the next version of its protocol." calx:operator="true">
+    <sbe:message name="SetProtocolVersion" id="50" sinceVersion="4" description="Activates the next protocol version." calx:operator="true">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="version" id="2" type="int32" description="The one after the present version."/>
     </sbe:message>
-    <sbe:message name="RetainEvents" id="51" sinceVersion="4" description="Has all members keep the recorded events after a number for the sender, in place of what they kept for it before." calx:protocol="RETAINED_EVENTS">
+    <sbe:message name="RetainEvents" id="51" sinceVersion="4" description="Makes all nodes retain the recorded events after a sequence number, replacing the sender's previous request." calx:protocol="RETAINED_EVENTS">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="afterSequence" id="2" type="int64" description="The sender needs the events after this number."/>
         <field name="durationNs" id="3" type="int64" description="For how long, in log time, at most 7 days; 0 for not any more."/>
@@ -883,27 +883,27 @@
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="risk" id="2" type="AccountRisk"/>
     </sbe:message>
-    <sbe:message name="SetMarginCharges" id="32" sinceVersion="4" description="Sets a product's charges by tiers and deliveries; none for its flat calendar charge." calx:byHand="Margin" calx:operator="true" calx:value="MarginCharges charges">
+    <sbe:message name="SetMarginCharges" id="32" sinceVersion="4" description="Sets a product's tier and delivery charges. Without any, its flat calendar charge applies." calx:byHand="Margin" calx:operator="true" calx:value="MarginCharges charges">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <data name="terms" id="2" type="varBytes" description="A MarginTerms message with charges alone."/>
     </sbe:message>
-    <sbe:message name="SetCommoditySpreads" id="33" sinceVersion="4" description="Sets all spreads between products." calx:byHand="Margin" calx:operator="true" calx:value="CommoditySpreads spreads">
+    <sbe:message name="SetCommoditySpreads" id="33" sinceVersion="4" description="Sets all inter-commodity spreads." calx:byHand="Margin" calx:operator="true" calx:value="CommoditySpreads spreads">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <data name="terms" id="2" type="varBytes" description="A MarginTerms message with spreads between products alone."/>
     </sbe:message>
-    <sbe:message name="StageParameters" id="52" sinceVersion="4" description="Stages a part of a set of margin parameters: arrays, or one product's charges, or all spreads between products, or ratings." calx:byHand="Margin" calx:operator="true" calx:value="ParameterPart part">
+    <sbe:message name="StageParameters" id="52" sinceVersion="4" description="Stages one part of a margin parameter set: risk arrays, one product's charges, all inter-commodity spreads, or ratings." calx:byHand="Margin" calx:operator="true" calx:value="ParameterPart part">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="version" id="2" type="int64" description="The set's number."/>
         <field name="marketId" id="3" type="int32" description="The market of its products."/>
         <field name="effectiveDay" id="4" type="int32" description="Business date from whose beginning it holds, days since 1970-01-01."/>
         <data name="terms" id="5" type="varBytes" description="A MarginTerms message."/>
     </sbe:message>
-    <sbe:message name="ActivateParameters" id="53" sinceVersion="4" description="Activates the staged set of a version and digest from its date on; takes two operators." calx:operator="true">
+    <sbe:message name="ActivateParameters" id="53" sinceVersion="4" description="Activates the staged parameter set with this version and digest from its effective date. Needs four-eyes approval." calx:operator="true">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="version" id="2" type="int64"/>
         <field name="digest" id="3" type="Digest" description="Of the whole set, see docs/rulebook/margin.md."/>
     </sbe:message>
-    <sbe:message name="CancelParameters" id="54" sinceVersion="4" description="Withdraws a set that is staged or waits for its date." calx:operator="true">
+    <sbe:message name="CancelParameters" id="54" sinceVersion="4" description="Withdraws a parameter set that is staged or not yet effective." calx:operator="true">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="version" id="2" type="int64"/>
     </sbe:message>
@@ -931,13 +931,13 @@
         <field name="spread" id="3" type="SpreadTerms"/>
         <data name="symbol" id="4" type="varText"/>
     </sbe:message>
-    <sbe:message name="ListPerpetual" id="225" sinceVersion="10" description="Lists a perpetual, whose days are all 3000-01-01." calx:operator="true" calx:formOf="ListInstrument" calx:when="instrument.perpetual() != null" calx:protocol="SPREADS_AND_PROTECTIONS">
+    <sbe:message name="ListPerpetual" id="225" sinceVersion="10" description="Lists a perpetual. All its dates are 3000-01-01." calx:operator="true" calx:formOf="ListInstrument" calx:when="instrument.perpetual() != null" calx:protocol="SPREADS_AND_PROTECTIONS">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="instrument" id="2" type="InstrumentSpec"/>
         <field name="perpetual" id="3" type="PerpetualTerms"/>
         <data name="symbol" id="4" type="varText"/>
     </sbe:message>
-    <sbe:message name="PayFunding" id="227" sinceVersion="10" description="Has the holders of a perpetual pay each other the funding of a business date, after its settlement and fixing." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
+    <sbe:message name="PayFunding" id="227" sinceVersion="10" description="Pays a business date's funding between a perpetual's holders, after its settlement and fixing." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="instrumentId" id="2" type="int32"/>
         <field name="businessDay" id="3" type="int32"/>
@@ -952,7 +952,7 @@
             <field name="excluded" id="7" type="BooleanType"/>
         </group>
     </sbe:message>
-    <sbe:message name="SubmitLinkedOrder" id="58" sinceVersion="4" description="Enters an order that is linked with a working one: one cancels the other." calx:byHand="Order" calx:into="OrderEntry" calx:formOf="SubmitOrder">
+    <sbe:message name="SubmitLinkedOrder" id="58" sinceVersion="4" description="Enters an order that is linked to a working order as one-cancels-the-other." calx:byHand="Order" calx:into="OrderEntry" calx:formOf="SubmitOrder">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="instrumentId" id="3" type="int32"/>
@@ -967,7 +967,7 @@
         <field name="sessionNumber" id="12" type="int64" description="The sender's session that it is entered in, 0 for none."/>
         <field name="linkedOrderId" id="13" type="int64" description="The working order."/>
     </sbe:message>
-    <sbe:message name="SetScenarioGrid" id="59" sinceVersion="4" description="Publishes a version of an instrument's risk array of another number of scenarios than 16." calx:formOf="SetRiskArray" calx:when="lossMicrosPerLot.length != 16">
+    <sbe:message name="SetScenarioGrid" id="59" sinceVersion="4" description="Publishes a version of an instrument's risk array with a scenario count other than 16." calx:formOf="SetRiskArray" calx:when="lossMicrosPerLot.length != 16">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="instrumentId" id="2" type="int32"/>
         <field name="arrayVersion" id="3" type="int64" calx:name="version"/>
@@ -975,7 +975,7 @@
             <field name="lossMicrosPerLot" id="5" type="int64"/>
         </group>
     </sbe:message>
-    <sbe:message name="AmendPostOnly" id="65" sinceVersion="5" description="Changes an order's price and whole quantity, fills included, unless it would then trade at once." calx:protocol="POST_ONLY_AMENDMENTS_AND_LONG_LABELS">
+    <sbe:message name="AmendPostOnly" id="65" sinceVersion="5" description="Changes an order's price and total quantity, including fills, unless it would trade immediately." calx:protocol="POST_ONLY_AMENDMENTS_AND_LONG_LABELS">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="orderId" id="3" type="int64"/>
@@ -1029,22 +1029,22 @@
         <field name="profitTicks" id="28" type="int64" presence="optional" sinceVersion="10" calx:protocol="SPREADS_AND_PROTECTIONS" description="The limit of the exit that its fills bring; null for none."/>
         <field name="lossTicks" id="29" type="int64" presence="optional" sinceVersion="10" calx:protocol="SPREADS_AND_PROTECTIONS" description="The stop price of the exit that its fills bring; null for none."/>
     </sbe:message>
-    <sbe:message name="SetMarketGuards" id="77" sinceVersion="10" description="Sets all guards of a product's market." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
+    <sbe:message name="SetMarketGuards" id="77" sinceVersion="10" description="Sets all of a product's price controls." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="guards" id="2" type="MarketGuards"/>
     </sbe:message>
-    <sbe:message name="SetQuoteGroup" id="70" sinceVersion="9" description="Sets the limits of an account's quote group of this name; the outcome's reference is its number. Without a window takes it away and cancels its orders." calx:protocol="QUALIFIED_ORDERS" calx:desk="accountDesk">
+    <sbe:message name="SetQuoteGroup" id="70" sinceVersion="9" description="Sets the MMP limits of an account's named quote group. The outcome's reference is the group's number. Without a window, removes the group and cancels its orders." calx:protocol="QUALIFIED_ORDERS" calx:desk="accountDesk">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="limits" id="3" type="QuoteGroupLimits"/>
         <data name="name" id="4" type="varText" description="The account's own name for it."/>
     </sbe:message>
-    <sbe:message name="ResetQuoteGroup" id="71" sinceVersion="9" description="Lets a quote group begin anew: it is not frozen any more, and nothing has been traded." calx:protocol="QUALIFIED_ORDERS" calx:desk="accountDesk">
+    <sbe:message name="ResetQuoteGroup" id="71" sinceVersion="9" description="Unfreezes a quote group and resets its traded totals." calx:protocol="QUALIFIED_ORDERS" calx:desk="accountDesk">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="quoteGroup" id="3" type="int32"/>
     </sbe:message>
-    <sbe:message name="MassQuote" id="72" sinceVersion="9" description="Replaces the two-sided quotes of a group in up to 100 instruments in place. Each is answered by itself." calx:protocol="QUALIFIED_ORDERS" calx:byHand="Quote" calx:value="MassQuote quotes">
+    <sbe:message name="MassQuote" id="72" sinceVersion="9" description="Replaces a group's two-sided quotes in up to 100 instruments. Each quote gets its own result." calx:protocol="QUALIFIED_ORDERS" calx:byHand="Quote" calx:value="MassQuote quotes">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="quoteGroup" id="3" type="int32"/>
@@ -1058,69 +1058,69 @@
             <field name="askLots" id="11" type="int64" presence="optional" description="The same of the offer."/>
         </group>
     </sbe:message>
-    <sbe:message name="SetKillSwitch" id="80" sinceVersion="10" description="Pulls an account's kill switch: all its orders are cancelled, and it takes none until the switch is lifted." calx:protocol="SPREADS_AND_PROTECTIONS" calx:desk="accountDesk">
+    <sbe:message name="SetKillSwitch" id="80" sinceVersion="10" description="Activates or lifts an account's kill switch, which cancels all its orders and blocks new ones." calx:protocol="SPREADS_AND_PROTECTIONS" calx:desk="accountDesk">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="pulled" id="3" type="BooleanType" description="Whether it is pulled, else lifted."/>
     </sbe:message>
-    <sbe:message name="CancelOrders" id="81" sinceVersion="10" description="Cancels those of an account's orders that fit a selection, in the order of their entry." calx:protocol="SPREADS_AND_PROTECTIONS" calx:desk="accountDesk">
+    <sbe:message name="CancelOrders" id="81" sinceVersion="10" description="Cancels an account's orders that match a filter, in order of entry." calx:protocol="SPREADS_AND_PROTECTIONS" calx:desk="accountDesk">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="selection" id="3" type="OrderSelection"/>
         <data name="label" id="4" type="varText" description="Those with this label, all of it; empty says nothing."/>
     </sbe:message>
-    <sbe:message name="ProposeBlock" id="82" sinceVersion="10" description="Enters one side of a trade that was agreed outside the book; the outcome's reference is its number, by which the other side confirms it." calx:protocol="SPREADS_AND_PROTECTIONS" calx:desk="accountDesk">
+    <sbe:message name="ProposeBlock" id="82" sinceVersion="10" description="Enters one side of a block trade. The outcome's reference is the number that the counterparty confirms." calx:protocol="SPREADS_AND_PROTECTIONS" calx:desk="accountDesk">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="terms" id="3" type="BlockTerms"/>
         <field name="nonce" id="4" type="ShortText" description="A secret of the two sides, which the other one must name."/>
     </sbe:message>
-    <sbe:message name="ConfirmBlock" id="83" sinceVersion="10" description="Enters the other side: the trade is cleared at once. The outcome's reference is the trade's number, of a swap that of its first month's." calx:protocol="SPREADS_AND_PROTECTIONS" calx:desk="accountDesk">
+    <sbe:message name="ConfirmBlock" id="83" sinceVersion="10" description="Confirms a block trade, which clears immediately. The outcome's reference is the trade id; for a swap, that of its first month." calx:protocol="SPREADS_AND_PROTECTIONS" calx:desk="accountDesk">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="blockId" id="3" type="int64"/>
         <field name="terms" id="4" type="BlockTerms" description="As this side has agreed them: the other side's terms with the opposite side."/>
         <field name="nonce" id="5" type="ShortText"/>
     </sbe:message>
-    <sbe:message name="WithdrawBlock" id="84" sinceVersion="10" description="Withdraws a side that nobody has confirmed." calx:protocol="SPREADS_AND_PROTECTIONS" calx:desk="accountDesk">
+    <sbe:message name="WithdrawBlock" id="84" sinceVersion="10" description="Withdraws an unconfirmed block trade." calx:protocol="SPREADS_AND_PROTECTIONS" calx:desk="accountDesk">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="blockId" id="3" type="int64"/>
     </sbe:message>
-    <sbe:message name="SetBlockRules" id="85" sinceVersion="10" description="Sets which trades agreed outside the book are cleared in a product." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
+    <sbe:message name="SetBlockRules" id="85" sinceVersion="10" description="Sets a product's block trade rules." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="rules" id="2" type="BlockRules"/>
     </sbe:message>
-    <sbe:message name="SetFeeTier" id="217" sinceVersion="10" description="Sets what accounts of a tier pay for fills in a product." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
+    <sbe:message name="SetFeeTier" id="217" sinceVersion="10" description="Sets the fees of one tier in a product." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="fees" id="2" type="FeeTier"/>
     </sbe:message>
-    <sbe:message name="SetAccountFeeTier" id="218" sinceVersion="10" description="Puts an account into a tier of fees in a product." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
+    <sbe:message name="SetAccountFeeTier" id="218" sinceVersion="10" description="Assigns an account to a fee tier in a product." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="productId" id="3" type="int32"/>
         <field name="tier" id="4" type="int32" description="0 for the fees of the product's parameters."/>
     </sbe:message>
-    <sbe:message name="SetMakerDuty" id="221" sinceVersion="10" description="Sets what a market maker owes in a product's futures or options." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
+    <sbe:message name="SetMakerDuty" id="221" sinceVersion="10" description="Sets a market maker's quoting obligation in a product's futures or options." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="duty" id="2" type="MakerDuty"/>
     </sbe:message>
-    <sbe:message name="LiquidateAccount" id="246" sinceVersion="10" description="Takes the next step to bring back an account whose equity does not cover what it must hold: its orders are cancelled, then a part of its largest position is closed in the book." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
+    <sbe:message name="LiquidateAccount" id="246" sinceVersion="10" description="Runs the next liquidation step on an under-margined account: cancels its orders, then closes part of its positions in the book." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
     </sbe:message>
-    <sbe:message name="SetFundContribution" id="229" sinceVersion="10" description="Calls an account's contribution to the default fund: what is missing moves there from its cash, as far as that is free, and what is too much moves back." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
+    <sbe:message name="SetFundContribution" id="229" sinceVersion="10" description="Sets an account's default fund contribution. A shortfall is taken from its free cash, and an excess is returned." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="currency" id="3" type="Currency"/>
         <field name="contributionMicros" id="4" type="int64" description="What the account has in the fund afterwards."/>
     </sbe:message>
-    <sbe:message name="SetHouseCapital" id="230" sinceVersion="10" description="Pays in the house's own capital against defaults, or out again." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
+    <sbe:message name="SetHouseCapital" id="230" sinceVersion="10" description="Pays in or withdraws the clearing house's own capital in the default waterfall." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="currency" id="2" type="Currency"/>
         <field name="capitalMicros" id="3" type="int64" description="What it is afterwards."/>
     </sbe:message>
-    <sbe:message name="CloseDefault" id="231" sinceVersion="10" description="Has others bear, each in turn, what an account owes that has no positions left." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
+    <sbe:message name="CloseDefault" id="231" sinceVersion="10" description="Runs the default waterfall on a closed-out account's debt." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="currency" id="3" type="Currency"/>
@@ -1130,22 +1130,22 @@
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="durationNs" id="2" type="int64" description="Venue time, at most 30 days; 0 for no calls."/>
     </sbe:message>
-    <sbe:message name="CallMargin" id="234" sinceVersion="10" description="Calls an account, or all, whose equity does not cover what they must hold." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
+    <sbe:message name="CallMargin" id="234" sinceVersion="10" description="Issues a margin call to one under-margined account, or to all of them." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32" description="0 for all, which takes steps of the log's timer."/>
     </sbe:message>
-    <sbe:message name="SetInterestRate" id="237" sinceVersion="10" description="Sets the yearly interest on cash in a currency." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
+    <sbe:message name="SetInterestRate" id="237" sinceVersion="10" description="Sets the annual interest rate on cash in a currency." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="currency" id="2" type="Currency"/>
         <field name="rateMillionths" id="3" type="int32" description="Of the cash, for 360 days; below zero if accounts pay it; at most 1,000,000 either way."/>
     </sbe:message>
-    <sbe:message name="PayInterest" id="239" sinceVersion="10" description="Has every account's interest on its cash in a currency booked for a business date, once." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
+    <sbe:message name="PayInterest" id="239" sinceVersion="10" description="Books every account's interest in a currency for a business date, once." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="currency" id="2" type="Currency"/>
         <field name="businessDay" id="3" type="int32" description="Days since 1970-01-01. A market must be settled for it."/>
         <field name="untilDay" id="4" type="int32" description="The next business date: the interest is for the nights up to it, at most 31."/>
     </sbe:message>
-    <sbe:message name="BeginPortfolioAuction" id="223" sinceVersion="10" description="Auctions all positions of an account whose equity does not cover what it must hold, by sealed bids." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
+    <sbe:message name="BeginPortfolioAuction" id="223" sinceVersion="10" description="Starts a sealed-bid auction of all positions of an under-margined account." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32" description="Whose positions."/>
         <field name="currency" id="3" type="Currency" description="In which it is bid."/>
@@ -1153,29 +1153,29 @@
         <field name="durationNs" id="5" type="int64" description="How long bids are taken, log time."/>
         <field name="openToAll" id="6" type="BooleanType" description="Whether accounts without a part in the default fund may bid too."/>
     </sbe:message>
-    <sbe:message name="CancelPortfolioAuction" id="224" sinceVersion="10" description="Ends the auction of an account's positions without a sale." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
+    <sbe:message name="CancelPortfolioAuction" id="224" sinceVersion="10" description="Cancels a portfolio auction without a sale." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
     </sbe:message>
-    <sbe:message name="BidForPortfolio" id="253" sinceVersion="10" description="Bids for a defaulter's portfolio, in place of the account's earlier bid. No event tells a bid before the auction ends." calx:protocol="SPREADS_AND_PROTECTIONS" calx:desk="accountDesk">
+    <sbe:message name="BidForPortfolio" id="253" sinceVersion="10" description="Bids for a defaulter's portfolio, replacing the account's earlier bid. No event reveals a bid before the auction ends." calx:protocol="SPREADS_AND_PROTECTIONS" calx:desk="accountDesk">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="auctionId" id="3" type="int64"/>
         <field name="amountMicros" id="4" type="int64" description="What the account pays for taking all positions at their valuation prices; below zero for what it wants to be paid."/>
     </sbe:message>
-    <sbe:message name="RequestWithdrawal" id="240" sinceVersion="10" description="Asks to have money paid out, which is held back at once; the outcome's reference is the withdrawal's number." calx:protocol="SPREADS_AND_PROTECTIONS" calx:desk="accountDesk">
+    <sbe:message name="RequestWithdrawal" id="240" sinceVersion="10" description="Requests a withdrawal and reserves the money immediately. The outcome's reference is the withdrawal's number." calx:protocol="SPREADS_AND_PROTECTIONS" calx:desk="accountDesk">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="currency" id="3" type="Currency"/>
         <field name="amountMicros" id="4" type="int64"/>
         <data name="address" id="5" type="varText" description="The bank account that it is to be paid to."/>
     </sbe:message>
-    <sbe:message name="CancelWithdrawal" id="241" sinceVersion="10" description="Takes a withdrawal back that is not paid yet." calx:protocol="SPREADS_AND_PROTECTIONS" calx:desk="accountDesk">
+    <sbe:message name="CancelWithdrawal" id="241" sinceVersion="10" description="Cancels a pending withdrawal." calx:protocol="SPREADS_AND_PROTECTIONS" calx:desk="accountDesk">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="withdrawalId" id="3" type="int64"/>
     </sbe:message>
-    <sbe:message name="SettleWithdrawal" id="242" sinceVersion="10" description="Says that a requested withdrawal is paid, or gives the money back." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
+    <sbe:message name="SettleWithdrawal" id="242" sinceVersion="10" description="Marks a pending withdrawal as paid, or returns the money." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="withdrawalId" id="3" type="int64"/>
@@ -1183,14 +1183,14 @@
         <field name="bookingDay" id="5" type="int32" description="Date of the bank's entry, days since 1970-01-01; 0 without one."/>
         <data name="bankReference" id="6" type="varText" description="The bank's reference of the entry by which it was paid; empty for none."/>
     </sbe:message>
-    <sbe:message name="SetHalt" id="263" sinceVersion="10" description="Halts a market, a product or an instrument until the halt is lifted, or withdraws what waits for a second operator." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
+    <sbe:message name="SetHalt" id="263" sinceVersion="10" description="Halts or resumes a market, a product or an instrument, or withdraws a pending four-eyes proposal." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="subject" id="2" type="HaltSubject"/>
         <field name="subjectNumber" id="3" type="int64" description="The number of the market, product, instrument or proposal."/>
         <field name="halted" id="4" type="BooleanType" description="Whether to halt, else to lift the halt; a proposal cannot be brought back."/>
-        <data name="reason" id="5" type="varText" description="What everybody is to read, empty for nothing."/>
+        <data name="reason" id="5" type="varText" description="The public reason, or empty."/>
     </sbe:message>
-    <sbe:message name="BookDeposit" id="244" sinceVersion="10" description="Credits cash that an entry of a bank statement shows, once." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
+    <sbe:message name="BookDeposit" id="244" sinceVersion="10" description="Credits the cash of a bank statement entry, once." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="currency" id="3" type="Currency"/>
@@ -1198,7 +1198,7 @@
         <field name="bookingDay" id="5" type="int32" description="Date of the entry, days since 1970-01-01."/>
         <data name="bankReference" id="6" type="varText" description="The bank's reference of the entry."/>
     </sbe:message>
-    <sbe:message name="SetCollateralKind" id="257" sinceVersion="10" description="Declares a kind of collateral, or gives one other terms." calx:operator="true" calx:home="CollateralOrder" calx:protocol="SPREADS_AND_PROTECTIONS">
+    <sbe:message name="SetCollateralKind" id="257" sinceVersion="10" description="Declares a collateral type, or changes its terms." calx:operator="true" calx:home="CollateralOrder" calx:protocol="SPREADS_AND_PROTECTIONS">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="kindId" id="2" type="int32" description="1 to 64."/>
         <field name="asset" id="3" type="Currency" description="In which its face amount is counted."/>
@@ -1209,48 +1209,48 @@
         <field name="maxPriceAgeNs" id="8" type="int64" description="Venue time after which a price no longer counts."/>
         <data name="name" id="9" type="varText" description="Such as US-BILL."/>
     </sbe:message>
-    <sbe:message name="SetCollateralExclusion" id="258" sinceVersion="10" description="Says whether a kind of collateral counts for accounts that must hold something for a product." calx:operator="true" calx:home="CollateralOrder" calx:protocol="SPREADS_AND_PROTECTIONS">
+    <sbe:message name="SetCollateralExclusion" id="258" sinceVersion="10" description="Sets whether a collateral type is excluded for accounts with a margin requirement in a product." calx:operator="true" calx:home="CollateralOrder" calx:protocol="SPREADS_AND_PROTECTIONS">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="kindId" id="2" type="int32"/>
         <field name="productId" id="3" type="int32"/>
         <field name="excluded" id="4" type="BooleanType" description="Whether it then counts for nothing."/>
     </sbe:message>
-    <sbe:message name="SetCollateralPrice" id="259" sinceVersion="10" description="Sets the price of a kind of collateral." calx:operator="true" calx:home="CollateralOrder" calx:protocol="SPREADS_AND_PROTECTIONS">
+    <sbe:message name="SetCollateralPrice" id="259" sinceVersion="10" description="Sets the price of a collateral type." calx:operator="true" calx:home="CollateralOrder" calx:protocol="SPREADS_AND_PROTECTIONS">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="kindId" id="2" type="int32"/>
         <field name="priceMicros" id="3" type="int64" description="Of a unit of its face amount, in the currency that it covers."/>
     </sbe:message>
-    <sbe:message name="DepositCollateral" id="260" sinceVersion="10" description="Books securities that the custodian has received, or sets cash of the account aside." calx:operator="true" calx:home="CollateralOrder" calx:protocol="SPREADS_AND_PROTECTIONS">
+    <sbe:message name="DepositCollateral" id="260" sinceVersion="10" description="Books securities that the custodian has received, or pledges the account's cash." calx:operator="true" calx:home="CollateralOrder" calx:protocol="SPREADS_AND_PROTECTIONS">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="kindId" id="3" type="int32"/>
         <field name="faceMicros" id="4" type="int64"/>
     </sbe:message>
-    <sbe:message name="WithdrawCollateral" id="261" sinceVersion="10" description="Gives an account collateral back that it does not need." calx:operator="true" calx:home="CollateralOrder" calx:protocol="SPREADS_AND_PROTECTIONS">
+    <sbe:message name="WithdrawCollateral" id="261" sinceVersion="10" description="Releases an account's excess collateral." calx:operator="true" calx:home="CollateralOrder" calx:protocol="SPREADS_AND_PROTECTIONS">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="kindId" id="3" type="int32"/>
         <field name="faceMicros" id="4" type="int64"/>
     </sbe:message>
-    <sbe:message name="RequestQuote" id="86" sinceVersion="10" description="Asks everybody in an instrument for prices; the outcome's reference is the request's number." calx:protocol="SPREADS_AND_PROTECTIONS" calx:desk="accountDesk">
+    <sbe:message name="RequestQuote" id="86" sinceVersion="10" description="Publishes a request for quote (RFQ) in an instrument. The outcome's reference is the request's number." calx:protocol="SPREADS_AND_PROTECTIONS" calx:desk="accountDesk">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="instrumentId" id="3" type="int32"/>
         <field name="sides" id="4" type="int32" description="What the account wants to do, in bits: 1 buy, 2 sell; 0 does not say."/>
         <field name="quantityLots" id="5" type="int64" description="For how many lots, 0 does not say."/>
-        <field name="durationNs" id="6" type="int64" description="How long the request stands, log time."/>
-        <field name="anonymous" id="7" type="BooleanType" description="Whether the others are not told whose it is."/>
+        <field name="durationNs" id="6" type="int64" description="How long the request stays open, in log time."/>
+        <field name="anonymous" id="7" type="BooleanType" description="Whether the requester is hidden from other participants."/>
     </sbe:message>
-    <sbe:message name="BustTrade" id="88" sinceVersion="10" description="Takes back a trade that was an error: positions, premium, variation and fees go back." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
+    <sbe:message name="BustTrade" id="88" sinceVersion="10" description="Busts an erroneous trade, reversing its positions, premium, variation margin and fees." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="trade" id="2" type="ErrorTrade"/>
     </sbe:message>
-    <sbe:message name="AdjustTrade" id="89" sinceVersion="10" description="Gives a trade that was an error another price: the difference is paid from one side to the other." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
+    <sbe:message name="AdjustTrade" id="89" sinceVersion="10" description="Adjusts the price of an erroneous trade. One side pays the difference to the other." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="trade" id="2" type="ErrorTrade"/>
         <field name="newPriceTicks" id="3" type="int64"/>
     </sbe:message>
-    <sbe:message name="SetMatchingRules" id="202" sinceVersion="10" description="Sets how the resting orders at a price share what comes in, in a product." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
+    <sbe:message name="SetMatchingRules" id="202" sinceVersion="10" description="Sets a product's matching algorithm." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="rules" id="2" type="MatchingRules"/>
     </sbe:message>
@@ -1258,7 +1258,7 @@
         <field name="signature" id="1" type="signature"/>
     </sbe:message>
     <!-- Events -->
-    <sbe:message name="CommandResult" id="101" description="What became of a command: always its last event." calx:last="true">
+    <sbe:message name="CommandResult" id="101" description="The outcome of a command; always its last event." calx:last="true">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="senderId" id="2" type="int32"/>
         <field name="epoch" id="3" type="int32"/>
@@ -1280,43 +1280,43 @@
         <field name="operatorSenderId" id="2" type="int32"/>
         <field name="limits" id="3" type="VenueLimits"/>
     </sbe:message>
-    <sbe:message name="SenderRegistered" id="104" description="A sender may now send commands; a participant is bound to one account, others to 0.">
+    <sbe:message name="SenderRegistered" id="104" description="A sender was registered. A participant is bound to one account; other senders have account 0.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="senderId" id="2" type="int32"/>
         <field name="role" id="3" type="SenderRole"/>
         <field name="accountId" id="4" type="int32"/>
     </sbe:message>
-    <sbe:message name="MarketDefined" id="105" description="A market exists, closed, at its first business date.">
+    <sbe:message name="MarketDefined" id="105" description="A market was defined. It is closed, on its first business date.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="market" id="2" type="MarketSpec"/>
         <data name="code" id="3" type="varText"/>
     </sbe:message>
-    <sbe:message name="ProductDefined" id="106" description="A product exists.">
+    <sbe:message name="ProductDefined" id="106" description="A product was defined.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="product" id="2" type="ProductSpec"/>
         <data name="code" id="3" type="varText"/>
         <data name="unitName" id="4" type="varText"/>
     </sbe:message>
-    <sbe:message name="ProductParametersSet" id="107" description="A product's parameters from now on.">
+    <sbe:message name="ProductParametersSet" id="107" description="A product's parameters were set.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="parameters" id="2" type="ProductParameters"/>
     </sbe:message>
-    <sbe:message name="InstrumentListed" id="108" description="An instrument may be traded.">
+    <sbe:message name="InstrumentListed" id="108" description="An instrument was listed.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="instrument" id="2" type="InstrumentSpec"/>
         <data name="symbol" id="3" type="varText"/>
     </sbe:message>
-    <sbe:message name="AccountOpened" id="109" description="An account exists." calx:text='account={accountId} name="{name}"'>
+    <sbe:message name="AccountOpened" id="109" description="An account was opened." calx:text='account={accountId} name="{name}"'>
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <data name="name" id="3" type="varText"/>
     </sbe:message>
-    <sbe:message name="ApiKeyRegistered" id="110" description="A key may be used at gateways, or is revoked if it has no scopes.">
+    <sbe:message name="ApiKeyRegistered" id="110" description="An API key was registered, or revoked if it has no scopes.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="apiKey" id="2" type="ApiKey" calx:name="key"/>
         <data name="keyId" id="3" type="varText"/>
     </sbe:message>
-    <sbe:message name="VenueClockSet" id="111" description="The operator told how venue time runs: venue = venueBaseNs + (log - logBaseNs) * rateNumerator / rateDenominator." calx:text="venueBase={venueBaseNs} logBase={logBaseNs} rate={rateNumerator}/{rateDenominator}">
+    <sbe:message name="VenueClockSet" id="111" description="The venue clock was set: venue = venueBaseNs + (log - logBaseNs) * rateNumerator / rateDenominator." calx:text="venueBase={venueBaseNs} logBase={logBaseNs} rate={rateNumerator}/{rateDenominator}">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="venueBaseNs" id="2" type="int64"/>
         <field name="logBaseNs" id="3" type="int64"/>
@@ -1351,7 +1351,7 @@
         <field name="priceMicros" id="4" type="int64"/>
         <field name="tier" id="5" type="SettlementTier"/>
     </sbe:message>
-    <sbe:message name="InstrumentExpired" id="117" description="An instrument expired at its final settlement price in micros per unit, the average of so many fixings.">
+    <sbe:message name="InstrumentExpired" id="117" description="An instrument expired at its final settlement price in micros per unit, the average of the given number of fixings.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="instrumentId" id="2" type="int32"/>
         <field name="businessDay" id="3" type="int32"/>
@@ -1372,7 +1372,7 @@
         <field name="clientOrderId" id="11" type="ShortText"/>
         <field name="label" id="12" type="ShortText"/>
     </sbe:message>
-    <sbe:message name="OrderRested" id="119" description="What is left of an order now rests in the book, at the back of its price.">
+    <sbe:message name="OrderRested" id="119" description="An order's remainder rests in the book, at the back of its price level.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="orderId" id="2" type="int64"/>
         <field name="accountId" id="3" type="int32"/>
@@ -1392,7 +1392,7 @@
         <field name="remainingLots" id="8" type="int64" description="What is left of it before any fill of this amendment."/>
         <field name="priorityKept" id="9" type="BooleanType"/>
     </sbe:message>
-    <sbe:message name="OrderCancelled" id="121" description="What was left of an order is cancelled.">
+    <sbe:message name="OrderCancelled" id="121" description="An order's remainder was cancelled.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="orderId" id="2" type="int64"/>
         <field name="accountId" id="3" type="int32"/>
@@ -1425,7 +1425,7 @@
         <field name="positionLots" id="4" type="int64" description="Signed."/>
         <field name="openValueMicros" id="5" type="int64" description="What the position has cost since the last settlement, signed, in micros of money: position at the settlement price plus the day's trades; unrealised variation is position value at the mark minus this."/>
     </sbe:message>
-    <sbe:message name="Posted" id="124" description="A balanced journal entry: the amount moves from the debited to the credited ledger account. Ledger accounts above zero are the accounts' cash, those below zero the house's and, from -1,000,000,001 down, the accounts' parts of the default fund." calx:text="journal={journalId} kind={kind} debit={debitAccountId} credit={creditAccountId} amount={amountMicros} {currency} debitBalance={debitBalanceMicros} creditBalance={creditBalanceMicros}">
+    <sbe:message name="Posted" id="124" description="A balanced journal entry that moves the amount from the debited to the credited ledger account. Positive ledger accounts are customers' cash, negative ones belong to the clearing house, and those from -1,000,000,001 down are default fund contributions." calx:text="journal={journalId} kind={kind} debit={debitAccountId} credit={creditAccountId} amount={amountMicros} {currency} debitBalance={debitBalanceMicros} creditBalance={creditBalanceMicros}">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="journalId" id="2" type="int64"/>
         <field name="kind" id="3" type="JournalKind"/>
@@ -1436,13 +1436,13 @@
         <field name="debitBalanceMicros" id="8" type="int64" description="Balance of the debited ledger account afterwards."/>
         <field name="creditBalanceMicros" id="9" type="int64" description="Balance of the credited ledger account afterwards."/>
     </sbe:message>
-    <sbe:message name="RequirementChanged" id="125" description="What an account must hold in a currency for its positions and working orders." calx:text="account={accountId} initialMargin={initialMarginMicros} {currency}">
+    <sbe:message name="RequirementChanged" id="125" description="An account's margin requirement in a currency, for its positions and working orders." calx:text="account={accountId} initialMargin={initialMarginMicros} {currency}">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="currency" id="3" type="Currency"/>
         <field name="initialMarginMicros" id="4" type="int64"/>
     </sbe:message>
-    <sbe:message name="ImageBegin" id="126" description="A state image begins: its rows are state, to be put over whatever a reader has.">
+    <sbe:message name="ImageBegin" id="126" description="A state image begins. Its rows overwrite the reader's state.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="imageId" id="2" type="int64"/>
     </sbe:message>
@@ -1467,29 +1467,29 @@
         <field name="currency" id="3" type="Currency"/>
         <field name="balanceMicros" id="4" type="int64"/>
     </sbe:message>
-    <sbe:message name="PositionEntered" id="197" sinceVersion="8" description="What a position in the image, or after a corrected trade, has cost since it was entered, by the average cost of its lots.">
+    <sbe:message name="PositionEntered" id="197" sinceVersion="8" description="A position's entry cost by the average-cost method, in an image or after a trade correction.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="instrumentId" id="3" type="int32"/>
         <field name="entryValueMicros" id="4" type="int64"/>
     </sbe:message>
-    <sbe:message name="PositionRealised" id="245" sinceVersion="10" description="What an account in the image, or after a corrected trade, has made with lots of an instrument that it has closed, by their average cost; fees are apart.">
+    <sbe:message name="PositionRealised" id="245" sinceVersion="10" description="An account's realised P&amp;L in an instrument by the average-cost method, excluding fees, in an image or after a trade correction.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="instrumentId" id="3" type="int32"/>
         <field name="realisedMicros" id="4" type="int64"/>
     </sbe:message>
-    <sbe:message name="ImageEnd" id="129" description="The state image is complete: a reader that began at ImageBegin now knows everything.">
+    <sbe:message name="ImageEnd" id="129" description="The state image is complete: a reader that started at ImageBegin now has the whole state.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="imageId" id="2" type="int64"/>
     </sbe:message>
-    <sbe:message name="OperatorKeySet" id="130" sinceVersion="2" description="A sender signs with this key from now on, or with none any more.">
+    <sbe:message name="OperatorKeySet" id="130" sinceVersion="2" description="A sender's signing key was set or revoked.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="senderId" id="2" type="int32"/>
         <field name="role" id="3" type="SenderRole"/>
         <field name="key" id="4" type="PublicKey"/>
     </sbe:message>
-    <sbe:message name="ProposalChanged" id="131" sinceVersion="2" description="What became of a command that needs two operators.">
+    <sbe:message name="ProposalChanged" id="131" sinceVersion="2" description="The status of a four-eyes proposal changed.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="proposalId" id="2" type="int64"/>
         <field name="privilege" id="3" type="Privilege"/>
@@ -1497,19 +1497,19 @@
         <field name="status" id="5" type="ProposalStatus"/>
         <field name="expiresNs" id="6" type="int64" description="Log time from which it is forgotten."/>
     </sbe:message>
-    <sbe:message name="ProposalOrdered" id="250" sinceVersion="10" description="What a proposal orders; follows the event that it was made." calx:byHand="Proposal" calx:value="ProposalTerms terms" calx:text="by hand">
+    <sbe:message name="ProposalOrdered" id="250" sinceVersion="10" description="The command in a proposal; follows the event that created the proposal." calx:byHand="Proposal" calx:value="ProposalTerms terms" calx:text="by hand">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="proposalId" id="2" type="int64"/>
         <field name="proposedNs" id="3" type="int64" description="Log time at which it was made."/>
         <data name="command" id="4" type="varBytes" description="The whole command, with its header; sender, epoch and sequence are 0."/>
     </sbe:message>
-    <sbe:message name="PrivilegeUsed" id="132" sinceVersion="2" description="A sender that signs used a privilege, or tried to; what it changed comes before in the same command.">
+    <sbe:message name="PrivilegeUsed" id="132" sinceVersion="2" description="A signing sender used a privilege, or tried to. The resulting changes precede this event in the same command.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="senderId" id="2" type="int32"/>
         <field name="privilege" id="3" type="Privilege"/>
-        <field name="reason" id="4" type="RejectReason" description="Why it was refused, NONE if it was not."/>
+        <field name="reason" id="4" type="RejectReason" description="The reject reason, or NONE."/>
     </sbe:message>
-    <sbe:message name="OrderRefused" id="140" sinceVersion="2" description="Why an order, or an amendment of one, was refused for a limit or for margin; the command's result follows. A duplicate of the command gets the result alone." calx:extends="Shortfall" calx:text="by hand">
+    <sbe:message name="OrderRefused" id="140" sinceVersion="2" description="Details of an order or amendment that was rejected for a limit or margin; the command's result follows. A duplicate command gets only the result." calx:extends="Shortfall" calx:text="by hand">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="instrumentId" id="3" type="int32"/>
@@ -1517,17 +1517,17 @@
         <field name="reason" id="5" type="RejectReason"/>
         <field name="required" id="6" type="int64" description="What the account would need with the order: lots for a limit, micros of the currency for margin."/>
         <field name="available" id="7" type="int64" description="What it may have, in the same unit: the limit, or its equity."/>
-        <field name="scenario" id="8" type="int32" description="The product's active scenario with the order, 1 to 16, or 17 for the row at once; 0 for a limit."/>
+        <field name="scenario" id="8" type="int32" description="The product's active scenario with the order, 1 to 16, or 17 for the immediate loss; 0 for a limit."/>
         <field name="scanningMicros" id="9" type="int64" description="The product's scanning loss with the order, in what is required; 0 for a limit."/>
         <field name="chargesMicros" id="10" type="int64" description="The product's charges with the order, in what is required; 0 for a limit."/>
         <field name="acceptableLots" id="11" type="int64" description="The largest quantity that the same command could have asked for, 0 for none."/>
     </sbe:message>
-    <sbe:message name="ValuationSet" id="141" sinceVersion="2" description="Positions and losses at once are counted against this price from now on, in micros per unit: told when a settlement price takes the place of a stale mark. A mark is told by MarkSet and takes its place at once.">
+    <sbe:message name="ValuationSet" id="141" sinceVersion="2" description="A settlement price replaced a stale mark for valuing positions and immediate losses, in micros per unit. The next MarkSet replaces it immediately.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="instrumentId" id="2" type="int32"/>
         <field name="priceMicros" id="3" type="int64"/>
     </sbe:message>
-    <sbe:message name="SessionChanged" id="150" sinceVersion="3" description="A session was opened, changed its holder, lost its client or ended. The orders cancelled with it follow, in this command or in later steps of the timer." calx:text="by hand">
+    <sbe:message name="SessionChanged" id="150" sinceVersion="3" description="A session was opened, changed its holder, lost its client or ended. Its order cancellations follow, in this command or in later timer ticks." calx:text="by hand">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="sessionId" id="2" type="int64" description="The exchange's id of it."/>
         <field name="accountId" id="3" type="int32"/>
@@ -1536,56 +1536,56 @@
         <field name="state" id="6" type="SessionState"/>
         <field name="deadlineNs" id="7" type="int64" description="For DOWN the log time from which it ends unless it is resumed, else 0; a new leader moves it on."/>
     </sbe:message>
-    <sbe:message name="CountdownSet" id="151" sinceVersion="3" description="An account's countdown was set, or, with zeros, ended or has run down.">
+    <sbe:message name="CountdownSet" id="151" sinceVersion="3" description="An account's dead man's switch was set. Zeros mean that it was cleared or has expired.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="durationNs" id="3" type="int64"/>
         <field name="deadlineNs" id="4" type="int64" description="Log time at which it will have run down; a new leader moves it on."/>
     </sbe:message>
-    <sbe:message name="CancelOnDisconnectSet" id="152" sinceVersion="3" description="Connections that sign in for the account begin a session with this grace from now on, or none.">
+    <sbe:message name="CancelOnDisconnectSet" id="152" sinceVersion="3" description="An account's default cancel-on-disconnect setting and grace period were set.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="enabled" id="3" type="BooleanType"/>
         <field name="graceNs" id="4" type="int64"/>
     </sbe:message>
-    <sbe:message name="TimerFired" id="153" sinceVersion="3" description="A step of the log's timer is complete: the last event of it, in place of a command's result." calx:last="true">
+    <sbe:message name="TimerFired" id="153" sinceVersion="3" description="A timer tick is complete. This is its last event, in place of a command's result." calx:last="true">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="steps" id="2" type="int32" description="Orders cancelled, deadlines reached and accounts valued in it."/>
     </sbe:message>
-    <sbe:message name="RiskRulesSet" id="142" sinceVersion="3" description="A product's risk rules from now on." calx:text="by hand">
+    <sbe:message name="RiskRulesSet" id="142" sinceVersion="3" description="A product's risk rules were set." calx:text="by hand">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="rules" id="2" type="RiskRules"/>
     </sbe:message>
-    <sbe:message name="AccountRiskSet" id="143" sinceVersion="3" description="An account's rating and limits from now on." calx:text="by hand">
+    <sbe:message name="AccountRiskSet" id="143" sinceVersion="3" description="An account's rating and limits were set." calx:text="by hand">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="risk" id="2" type="AccountRisk"/>
     </sbe:message>
-    <sbe:message name="ProtocolVersionSet" id="160" sinceVersion="4" description="The version of its protocol that the venue is at from now on.">
+    <sbe:message name="ProtocolVersionSet" id="160" sinceVersion="4" description="A protocol version was activated.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="version" id="2" type="int32"/>
     </sbe:message>
-    <sbe:message name="EventsRetained" id="161" sinceVersion="4" description="Pruning keeps the events after a number for a sender." calx:text="sender={senderId} after={afterSequence} until={untilNs}">
+    <sbe:message name="EventsRetained" id="161" sinceVersion="4" description="Pruning retains the events after a sequence number for a sender." calx:text="sender={senderId} after={afterSequence} until={untilNs}">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="senderId" id="2" type="int32"/>
         <field name="afterSequence" id="3" type="int64" description="The events after this number."/>
         <field name="untilNs" id="4" type="int64" description="Log time from which they may go, 0 for at once."/>
     </sbe:message>
-    <sbe:message name="MarginChargesSet" id="170" sinceVersion="4" description="What a product charges by tiers and deliveries from now on; without any, its flat calendar charge holds." calx:byHand="Margin" calx:value="MarginCharges charges" calx:text="by hand">
+    <sbe:message name="MarginChargesSet" id="170" sinceVersion="4" description="A product's tier and delivery charges were set. Without any, its flat calendar charge applies." calx:byHand="Margin" calx:value="MarginCharges charges" calx:text="by hand">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <data name="terms" id="2" type="varBytes" description="A MarginTerms message with charges alone."/>
     </sbe:message>
-    <sbe:message name="CommoditySpreadsSet" id="171" sinceVersion="4" description="All spreads between products from now on." calx:byHand="Margin" calx:value="CommoditySpreads spreads" calx:text="by hand">
+    <sbe:message name="CommoditySpreadsSet" id="171" sinceVersion="4" description="The inter-commodity spreads were set." calx:byHand="Margin" calx:value="CommoditySpreads spreads" calx:text="by hand">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <data name="terms" id="2" type="varBytes" description="A MarginTerms message with spreads between products alone."/>
     </sbe:message>
-    <sbe:message name="ParametersStaged" id="172" sinceVersion="4" description="A part of a set of margin parameters is staged; it changes nothing yet." calx:byHand="Margin" calx:value="ParameterPart part" calx:text="by hand">
+    <sbe:message name="ParametersStaged" id="172" sinceVersion="4" description="One part of a margin parameter set was staged. It has no effect yet." calx:byHand="Margin" calx:value="ParameterPart part" calx:text="by hand">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="version" id="2" type="int64" description="The set's number."/>
         <field name="marketId" id="3" type="int32" description="The market of its products."/>
         <field name="effectiveDay" id="4" type="int32" description="Business date from whose beginning it holds, days since 1970-01-01."/>
         <data name="terms" id="5" type="varBytes" description="A MarginTerms message."/>
     </sbe:message>
-    <sbe:message name="ParametersChanged" id="173" sinceVersion="4" description="What became of a staged set of margin parameters." calx:text="version={version} status={status} market={marketId} effective={effectiveDay} digest={digest}">
+    <sbe:message name="ParametersChanged" id="173" sinceVersion="4" description="The status of a staged margin parameter set changed." calx:text="version={version} status={status} market={marketId} effective={effectiveDay} digest={digest}">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="version" id="2" type="int64"/>
         <field name="status" id="3" type="ParameterStatus"/>
@@ -1593,37 +1593,37 @@
         <field name="effectiveDay" id="5" type="int32" description="The business date of the market from whose beginning it holds, days since 1970-01-01."/>
         <field name="digest" id="6" type="Digest" description="Of the whole set."/>
     </sbe:message>
-    <sbe:message name="OptionListed" id="176" sinceVersion="4" description="An option may be traded." calx:formOf="InstrumentListed" calx:when="instrument.isOption()">
+    <sbe:message name="OptionListed" id="176" sinceVersion="4" description="An option was listed." calx:formOf="InstrumentListed" calx:when="instrument.isOption()">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="instrument" id="2" type="InstrumentSpec"/>
         <field name="option" id="3" type="OptionTerms"/>
         <data name="symbol" id="4" type="varText"/>
     </sbe:message>
-    <sbe:message name="QuarterListed" id="195" sinceVersion="6" description="A quarter future may be traded." calx:formOf="InstrumentListed" calx:when="instrument.quarter() != null">
+    <sbe:message name="QuarterListed" id="195" sinceVersion="6" description="A quarter future was listed." calx:formOf="InstrumentListed" calx:when="instrument.quarter() != null">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="instrument" id="2" type="InstrumentSpec"/>
         <field name="quarter" id="3" type="QuarterTerms"/>
         <data name="symbol" id="4" type="varText"/>
     </sbe:message>
-    <sbe:message name="YearListed" id="196" sinceVersion="8" description="A year future may be traded." calx:formOf="InstrumentListed" calx:when="instrument.year() != null">
+    <sbe:message name="YearListed" id="196" sinceVersion="8" description="A year future was listed." calx:formOf="InstrumentListed" calx:when="instrument.year() != null">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="instrument" id="2" type="InstrumentSpec"/>
         <field name="year" id="3" type="YearTerms"/>
         <data name="symbol" id="4" type="varText"/>
     </sbe:message>
-    <sbe:message name="SpreadListed" id="133" sinceVersion="10" description="A spread may be traded." calx:formOf="InstrumentListed" calx:when="instrument.spread() != null">
+    <sbe:message name="SpreadListed" id="133" sinceVersion="10" description="A spread was listed." calx:formOf="InstrumentListed" calx:when="instrument.spread() != null">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="instrument" id="2" type="InstrumentSpec"/>
         <field name="spread" id="3" type="SpreadTerms"/>
         <data name="symbol" id="4" type="varText"/>
     </sbe:message>
-    <sbe:message name="PerpetualListed" id="226" sinceVersion="10" description="A perpetual may be traded." calx:formOf="InstrumentListed" calx:when="instrument.perpetual() != null">
+    <sbe:message name="PerpetualListed" id="226" sinceVersion="10" description="A perpetual was listed." calx:formOf="InstrumentListed" calx:when="instrument.perpetual() != null">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="instrument" id="2" type="InstrumentSpec"/>
         <field name="perpetual" id="3" type="PerpetualTerms"/>
         <data name="symbol" id="4" type="varText"/>
     </sbe:message>
-    <sbe:message name="FundingPaid" id="228" sinceVersion="10" description="What a perpetual's holders pay each other for a business date; their payments follow. State images tell the last one again, without payments.">
+    <sbe:message name="FundingPaid" id="228" sinceVersion="10" description="A perpetual's funding for a business date; the payments follow. State images repeat the latest one, without payments.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="instrumentId" id="2" type="int32"/>
         <field name="businessDay" id="3" type="int32"/>
@@ -1642,7 +1642,7 @@
         <field name="remainingLots" id="7" type="int64" description="What is left of it after it."/>
         <field name="aggressor" id="8" type="BooleanType" description="Whether it has just come in."/>
     </sbe:message>
-    <sbe:message name="MarginPolicySet" id="177" sinceVersion="4" description="How a product's margin is computed from now on." calx:byHand="Margin" calx:value="MarginPolicy policy" calx:text="by hand">
+    <sbe:message name="MarginPolicySet" id="177" sinceVersion="4" description="A product's margin policy was set." calx:byHand="Margin" calx:value="MarginPolicy policy" calx:text="by hand">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="policy" id="2" type="MarginPolicy"/>
         <group name="contracts" id="3" dimensionType="groupSizeEncoding">
@@ -1652,13 +1652,13 @@
             <field name="excluded" id="7" type="BooleanType"/>
         </group>
     </sbe:message>
-    <sbe:message name="OrdersLinked" id="178" sinceVersion="4" description="Two working orders of an account of which one cancels the other from now on, the newer one first; in an image each of them." calx:text="account={accountId} order={orderId} linked={linkedOrderId}">
+    <sbe:message name="OrdersLinked" id="178" sinceVersion="4" description="Two of an account's working orders were linked as one-cancels-the-other, the newer one first. An image has this event for each of them." calx:text="account={accountId} order={orderId} linked={linkedOrderId}">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="orderId" id="3" type="int64"/>
         <field name="linkedOrderId" id="4" type="int64"/>
     </sbe:message>
-    <sbe:message name="ScenarioGridSet" id="179" sinceVersion="4" description="A version of an instrument's risk array of another number of scenarios than 16." calx:formOf="RiskArraySet" calx:when="lossMicrosPerLot.length != 16">
+    <sbe:message name="ScenarioGridSet" id="179" sinceVersion="4" description="A version of an instrument's risk array with a scenario count other than 16." calx:formOf="RiskArraySet" calx:when="lossMicrosPerLot.length != 16">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="instrumentId" id="2" type="int32"/>
         <field name="arrayVersion" id="3" type="int64" calx:name="version"/>
@@ -1666,13 +1666,13 @@
             <field name="lossMicrosPerLot" id="5" type="int64"/>
         </group>
     </sbe:message>
-    <sbe:message name="OrderLabelled" id="185" sinceVersion="5" description="What the label of the order that was told just before has beyond its first 16 characters, eight in each number, as LongLabel packs them." calx:text="account={accountId} order={orderId} rest={restOfLabel}">
+    <sbe:message name="OrderLabelled" id="185" sinceVersion="5" description="The preceding order's label beyond its first 16 characters, packed eight to a number as in LongLabel." calx:text="account={accountId} order={orderId} rest={restOfLabel}">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="orderId" id="3" type="int64"/>
         <field name="restOfLabel" id="4" type="RestOfLabel" calx:name=""/>
     </sbe:message>
-    <sbe:message name="OrderWaiting" id="193" sinceVersion="7" description="An order does not work yet: it waits for a trade at its trigger price, a buy for one at or above it, a sell for one at or below. Told after OrderAccepted, and by itself in an image.">
+    <sbe:message name="OrderWaiting" id="193" sinceVersion="7" description="A stop order is waiting for its trigger: a trade at or above the trigger price for a buy, at or below it for a sell. Follows OrderAccepted, and appears alone in an image.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="orderId" id="2" type="int64"/>
         <field name="accountId" id="3" type="int32"/>
@@ -1687,12 +1687,12 @@
         <field name="label" id="12" type="ShortText"/>
         <field name="enteredNs" id="13" type="int64" description="Log time at which it was accepted."/>
     </sbe:message>
-    <sbe:message name="OrderTriggered" id="194" sinceVersion="7" description="A price has reached the trigger price of a waiting order, or the call has begun that it waits for: it works from now on, and meets the book next.">
+    <sbe:message name="OrderTriggered" id="194" sinceVersion="7" description="A waiting order was triggered by a price or by the start of its auction. It enters matching next.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="orderId" id="3" type="int64"/>
     </sbe:message>
-    <sbe:message name="OrderQualified" id="198" sinceVersion="9" description="What the order that was told just before has that few orders have.">
+    <sbe:message name="OrderQualified" id="198" sinceVersion="9" description="The preceding order's optional attributes.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="orderId" id="3" type="int64"/>
@@ -1702,28 +1702,28 @@
         <field name="goodTilNs" id="7" type="int64" description="Venue time at which what is left of it is cancelled, 0 for none."/>
         <field name="quoteGroup" id="8" type="int32" description="Number of the account's quote group that it is in, 0 for none."/>
     </sbe:message>
-    <sbe:message name="OrderShown" id="199" sinceVersion="9" description="The book shows so many lots of an order, and not the others that it has. After its trade it is the next portion, at the back of the order's price.">
+    <sbe:message name="OrderShown" id="199" sinceVersion="9" description="The displayed lots of an iceberg order. After a fill this is the next portion, at the back of its price level.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="orderId" id="3" type="int64"/>
         <field name="shownLots" id="4" type="int64"/>
     </sbe:message>
-    <sbe:message name="OrderInstructed" id="183" sinceVersion="10" description="What else the owner of the order that was told just before has asked for.">
+    <sbe:message name="OrderInstructed" id="183" sinceVersion="10" description="The preceding order's additional instructions.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="orderId" id="3" type="int64"/>
         <field name="pricing" id="4" type="Pricing" description="Where its limit came from."/>
     </sbe:message>
-    <sbe:message name="MarketGuardsSet" id="144" sinceVersion="10" description="How a product's market is protected from now on.">
+    <sbe:message name="MarketGuardsSet" id="144" sinceVersion="10" description="A product's price controls were set.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="guards" id="2" type="MarketGuards"/>
     </sbe:message>
-    <sbe:message name="MarkDated" id="145" sinceVersion="10" description="When the mark was set that a state image has just told: it is used until it is too old.">
+    <sbe:message name="MarkDated" id="145" sinceVersion="10" description="The time at which the preceding mark in a state image was set. The mark is used until it is stale.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="instrumentId" id="2" type="int32"/>
         <field name="setNs" id="3" type="int64" description="Log time, nanoseconds since 1970-01-01."/>
     </sbe:message>
-    <sbe:message name="TriggerSet" id="184" sinceVersion="10" description="What a waiting order waits for, where that is not a trade on the worse side at a price that stays. Told after OrderWaiting, and again whenever the trigger price has followed the market.">
+    <sbe:message name="TriggerSet" id="184" sinceVersion="10" description="A waiting order's trigger, if it is not a plain fixed-price stop. Follows OrderWaiting, and is emitted again whenever a trailing trigger moves.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="orderId" id="3" type="int64"/>
@@ -1734,7 +1734,7 @@
         <field name="triggerTicks" id="8" type="int64" description="The trigger price from now on."/>
         <field name="priceTicks" id="9" type="int64" description="The order's limit from now on."/>
     </sbe:message>
-    <sbe:message name="DailyLimitsSet" id="146" sinceVersion="10" description="The prices that an instrument may have from now on in its business date; both 0 for no limits any more.">
+    <sbe:message name="DailyLimitsSet" id="146" sinceVersion="10" description="An instrument's daily price limits for its business date. Both are 0 if there are no limits.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="instrumentId" id="2" type="int32"/>
         <field name="lowestTicks" id="3" type="int64"/>
@@ -1742,27 +1742,27 @@
         <field name="widened" id="5" type="BooleanType" description="Whether a halt has widened them."/>
         <field name="haltedUntilNs" id="6" type="int64" description="Venue time until which the instrument is halted because its price has reached a limit; 0 while it trades."/>
     </sbe:message>
-    <sbe:message name="StopAttached" id="186" sinceVersion="10" description="The order that was told just before leaves the book when its instrument trades at the stop price or beyond, and then trades at the market.">
+    <sbe:message name="StopAttached" id="186" sinceVersion="10" description="The preceding order has a stop: when the instrument trades at or beyond the stop price, the order leaves the book and trades as a market order.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="orderId" id="3" type="int64"/>
         <field name="instrumentId" id="4" type="int32"/>
         <field name="stopTicks" id="5" type="int64"/>
     </sbe:message>
-    <sbe:message name="VolatilityCallSet" id="208" sinceVersion="10" description="An order would have traded too far away: the instrument collects orders for an auction of its own, while its market trades on.">
+    <sbe:message name="VolatilityCallSet" id="208" sinceVersion="10" description="An order would have traded too far from the reference price, so the instrument enters a volatility auction while the rest of its market keeps trading.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="instrumentId" id="2" type="int32"/>
         <field name="untilNs" id="3" type="int64" description="Venue time until which it does; 0 once it is over."/>
         <field name="extended" id="4" type="BooleanType" description="Whether its price was still too far away when it should have ended."/>
     </sbe:message>
-    <sbe:message name="AuctionChosen" id="207" sinceVersion="10" description="The order that was told just before trades in an auction alone. Before its call it waits outside the book, as OrderWaiting has told with a trigger price of 0.">
+    <sbe:message name="AuctionChosen" id="207" sinceVersion="10" description="The preceding order is auction-only. Until its auction starts it waits outside the book, reported by OrderWaiting with a trigger price of 0.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="orderId" id="3" type="int64"/>
         <field name="auctionOnly" id="4" type="AuctionOnly"/>
         <field name="orderType" id="5" type="OrderType" calx:name="type" description="Whether its owner has named its limit; that of a market order is the worst price at which it may trade."/>
     </sbe:message>
-    <sbe:message name="BracketSet" id="212" sinceVersion="10" description="The order that was told just before is an entry: its fills bring an exit, which takes a profit at its limit and ends a loss at its stop price.">
+    <sbe:message name="BracketSet" id="212" sinceVersion="10" description="The preceding order is a bracket entry. Its fills create an exit with a take-profit limit and a stop-loss price.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="orderId" id="3" type="int64"/>
@@ -1770,42 +1770,42 @@
         <field name="profitTicks" id="5" type="int64" presence="optional" description="Null for none."/>
         <field name="lossTicks" id="6" type="int64" presence="optional" description="Null for none."/>
     </sbe:message>
-    <sbe:message name="ExitEntered" id="213" sinceVersion="10" description="The order that was told just before is the exit of what an entry has filled. The entry may be gone.">
+    <sbe:message name="ExitEntered" id="213" sinceVersion="10" description="The preceding order is the exit for a bracket entry's fills. The entry may no longer exist.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="orderId" id="3" type="int64"/>
         <field name="entryOrderId" id="4" type="int64"/>
     </sbe:message>
-    <sbe:message name="QuoteGroupSet" id="180" sinceVersion="9" description="The limits of a quote group from now on; without a window there is no such group any more." calx:text='account={accountId} group={quoteGroup} name="{name}" {limits}'>
+    <sbe:message name="QuoteGroupSet" id="180" sinceVersion="9" description="A quote group's MMP limits were set. Without a window, the group was removed." calx:text='account={accountId} group={quoteGroup} name="{name}" {limits}'>
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="quoteGroup" id="3" type="int32" description="Its number in the account, from 1."/>
         <field name="limits" id="4" type="QuoteGroupLimits"/>
         <data name="name" id="5" type="varText"/>
     </sbe:message>
-    <sbe:message name="QuoteGroupFrozen" id="181" sinceVersion="9" description="A quote group takes no orders until a time, because it has reached a limit: its orders are cancelled next. With 0 it was reset and takes them again." calx:text="account={accountId} group={quoteGroup} until={untilNs}">
+    <sbe:message name="QuoteGroupFrozen" id="181" sinceVersion="9" description="A quote group reached an MMP limit and is frozen until the given time; its order cancellations follow. A time of 0 means that it was reset." calx:text="account={accountId} group={quoteGroup} until={untilNs}">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="quoteGroup" id="3" type="int32"/>
         <field name="untilNs" id="4" type="int64" description="Log time; the highest number for until it is reset."/>
     </sbe:message>
-    <sbe:message name="QuoteAnswered" id="182" sinceVersion="9" description="What became of one instrument's quotes in a mass quote, after all that they have done.">
+    <sbe:message name="QuoteAnswered" id="182" sinceVersion="9" description="The result of one instrument's quotes in a mass quote, after all their other events.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="quoteGroup" id="3" type="int32"/>
         <field name="instrumentId" id="4" type="int32"/>
         <field name="bidOrderId" id="5" type="int64" description="The bid that was entered, changed, withdrawn or left as it is; 0 for none."/>
-        <field name="bidReason" id="6" type="RejectReason" description="Why there is no such bid, NONE if it was not refused."/>
+        <field name="bidReason" id="6" type="RejectReason" description="The bid's reject reason, or NONE."/>
         <field name="askOrderId" id="7" type="int64"/>
         <field name="askReason" id="8" type="RejectReason"/>
     </sbe:message>
-    <sbe:message name="KillSwitchSet" id="154" sinceVersion="10" description="Who has pulled an account's kill switch from now on; it takes orders if nobody has. The orders cancelled with it follow, in this command or in later steps of the timer.">
+    <sbe:message name="KillSwitchSet" id="154" sinceVersion="10" description="The roles that have activated an account's kill switch; with none, the account can trade. Order cancellations follow, in this command or in later timer ticks.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="byAccount" id="3" type="BooleanType" description="The account itself, by its gateway or its own program."/>
         <field name="byVenue" id="4" type="BooleanType" description="An operator, or the emergency key."/>
     </sbe:message>
-    <sbe:message name="BlockProposed" id="155" sinceVersion="10" description="One side of a trade that was agreed outside the book waits for the other one to confirm it.">
+    <sbe:message name="BlockProposed" id="155" sinceVersion="10" description="One side of a block trade is waiting for the counterparty's confirmation.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="blockId" id="2" type="int64"/>
         <field name="accountId" id="3" type="int32"/>
@@ -1817,12 +1817,12 @@
         <field name="untilNs" id="9" type="int64" description="Log time until which it can be confirmed."/>
         <field name="months" id="10" type="int32" description="Months of a swap, from the contract's on; else 1."/>
     </sbe:message>
-    <sbe:message name="BlockWithdrawn" id="156" sinceVersion="10" description="It cannot be confirmed any more.">
+    <sbe:message name="BlockWithdrawn" id="156" sinceVersion="10" description="A proposed block trade can no longer be confirmed.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="blockId" id="2" type="int64"/>
         <field name="accountId" id="3" type="int32"/>
     </sbe:message>
-    <sbe:message name="BlockTraded" id="157" sinceVersion="10" description="A trade that was agreed outside the book is cleared, of a swap that of one of its months. No order takes part in it. Positions, premium and fees follow, the buyer's first." calx:text="trade={tradeId} block={blockId} kind={kind} instrument={instrumentId} price={priceTicks} quantity={quantityLots} buyer={buyerAccountId} seller={sellerAccountId} fee={feeMicros} sellerFee={sellerFeeMicros}">
+    <sbe:message name="BlockTraded" id="157" sinceVersion="10" description="A block trade, or one month of a swap, was cleared without any order. Positions, premium and fees follow, the buyer's first." calx:text="trade={tradeId} block={blockId} kind={kind} instrument={instrumentId} price={priceTicks} quantity={quantityLots} buyer={buyerAccountId} seller={sellerAccountId} fee={feeMicros} sellerFee={sellerFeeMicros}">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="tradeId" id="2" type="int64" description="One above that of the last trade of the venue."/>
         <field name="blockId" id="3" type="int64"/>
@@ -1835,7 +1835,7 @@
         <field name="feeMicros" id="10" type="int64" description="What the buyer pays."/>
         <field name="sellerFeeMicros" id="11" type="int64" description="What the seller pays."/>
     </sbe:message>
-    <sbe:message name="QuoteRequested" id="158" sinceVersion="10" description="An account asks for prices in an instrument. Answers are orders and quotes in its book.">
+    <sbe:message name="QuoteRequested" id="158" sinceVersion="10" description="An account requested quotes in an instrument. Responses are orders and quotes in its book.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="requestId" id="2" type="int64"/>
         <field name="accountId" id="3" type="int32" description="Whose it is: for the venue alone if it is anonymous."/>
@@ -1843,34 +1843,34 @@
         <field name="instrumentId" id="5" type="int32"/>
         <field name="sides" id="6" type="int32" description="Bits: 1 wants to buy, 2 to sell; 0 does not say."/>
         <field name="quantityLots" id="7" type="int64" description="0 does not say."/>
-        <field name="untilNs" id="8" type="int64" description="Log time until which it stands."/>
+        <field name="untilNs" id="8" type="int64" description="Log time until which it stays open."/>
     </sbe:message>
-    <sbe:message name="BlockRulesSet" id="192" sinceVersion="10" description="Which trades agreed outside the book are cleared in a product from now on.">
+    <sbe:message name="BlockRulesSet" id="192" sinceVersion="10" description="A product's block trade rules were set.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="rules" id="2" type="BlockRules"/>
     </sbe:message>
-    <sbe:message name="MatchingRulesSet" id="203" sinceVersion="10" description="How the resting orders at a price share what comes in, in a product from now on.">
+    <sbe:message name="MatchingRulesSet" id="203" sinceVersion="10" description="A product's matching algorithm was set.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="rules" id="2" type="MatchingRules"/>
     </sbe:message>
-    <sbe:message name="FeeTierSet" id="219" sinceVersion="10" description="What accounts of a tier pay for fills in a product from now on.">
+    <sbe:message name="FeeTierSet" id="219" sinceVersion="10" description="The fees of one tier in a product were set.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="fees" id="2" type="FeeTier"/>
     </sbe:message>
-    <sbe:message name="AccountFeeTierSet" id="220" sinceVersion="10" description="The tier by which an account pays fees in a product from now on.">
+    <sbe:message name="AccountFeeTierSet" id="220" sinceVersion="10" description="An account's fee tier in a product was set.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="productId" id="3" type="int32"/>
         <field name="tier" id="4" type="int32" description="0 for none."/>
     </sbe:message>
-    <sbe:message name="AccountLiquidated" id="247" sinceVersion="10" description="A step of an account's liquidation follows: why, and what the account had before it." calx:text="account={accountId} equity={equityMicros} initialMargin={initialMarginMicros} {currency}">
+    <sbe:message name="AccountLiquidated" id="247" sinceVersion="10" description="A liquidation step follows. The event has the reason and the account's state before the step." calx:text="account={accountId} equity={equityMicros} initialMargin={initialMarginMicros} {currency}">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="currency" id="3" type="Currency"/>
         <field name="equityMicros" id="4" type="int64" description="Below the initial margin."/>
         <field name="initialMarginMicros" id="5" type="int64" description="What the account had to hold."/>
     </sbe:message>
-    <sbe:message name="DefaultClosed" id="232" sinceVersion="10" description="What an account owes is borne by others, as far as they can. Each one's share follows as a journal entry." calx:text="account={accountId} owed={owedMicros} fund={fundMicros} house={houseMicros} survivors={survivorsMicros} assessments={assessmentsMicros} haircut={haircutMicros} left={leftMicros} {currency}">
+    <sbe:message name="DefaultClosed" id="232" sinceVersion="10" description="The default waterfall absorbed an account's debt, as far as its resources allow. Each share follows as a journal entry." calx:text="account={accountId} owed={owedMicros} fund={fundMicros} house={houseMicros} survivors={survivorsMicros} assessments={assessmentsMicros} haircut={haircutMicros} left={leftMicros} {currency}">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="currency" id="3" type="Currency"/>
@@ -1880,13 +1880,13 @@
         <field name="survivorsMicros" id="7" type="int64" description="By the others' parts of the fund."/>
         <field name="assessmentsMicros" id="8" type="int64" description="By members beyond their parts."/>
         <field name="haircutMicros" id="9" type="int64" description="By those who have gained since the last settlement."/>
-        <field name="leftMicros" id="10" type="int64" description="By nobody: the account still owes it."/>
+        <field name="leftMicros" id="10" type="int64" description="The unabsorbed remainder, which the account still owes."/>
     </sbe:message>
-    <sbe:message name="MarginCallTimeSet" id="235" sinceVersion="10" description="How long accounts have to meet margin calls from now on.">
+    <sbe:message name="MarginCallTimeSet" id="235" sinceVersion="10" description="The time allowed to meet margin calls was set.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="durationNs" id="2" type="int64" description="Venue time; 0 for no calls."/>
     </sbe:message>
-    <sbe:message name="MarginCallChanged" id="236" sinceVersion="10" description="An account is called to cover what it must hold, or what became of the call. State images tell those again that stand.">
+    <sbe:message name="MarginCallChanged" id="236" sinceVersion="10" description="A margin call was issued or changed its status. State images repeat the open calls.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="currency" id="3" type="Currency"/>
@@ -1895,19 +1895,19 @@
         <field name="issuedNs" id="6" type="int64" description="Venue time of the call."/>
         <field name="dueNs" id="7" type="int64" description="Venue time until which it must be met."/>
     </sbe:message>
-    <sbe:message name="InterestRateSet" id="238" sinceVersion="10" description="The yearly interest on cash in a currency from now on.">
+    <sbe:message name="InterestRateSet" id="238" sinceVersion="10" description="The annual interest rate on cash in a currency was set.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="currency" id="2" type="Currency"/>
         <field name="rateMillionths" id="3" type="int32" description="Of the cash, for 360 days; below zero if accounts pay it."/>
     </sbe:message>
-    <sbe:message name="InterestPaid" id="249" sinceVersion="10" description="Interest on cash in a currency is booked. Its journal entries follow. State images tell the last one again.">
+    <sbe:message name="InterestPaid" id="249" sinceVersion="10" description="Interest on cash in a currency was booked; the journal entries follow. State images repeat the latest one.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="currency" id="2" type="Currency"/>
         <field name="businessDay" id="3" type="int32" description="Days since 1970-01-01."/>
         <field name="untilDay" id="4" type="int32" description="The business date up to whose beginning it is for."/>
         <field name="rateMillionths" id="5" type="int32" description="By which it was counted."/>
     </sbe:message>
-    <sbe:message name="PortfolioAuctionBegun" id="254" sinceVersion="10" description="All positions of an account are auctioned. State images tell the auctions again that run.">
+    <sbe:message name="PortfolioAuctionBegun" id="254" sinceVersion="10" description="An auction of an account's portfolio started. State images repeat the running auctions.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="auctionId" id="2" type="int64"/>
         <field name="accountId" id="3" type="int32" description="Whose positions."/>
@@ -1915,24 +1915,24 @@
         <field name="endsNs" id="5" type="int64" description="Log time until which bids are taken."/>
         <field name="openToAll" id="6" type="BooleanType" description="Whether accounts without a part in the default fund may bid too."/>
     </sbe:message>
-    <sbe:message name="PortfolioBidOpened" id="255" sinceVersion="10" description="A bid for a defaulter's portfolio, told when the auction is over, and what became of it.">
+    <sbe:message name="PortfolioBidOpened" id="255" sinceVersion="10" description="A bid for a defaulter's portfolio and its result, emitted when the auction ends.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="auctionId" id="2" type="int64"/>
         <field name="accountId" id="3" type="int32" description="Who has bid."/>
         <field name="amountMicros" id="4" type="int64" description="What it would pay; below zero for what it wanted to be paid."/>
         <field name="outcome" id="5" type="BidOutcome"/>
     </sbe:message>
-    <sbe:message name="PortfolioAuctionEnded" id="256" sinceVersion="10" description="The auction of an account's positions is over. If they are sold, the positions of both and the journal entries follow.">
+    <sbe:message name="PortfolioAuctionEnded" id="256" sinceVersion="10" description="A portfolio auction ended. After a sale, both accounts' positions and the journal entries follow.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="auctionId" id="2" type="int64"/>
         <field name="accountId" id="3" type="int32" description="Whose positions."/>
         <field name="currency" id="4" type="Currency"/>
         <field name="end" id="5" type="AuctionEnd"/>
         <field name="reserveMicros" id="6" type="int64" description="The least bid that was taken."/>
-        <field name="bidderAccountId" id="7" type="int32" description="Who has them, 0 for nobody."/>
+        <field name="bidderAccountId" id="7" type="int32" description="The winning bidder, or 0 for none."/>
         <field name="amountMicros" id="8" type="int64" description="What the bidder has paid; below zero for what it was paid."/>
     </sbe:message>
-    <sbe:message name="WithdrawalChanged" id="243" sinceVersion="10" description="What became of money that an account wants to have paid out. The journal entry follows. State images tell those again that wait.">
+    <sbe:message name="WithdrawalChanged" id="243" sinceVersion="10" description="A withdrawal changed its status; the journal entry follows. State images repeat the pending withdrawals.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="withdrawalId" id="2" type="int64"/>
         <field name="accountId" id="3" type="int32"/>
@@ -1942,7 +1942,7 @@
         <field name="requestedNs" id="7" type="int64" description="Log time at which it was asked for."/>
         <data name="address" id="8" type="varText" description="The bank account that it is to be paid to."/>
     </sbe:message>
-    <sbe:message name="BankEntryBooked" id="248" sinceVersion="10" description="An entry of a bank statement is booked. The journal entry follows. State images tell the last ones again.">
+    <sbe:message name="BankEntryBooked" id="248" sinceVersion="10" description="A bank statement entry was booked; the journal entry follows. State images repeat the latest entries.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="currency" id="3" type="Currency"/>
@@ -1951,7 +1951,7 @@
         <field name="bookingDay" id="6" type="int32" description="Date of the entry, days since 1970-01-01."/>
         <data name="bankReference" id="7" type="varText" description="The bank's reference of the entry."/>
     </sbe:message>
-    <sbe:message name="CollateralKindSet" id="262" sinceVersion="10" description="What a kind of collateral counts for from now on.">
+    <sbe:message name="CollateralKindSet" id="262" sinceVersion="10" description="The terms of a collateral type were set.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="kindId" id="2" type="int32"/>
         <field name="asset" id="3" type="Currency" description="In which its face amount is counted."/>
@@ -1962,44 +1962,44 @@
         <field name="maxPriceAgeNs" id="8" type="int64" description="Venue time after which a price no longer counts."/>
         <data name="name" id="9" type="varText"/>
     </sbe:message>
-    <sbe:message name="CollateralExclusionSet" id="267" sinceVersion="10" description="Whether a kind of collateral counts for accounts that must hold something for a product.">
+    <sbe:message name="CollateralExclusionSet" id="267" sinceVersion="10" description="Whether a collateral type is excluded for accounts with a margin requirement in a product.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="kindId" id="2" type="int32"/>
         <field name="productId" id="3" type="int32"/>
         <field name="excluded" id="4" type="BooleanType" description="Whether it then counts for nothing."/>
     </sbe:message>
-    <sbe:message name="CollateralPriceSet" id="268" sinceVersion="10" description="A kind of collateral has a new price, or its price has become too old to count.">
+    <sbe:message name="CollateralPriceSet" id="268" sinceVersion="10" description="A collateral type has a new price, or its price has become stale.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="kindId" id="2" type="int32"/>
         <field name="priceMicros" id="3" type="int64" description="Of a unit of its face amount, in the currency that it covers."/>
         <field name="pricedNs" id="4" type="int64" description="Venue time at which it was set."/>
         <field name="stale" id="5" type="BooleanType" description="Whether it is too old to count."/>
     </sbe:message>
-    <sbe:message name="CollateralChanged" id="269" sinceVersion="10" description="What an account has deposited of a kind of collateral from now on.">
+    <sbe:message name="CollateralChanged" id="269" sinceVersion="10" description="An account's holding of a collateral type.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="kindId" id="3" type="int32"/>
         <field name="faceMicros" id="4" type="int64" description="Face amount, 0 for nothing."/>
     </sbe:message>
-    <sbe:message name="CollateralCounted" id="270" sinceVersion="10" description="What all collateral of an account counts for in a currency from now on, after haircuts and caps.">
+    <sbe:message name="CollateralCounted" id="270" sinceVersion="10" description="The value of an account's collateral in a currency, after haircuts and concentration limits.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="currency" id="3" type="Currency"/>
         <field name="countedMicros" id="4" type="int64"/>
     </sbe:message>
-    <sbe:message name="HaltSet" id="264" sinceVersion="10" description="An operator has halted a market, a product or an instrument, or lets it go on. State images tell those again that are halted.">
+    <sbe:message name="HaltSet" id="264" sinceVersion="10" description="An operator halted or resumed a market, a product or an instrument. State images repeat the active halts.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="subject" id="2" type="HaltSubject"/>
         <field name="subjectNumber" id="3" type="int64" description="The number of the market, product or instrument."/>
         <field name="halted" id="4" type="BooleanType"/>
         <field name="sinceNs" id="5" type="int64" description="Log time of the halt; 0 once it is lifted."/>
-        <data name="reason" id="6" type="varText" description="What everybody is to read, empty for nothing."/>
+        <data name="reason" id="6" type="varText" description="The public reason, or empty."/>
     </sbe:message>
-    <sbe:message name="MakerDutySet" id="222" sinceVersion="10" description="What a market maker owes from the next opening of the market on.">
+    <sbe:message name="MakerDutySet" id="222" sinceVersion="10" description="A market maker's quoting obligation, effective from the market's next open.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="duty" id="2" type="MakerDuty"/>
     </sbe:message>
-    <sbe:message name="TradeBusted" id="187" sinceVersion="10" description="A trade was an error and is taken back. Positions and what was paid for them follow, the buyer's first.">
+    <sbe:message name="TradeBusted" id="187" sinceVersion="10" description="An erroneous trade was busted. Positions and reversed payments follow, the buyer's first.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="tradeId" id="2" type="int64"/>
         <field name="instrumentId" id="3" type="int32"/>
@@ -2008,7 +2008,7 @@
         <field name="buyerAccountId" id="6" type="int32"/>
         <field name="sellerAccountId" id="7" type="int32"/>
     </sbe:message>
-    <sbe:message name="TradeAdjusted" id="188" sinceVersion="10" description="A trade was an error and has another price. The payment of the difference follows, the buyer's first.">
+    <sbe:message name="TradeAdjusted" id="188" sinceVersion="10" description="The price of an erroneous trade was adjusted. The payment of the difference follows, the buyer's first.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="tradeId" id="2" type="int64"/>
         <field name="instrumentId" id="3" type="int32"/>
@@ -2021,7 +2021,7 @@
     <!-- Carried by commands and events -->
     <sbe:message name="MarginTerms" id="190" sinceVersion="4" description="Risk arrays, one product's charges, spreads between products, ratings of accounts.">
         <field name="hasSpreads" id="1" type="BooleanType" description="Whether the spreads are those between products from now on."/>
-        <field name="productId" id="2" type="int32" description="Whose charges these are, 0 for nobody's."/>
+        <field name="productId" id="2" type="int32" description="The product of these charges, or 0 for none."/>
         <field name="priceRiskCapMicros" id="3" type="int64" description="The most that a lot's price risk counts for in a credit, 0 for no limit."/>
         <group name="arrays" id="4" dimensionType="groupSizeEncoding" description="Risk arrays, at most 7.">
             <field name="instrumentId" id="1" type="int32"/>
@@ -2073,7 +2073,7 @@
         <field name="checksum" id="4" type="int64" description="CRC-32C of the state up to and with this chunk."/>
         <data name="state" id="5" type="varBytes"/>
     </sbe:message>
-    <sbe:message name="AssignAccount" id="271" sinceVersion="11" description="Has a clearing member stand for an account: one of its own, or a client's." calx:operator="true" calx:home="ClearingOrder" calx:protocol="MEMBERS_AND_DELIVERY">
+    <sbe:message name="AssignAccount" id="271" sinceVersion="11" description="Assigns a house or client account to a clearing member." calx:operator="true" calx:home="ClearingOrder" calx:protocol="MEMBERS_AND_DELIVERY">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="memberAccountId" id="3" type="int32" description="The member's settlement account."/>
@@ -2091,29 +2091,29 @@
         <field name="referencePriceMicros" id="8" type="int64"/>
         <data name="symbol" id="9" type="varText"/>
     </sbe:message>
-    <sbe:message name="SetSettlementPrice" id="273" sinceVersion="11" description="Says at which price an instrument will be settled for its market's date, whatever trades, book and mark say." calx:operator="true" calx:home="ClearingOrder" calx:protocol="MEMBERS_AND_DELIVERY">
+    <sbe:message name="SetSettlementPrice" id="273" sinceVersion="11" description="Sets an instrument's settlement price for its market's business date, overriding trades, book and mark." calx:operator="true" calx:home="ClearingOrder" calx:protocol="MEMBERS_AND_DELIVERY">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="instrumentId" id="2" type="int32"/>
         <field name="businessDay" id="3" type="int32"/>
         <field name="priceMicros" id="4" type="int64"/>
     </sbe:message>
-    <sbe:message name="CallBackstops" id="274" sinceVersion="11" description="Has backstop participants take a position of an account that cannot cover its margin." calx:operator="true" calx:home="ClearingOrder" calx:protocol="MEMBERS_AND_DELIVERY">
+    <sbe:message name="CallBackstops" id="274" sinceVersion="11" description="Transfers a position of an under-margined account to backstop participants." calx:operator="true" calx:home="ClearingOrder" calx:protocol="MEMBERS_AND_DELIVERY">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="instrumentId" id="3" type="int32"/>
         <field name="discountBps" id="4" type="int32" description="The most by which the price may be worse for the account than the valuation price, ten-thousandths."/>
     </sbe:message>
-    <sbe:message name="TearUp" id="275" sinceVersion="11" description="Ends a position of an account that cannot cover its margin, and as many lots of those on the other side." calx:operator="true" calx:home="ClearingOrder" calx:protocol="MEMBERS_AND_DELIVERY">
+    <sbe:message name="TearUp" id="275" sinceVersion="11" description="Tears up a position of an under-margined account, and the same number of opposite lots." calx:operator="true" calx:home="ClearingOrder" calx:protocol="MEMBERS_AND_DELIVERY">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="instrumentId" id="3" type="int32"/>
     </sbe:message>
-    <sbe:message name="ForceReduction" id="276" sinceVersion="11" description="After a close at a daily limit, fills losers' orders at the limit against the positions that have gained most." calx:operator="true" calx:home="ClearingOrder" calx:protocol="MEMBERS_AND_DELIVERY">
+    <sbe:message name="ForceReduction" id="276" sinceVersion="11" description="After a close at a daily limit, fills losing accounts' orders at the limit against the most profitable positions." calx:operator="true" calx:home="ClearingOrder" calx:protocol="MEMBERS_AND_DELIVERY">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="instrumentId" id="2" type="int32"/>
         <field name="lossBps" id="3" type="int32" description="The least loss since entry with which orders take part, ten-thousandths of the limit price."/>
     </sbe:message>
-    <sbe:message name="ListForward" id="277" sinceVersion="11" description="Lists a forward on computing, which is delivered after its last trading day." calx:operator="true" calx:home="ClearingOrder" calx:protocol="MEMBERS_AND_DELIVERY">
+    <sbe:message name="ListForward" id="277" sinceVersion="11" description="Lists a compute forward, which is delivered after its last trading day." calx:operator="true" calx:home="ClearingOrder" calx:protocol="MEMBERS_AND_DELIVERY">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="instrumentId" id="2" type="int32"/>
         <field name="productId" id="3" type="int32"/>
@@ -2128,19 +2128,19 @@
         <field name="paymentDays" id="12" type="int32" description="How many days after an hour's day the seller is paid, 0 to 30."/>
         <data name="symbol" id="13" type="varText"/>
     </sbe:message>
-    <sbe:message name="CertifyCapacity" id="278" sinceVersion="11" description="Says how many GPUs of an account stand for its deliveries in place of a bond." calx:operator="true" calx:home="ClearingOrder" calx:protocol="MEMBERS_AND_DELIVERY">
+    <sbe:message name="CertifyCapacity" id="278" sinceVersion="11" description="Certifies the number of an account's GPUs that replace its performance bond." calx:operator="true" calx:home="ClearingOrder" calx:protocol="MEMBERS_AND_DELIVERY">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="productId" id="3" type="int32"/>
         <field name="gpus" id="4" type="int64"/>
     </sbe:message>
-    <sbe:message name="MeterDelivery" id="279" sinceVersion="11" description="Says what was delivered in the next hour of a delivery." calx:operator="true" calx:home="ClearingOrder" calx:protocol="MEMBERS_AND_DELIVERY">
+    <sbe:message name="MeterDelivery" id="279" sinceVersion="11" description="Books the meter reading for a delivery's next hour." calx:operator="true" calx:home="ClearingOrder" calx:protocol="MEMBERS_AND_DELIVERY">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="deliveryId" id="2" type="int64"/>
         <field name="hour" id="3" type="int32" description="From 0, the first of the period in UTC."/>
         <field name="gpuHours" id="4" type="int64" description="What is more than the hour's makes up for shortfalls."/>
     </sbe:message>
-    <sbe:message name="EndDelivery" id="280" sinceVersion="11" description="Ends a delivery before its time, at the cost of one of its sides." calx:operator="true" calx:home="ClearingOrder" calx:protocol="MEMBERS_AND_DELIVERY">
+    <sbe:message name="EndDelivery" id="280" sinceVersion="11" description="Terminates a delivery early, at the cost of one of its sides." calx:operator="true" calx:home="ClearingOrder" calx:protocol="MEMBERS_AND_DELIVERY">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="deliveryId" id="2" type="int64"/>
         <field name="accountId" id="3" type="int32" description="The side that fails."/>
@@ -2154,46 +2154,46 @@
         <field name="currency" id="6" type="Currency"/>
         <field name="purpose" id="7" type="TransferPurpose"/>
     </sbe:message>
-    <sbe:message name="GiveUp" id="282" sinceVersion="11" description="Offers another account lots of a position at their average entry price; the outcome's reference is the offer's number." calx:protocol="MEMBERS_AND_DELIVERY" calx:desk="accountDesk">
+    <sbe:message name="GiveUp" id="282" sinceVersion="11" description="Offers lots of a position to another account at their average entry price. The outcome's reference is the offer's number." calx:protocol="MEMBERS_AND_DELIVERY" calx:desk="accountDesk">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="instrumentId" id="3" type="int32"/>
         <field name="quantityLots" id="4" type="int64"/>
         <field name="takerAccountId" id="5" type="int32"/>
     </sbe:message>
-    <sbe:message name="TakeUp" id="283" sinceVersion="11" description="Takes such an offer, or as either side does away with it." calx:protocol="MEMBERS_AND_DELIVERY" calx:desk="accountDesk">
+    <sbe:message name="TakeUp" id="283" sinceVersion="11" description="Accepts a give-up, or cancels it from either side." calx:protocol="MEMBERS_AND_DELIVERY" calx:desk="accountDesk">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="giveUpId" id="3" type="int64"/>
         <field name="accepted" id="4" type="BooleanType"/>
     </sbe:message>
-    <sbe:message name="ExerciseOption" id="284" sinceVersion="11" description="Exercises lots of an American option at once." calx:protocol="MEMBERS_AND_DELIVERY" calx:desk="accountDesk">
+    <sbe:message name="ExerciseOption" id="284" sinceVersion="11" description="Exercises lots of an American option immediately." calx:protocol="MEMBERS_AND_DELIVERY" calx:desk="accountDesk">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="instrumentId" id="3" type="int32"/>
         <field name="quantityLots" id="4" type="int64"/>
     </sbe:message>
-    <sbe:message name="InstructExercise" id="285" sinceVersion="11" description="Says how many lots of an option are exercised at its expiry, in the money or not." calx:protocol="MEMBERS_AND_DELIVERY" calx:desk="accountDesk">
+    <sbe:message name="InstructExercise" id="285" sinceVersion="11" description="Sets how many lots of an option are exercised at expiry, whether or not it is in the money." calx:protocol="MEMBERS_AND_DELIVERY" calx:desk="accountDesk">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="instrumentId" id="3" type="int32"/>
         <field name="quantityLots" id="4" type="int64" description="-1 for all or none, as they are in the money."/>
     </sbe:message>
-    <sbe:message name="SetBackstop" id="286" sinceVersion="11" description="Offers to take positions of accounts that cannot cover their margin." calx:protocol="MEMBERS_AND_DELIVERY" calx:desk="accountDesk">
+    <sbe:message name="SetBackstop" id="286" sinceVersion="11" description="Offers to take over positions of under-margined accounts." calx:protocol="MEMBERS_AND_DELIVERY" calx:desk="accountDesk">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="productId" id="3" type="int32"/>
         <field name="quantityLots" id="4" type="int64" description="In all, 0 for none any more."/>
         <field name="discountBps" id="5" type="int32" description="By how much the price must be better than the valuation price, ten-thousandths."/>
     </sbe:message>
-    <sbe:message name="AccountAssigned" id="287" sinceVersion="11" description="A clearing member stands for an account from now on.">
+    <sbe:message name="AccountAssigned" id="287" sinceVersion="11" description="An account was assigned to a clearing member.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="memberAccountId" id="3" type="int32" description="The member's settlement account."/>
         <field name="segregation" id="4" type="Segregation"/>
         <field name="dailyFeeMicros" id="5" type="int64" description="The most that the member may take from a client as fees, a day and currency."/>
     </sbe:message>
-    <sbe:message name="GiveUpChanged" id="288" sinceVersion="11" description="Lots are offered to another account, or no longer.">
+    <sbe:message name="GiveUpChanged" id="288" sinceVersion="11" description="A give-up was offered or has ended.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="giveUpId" id="2" type="int64"/>
         <field name="accountId" id="3" type="int32"/>
@@ -2204,7 +2204,7 @@
         <field name="businessDay" id="8" type="int32" description="The only date on which it can be taken."/>
         <field name="open" id="9" type="BooleanType"/>
     </sbe:message>
-    <sbe:message name="PositionMoved" id="289" sinceVersion="11" description="An account gets signed lots at a price without a trade; its position is told next.">
+    <sbe:message name="PositionMoved" id="289" sinceVersion="11" description="An account received signed lots at a price without a trade; its position follows.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="instrumentId" id="3" type="int32"/>
@@ -2223,20 +2223,20 @@
         <field name="instrumentId" id="3" type="int32"/>
         <field name="quantityLots" id="4" type="int64" description="-1 for all or none, as they are in the money."/>
     </sbe:message>
-    <sbe:message name="SettlementPriceOrdered" id="292" sinceVersion="11" description="Two operators have said at which price an instrument will be settled.">
+    <sbe:message name="SettlementPriceOrdered" id="292" sinceVersion="11" description="A manual settlement price received four-eyes approval.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="instrumentId" id="2" type="int32"/>
         <field name="businessDay" id="3" type="int32"/>
         <field name="priceMicros" id="4" type="int64"/>
     </sbe:message>
-    <sbe:message name="BackstopSet" id="293" sinceVersion="11" description="What an account still offers to take of those who cannot cover their margin.">
+    <sbe:message name="BackstopSet" id="293" sinceVersion="11" description="An account's remaining backstop offer.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="productId" id="3" type="int32"/>
         <field name="quantityLots" id="4" type="int64" description="In all, 0 for none any more."/>
         <field name="discountBps" id="5" type="int32" description="By how much the price must be better than the valuation price, ten-thousandths."/>
     </sbe:message>
-    <sbe:message name="DeliveryTermsSet" id="294" sinceVersion="11" description="A month future is a forward that is delivered.">
+    <sbe:message name="DeliveryTermsSet" id="294" sinceVersion="11" description="A month future is a physically delivered forward.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="instrumentId" id="2" type="int32"/>
         <field name="bondBps" id="3" type="int32" description="What each side leaves in escrow until the end, ten-thousandths of the value."/>
@@ -2244,13 +2244,13 @@
         <field name="cureHours" id="5" type="int32" description="Within how many hours a shortfall may be made up, 0 to 72."/>
         <field name="paymentDays" id="6" type="int32" description="How many days after an hour's day the seller is paid, 0 to 30."/>
     </sbe:message>
-    <sbe:message name="CapacityCertified" id="295" sinceVersion="11" description="So many GPUs of an account stand for its deliveries.">
+    <sbe:message name="CapacityCertified" id="295" sinceVersion="11" description="The number of an account's GPUs that are certified for its deliveries.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="productId" id="3" type="int32"/>
         <field name="gpus" id="4" type="int64"/>
     </sbe:message>
-    <sbe:message name="DeliveryChanged" id="296" sinceVersion="11" description="How a delivery stands.">
+    <sbe:message name="DeliveryChanged" id="296" sinceVersion="11" description="The current state of a delivery.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="deliveryId" id="2" type="int64"/>
         <field name="instrumentId" id="3" type="int32"/>
@@ -2265,42 +2265,42 @@
         <field name="escrowMicros" id="12" type="int64" description="Bonds, prepayment, and what waits to be paid to the seller."/>
         <field name="status" id="13" type="DeliveryStatus"/>
     </sbe:message>
-    <sbe:message name="FinishDayStep" id="297" sinceVersion="11" description="Says that a step of a settled market's end of day is done." calx:operator="true" calx:home="ClearingOrder" calx:protocol="MEMBERS_AND_DELIVERY">
+    <sbe:message name="FinishDayStep" id="297" sinceVersion="11" description="Records that an end-of-day step of a settled market is complete." calx:operator="true" calx:home="ClearingOrder" calx:protocol="MEMBERS_AND_DELIVERY">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="marketId" id="2" type="int32"/>
         <field name="businessDay" id="3" type="int32" description="Days since 1970-01-01."/>
         <field name="step" id="4" type="DayEndStep"/>
     </sbe:message>
-    <sbe:message name="WaiveDayStep" id="298" sinceVersion="11" description="Lets a settled market's end of day go on after a step that is not done." calx:operator="true" calx:home="ClearingOrder" calx:protocol="MEMBERS_AND_DELIVERY">
+    <sbe:message name="WaiveDayStep" id="298" sinceVersion="11" description="Waives an unfinished end-of-day step of a settled market." calx:operator="true" calx:home="ClearingOrder" calx:protocol="MEMBERS_AND_DELIVERY">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="marketId" id="2" type="int32"/>
         <field name="businessDay" id="3" type="int32" description="Days since 1970-01-01."/>
         <field name="step" id="4" type="DayEndStep"/>
     </sbe:message>
-    <sbe:message name="SetPaymentTerm" id="299" sinceVersion="11" description="Says after how many days what a product's settlements bring can be paid out." calx:operator="true" calx:home="ClearingOrder" calx:protocol="MEMBERS_AND_DELIVERY">
+    <sbe:message name="SetPaymentTerm" id="299" sinceVersion="11" description="Sets the number of days before a product's settlement gains can be withdrawn." calx:operator="true" calx:home="ClearingOrder" calx:protocol="MEMBERS_AND_DELIVERY">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="productId" id="2" type="int32"/>
         <field name="paymentDays" id="3" type="int32" description="Calendar days after the business date, 0 to 30."/>
     </sbe:message>
-    <sbe:message name="SetHedger" id="300" sinceVersion="11" description="Recognises an account as a hedger in a product, or no longer." calx:operator="true" calx:home="ClearingOrder" calx:protocol="MEMBERS_AND_DELIVERY">
+    <sbe:message name="SetHedger" id="300" sinceVersion="11" description="Sets or removes an account's hedger status in a product." calx:operator="true" calx:home="ClearingOrder" calx:protocol="MEMBERS_AND_DELIVERY">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="productId" id="3" type="int32"/>
         <field name="hedger" id="4" type="BooleanType"/>
     </sbe:message>
-    <sbe:message name="DayStepFinished" id="301" sinceVersion="11" description="A market's end of day is past a step. State images tell the last one again.">
+    <sbe:message name="DayStepFinished" id="301" sinceVersion="11" description="A market completed an end-of-day step. State images repeat the latest one.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="marketId" id="2" type="int32"/>
         <field name="businessDay" id="3" type="int32" description="Days since 1970-01-01."/>
         <field name="step" id="4" type="DayEndStep"/>
         <field name="waived" id="5" type="BooleanType" description="Whether two operators have ordered it in place of the step."/>
     </sbe:message>
-    <sbe:message name="PaymentTermSet" id="302" sinceVersion="11" description="After how many days what a product's settlements bring can be paid out.">
+    <sbe:message name="PaymentTermSet" id="302" sinceVersion="11" description="The number of days before a product's settlement gains can be withdrawn.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="productId" id="2" type="int32"/>
         <field name="paymentDays" id="3" type="int32" description="Calendar days after the business date."/>
     </sbe:message>
-    <sbe:message name="PaymentDeferred" id="303" sinceVersion="11" description="What settlements have booked to an account's cash for a later day of payment.">
+    <sbe:message name="PaymentDeferred" id="303" sinceVersion="11" description="Settlement amounts in an account's cash that have a later payment date.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="currency" id="3" type="Currency"/>
@@ -2313,14 +2313,14 @@
         <field name="productId" id="3" type="int32"/>
         <field name="hedger" id="4" type="BooleanType"/>
     </sbe:message>
-    <sbe:message name="SetVegaQuoteGroup" id="305" sinceVersion="11" description="Sets the limits of an account's quote group of this name, and one on vega with them; the outcome's reference is its number." calx:protocol="MEMBERS_AND_DELIVERY" calx:desk="accountDesk">
+    <sbe:message name="SetVegaQuoteGroup" id="305" sinceVersion="11" description="Sets the MMP limits of an account's named quote group, including a vega limit. The outcome's reference is the group's number." calx:protocol="MEMBERS_AND_DELIVERY" calx:desk="accountDesk">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="limits" id="3" type="QuoteGroupLimits" description="They need have a window alone."/>
         <field name="vegaMicros" id="4" type="int64" description="What the lots traded in a window gain or lose when volatility rises by its scan range; 0 for no limit."/>
         <data name="name" id="5" type="varText" description="The account's own name for it."/>
     </sbe:message>
-    <sbe:message name="QuoteGroupVegaSet" id="306" sinceVersion="11" description="The quote group that was just told has a limit on vega too.">
+    <sbe:message name="QuoteGroupVegaSet" id="306" sinceVersion="11" description="The preceding quote group also has a vega limit.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="quoteGroup" id="3" type="int32"/>
@@ -2331,7 +2331,7 @@
         <field name="instrumentId" id="2" type="int32"/>
         <field name="fixings" id="3" type="int32" description="How many final fixings its period has now."/>
     </sbe:message>
-    <sbe:message name="FinalSettlementApproved" id="308" sinceVersion="12" description="Two operators have let a month future settle finally on incomplete fixings.">
+    <sbe:message name="FinalSettlementApproved" id="308" sinceVersion="12" description="A month future's final settlement on incomplete fixings received four-eyes approval.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="instrumentId" id="2" type="int32"/>
         <field name="fixings" id="3" type="int32" description="How many final fixings its period had then."/>

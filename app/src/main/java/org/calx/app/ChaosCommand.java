@@ -25,26 +25,24 @@ import tools.jackson.databind.json.JsonMapper;
 /** {@code calx chaos}: a cluster of real processes under load is harmed, and its history judged. */
 @Command(
         name = "chaos",
-        description = "Kill and pause members and gateways of a cluster under load, and judge what it has recorded.")
+        description = "Kill and pause a cluster's nodes and gateways under load, then verify its recorded history.")
 final class ChaosCommand implements Callable<Integer> {
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     /** A gateway gives one address no more than half of its 2,048 WebSockets. */
     private static final int MOST_CLIENTS = 1_000;
 
-    @Option(names = "--kills", defaultValue = "3", description = "Leaders to kill (default: 3).")
+    @Option(names = "--kills", defaultValue = "3", description = "Number of leaders to kill (default: 3).")
     private int kills;
 
-    @Option(names = "--minutes", defaultValue = "10", description = "Longest time for faults (default: 10).")
+    @Option(names = "--minutes", defaultValue = "10", description = "Max duration of fault injection (default: 10).")
     private int minutes;
 
     @Option(
             names = "--faults",
             split = ",",
             paramLabel = "FAULT",
-            description = "What is done between the leaders' kills, and drills, each done once from beginning to end:"
-                    + " ${COMPLETION-CANDIDATES} (default: all but the drills LONG_PAUSE, FULL_DISKS, KILL_ALL,"
-                    + " STEP_CLOCK and LOSE_GATEWAY). Drills alone kill no leaders besides.")
+            description = "Faults to inject between leader kills, and drills to run once each:" + " ${COMPLETION-CANDIDATES} (default: all except the drills LONG_PAUSE, FULL_DISKS," + " KILL_ALL, STEP_CLOCK and LOSE_GATEWAY). If only drills are given, no additional" + " leaders are killed.")
     private List<Fault> faults =
             Arrays.stream(Fault.values()).filter(fault -> !fault.isDrill()).toList();
 
@@ -53,23 +51,23 @@ final class ChaosCommand implements Callable<Integer> {
             defaultValue = "5m",
             paramLabel = "TIME",
             converter = DurationConverter.class,
-            description = "How long a member stands still in LONG_PAUSE (default: 5m).")
+            description = "How long LONG_PAUSE pauses a node (default: 5m).")
     private Duration pause;
 
     @Option(
             names = "--clients",
             defaultValue = "1000",
-            description = "How many clients are at the gateway in LOSE_GATEWAY (default: 1000, at most 1000).")
+            description = "Number of clients on the gateway in LOSE_GATEWAY (default: 1000, max 1000).")
     private int clients;
 
-    @Option(names = "--seed", defaultValue = "1", description = "Seed of faults and traders (default: 1).")
+    @Option(names = "--seed", defaultValue = "1", description = "Random seed for faults and traders (default: 1).")
     private long seed;
 
     @Option(
             names = "--dir",
             paramLabel = "FOLDER",
             description =
-                    "New folder for the cluster; it stays (default: one that is removed unless something is found).")
+                    "New folder for the cluster, kept afterwards (default: a temporary folder, kept only if" + " there are findings).")
     private Path dir;
 
     @Spec

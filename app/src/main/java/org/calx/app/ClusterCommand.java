@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code calx cluster}: a cluster of processes on this machine, for trying out. */
-@Command(name = "cluster", description = "Run a cluster of members and gateways on this machine, for trying out.")
+@Command(name = "cluster", description = "Run a test cluster of nodes and gateways on this machine.")
 final class ClusterCommand implements Runnable {
     private static final Duration READY_PATIENCE = Duration.ofMinutes(3);
 
@@ -34,12 +34,12 @@ final class ClusterCommand implements Runnable {
                 spec.commandLine(), "start, status, snapshot, prune, kill, kill-leader or stop is missing");
     }
 
-    @Command(name = "start", description = "Make the cluster if it is not there, and start what does not run.")
+    @Command(name = "start", description = "Create the cluster if needed, and start the processes that are not running.")
     int start(
             @Parameters(
                             arity = "0..1",
                             paramLabel = "NAME",
-                            description = "Only this one: a member's number, or a name that status tells.")
+                            description = "Only this process: a node number, or a name shown by status.")
                     String name,
             @Option(names = "--dir", required = true, paramLabel = "FOLDER", description = "The cluster's folder.")
                     Path dir,
@@ -47,21 +47,21 @@ final class ClusterCommand implements Runnable {
                             names = "--nodes",
                             paramLabel = "N",
                             defaultValue = "3",
-                            description = "Members of a new cluster: 1, 3 or 5 (default: 3).")
+                            description = "Number of nodes in a new cluster: 1, 3 or 5 (default: 3).")
                     int nodes,
             @Option(
                             names = "--gateways",
                             paramLabel = "N",
                             defaultValue = "2",
-                            description = "Gateways of a new cluster: 1 to 8 (default: 2).")
+                            description = "Number of gateways in a new cluster: 1 to 8 (default: 2).")
                     int gateways,
             @Option(
                             names = "--http",
                             paramLabel = "PORT",
                             defaultValue = "8080",
-                            description = "Port of the first gateway, the next ones follow; 0 for any (default: 8080).")
+                            description = "Port of the first gateway; the others use the next ports. 0 picks free ports (default: 8080).")
                     int port,
-            @Option(names = "--no-market", description = "Without the demo market.") boolean noMarket) {
+            @Option(names = "--no-market", description = "Do not run the demo market.") boolean noMarket) {
         if (name != null) {
             try (LocalCluster cluster = open(dir)) {
                 LocalProcess process = cluster.process(name);
@@ -95,7 +95,7 @@ final class ClusterCommand implements Runnable {
         return ExitCode.OK;
     }
 
-    @Command(name = "status", description = "Tell how members, gateways and market do.")
+    @Command(name = "status", description = "Show the state of the nodes, gateways and demo market.")
     int status(@Option(names = "--dir", required = true, paramLabel = "FOLDER") Path dir) {
         try (LocalCluster cluster = open(dir)) {
             print(cluster, System.out);
@@ -103,7 +103,7 @@ final class ClusterCommand implements Runnable {
         return ExitCode.OK;
     }
 
-    @Command(name = "snapshot", description = "Take a snapshot on every member.")
+    @Command(name = "snapshot", description = "Take a snapshot on every node.")
     int snapshot(@Option(names = "--dir", required = true, paramLabel = "FOLDER") Path dir) {
         try (LocalCluster cluster = open(dir)) {
             LocalCluster.Member leader =
@@ -112,20 +112,20 @@ final class ClusterCommand implements Runnable {
         }
     }
 
-    @Command(name = "prune", description = "Remove old snapshots, log and events that nobody needs, on every member.")
+    @Command(name = "prune", description = "Delete snapshots, log segments and events that are no longer needed, on every node.")
     int prune(
             @Option(names = "--dir", required = true, paramLabel = "FOLDER") Path dir,
             @Option(
                             names = "--snapshots",
                             paramLabel = "N",
                             defaultValue = "3",
-                            description = "Snapshots that stay, with the log after the oldest of them (default: 3).")
+                            description = "Number of snapshots to keep, with the log since the oldest of them (default: 3).")
                     int snapshots,
             @Option(
                             names = "--event-bytes",
                             paramLabel = "N",
                             defaultValue = "4294967296",
-                            description = "Newest bytes of recorded events that stay (default: 4 GiB).")
+                            description = "Bytes of the newest recorded events to keep (default: 4 GiB).")
                     long eventBytes) {
         if (snapshots < 1 || eventBytes < 0) {
             throw wrong("--snapshots must be at least 1 and --event-bytes at least 0");
@@ -147,7 +147,7 @@ final class ClusterCommand implements Runnable {
         return answer.filter(text -> text.startsWith("{")).isPresent() ? ExitCode.OK : ExitCode.FAILED;
     }
 
-    @Command(name = "kill-leader", description = "Kill the leading member without a chance to do anything.")
+    @Command(name = "kill-leader", description = "Kill the leader node without cleanup.")
     int killLeader(@Option(names = "--dir", required = true, paramLabel = "FOLDER") Path dir) {
         try (LocalCluster cluster = open(dir)) {
             LocalProcess leader = cluster.leader()
@@ -159,9 +159,9 @@ final class ClusterCommand implements Runnable {
         return ExitCode.OK;
     }
 
-    @Command(name = "kill", description = "Kill a process without a chance to do anything.")
+    @Command(name = "kill", description = "Kill a process without cleanup.")
     int kill(
-            @Parameters(paramLabel = "NAME", description = "A member's number, or a name that status tells.")
+            @Parameters(paramLabel = "NAME", description = "A node number, or a name shown by status.")
                     String name,
             @Option(names = "--dir", required = true, paramLabel = "FOLDER") Path dir) {
         try (LocalCluster cluster = open(dir)) {
@@ -171,7 +171,7 @@ final class ClusterCommand implements Runnable {
         return ExitCode.OK;
     }
 
-    @Command(name = "stop", description = "End all processes.")
+    @Command(name = "stop", description = "Stop all processes.")
     int stop(@Option(names = "--dir", required = true, paramLabel = "FOLDER") Path dir) {
         try (LocalCluster cluster = open(dir)) {
             cluster.stop();

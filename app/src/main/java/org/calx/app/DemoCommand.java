@@ -35,23 +35,22 @@ final class DemoCommand implements Callable<Integer> {
             names = "--for",
             paramLabel = "DURATION",
             converter = DurationConverter.class,
-            description = "End by itself after this long, such as 60s (default: runs until it is told to end).")
+            description = "Stop after this long, such as 60s (default: run until interrupted).")
     private Duration length;
 
-    @Option(names = "--json", paramLabel = "FILE", description = "Write a report of the run here when it ends.")
+    @Option(names = "--json", paramLabel = "FILE", description = "Write a JSON report of the run to this file at exit.")
     private Path json;
 
     @Option(
             names = "--http",
             paramLabel = "PORT",
-            description = "Port of the web page and the API on this machine, 0 for any (default: ${DEFAULT-VALUE}).")
+            description = "Local port of the web page and the API; 0 picks a free port (default: ${DEFAULT-VALUE}).")
     private int port = DEFAULT_PORT;
 
     @Option(
             names = "--dir",
             paramLabel = "FOLDER",
-            description = "Data folder; a market that is there goes on (default: data/demo, where Calx is installed"
-                    + " ~/.local/share/calx/demo; demo-N with --nodes N).")
+            description = "Data folder; an existing market resumes (default: data/demo, or" + " ~/.local/share/calx/demo for an installed Calx; demo-N with --nodes N).")
     private Path chosenFolder;
 
     @Option(
@@ -61,19 +60,19 @@ final class DemoCommand implements Callable<Integer> {
             description = "Length of a business day, 2s to 24h (default: 60s).")
     private Duration day = Duration.ofNanos(DemoConfig.DEFAULT.dayNs());
 
-    @Option(names = "--prices", paramLabel = "FILE", description = "Price file of the index (default: the built-in).")
+    @Option(names = "--prices", paramLabel = "FILE", description = "Price file for the index (default: the built-in prices).")
     private Path prices;
 
     @Option(
             names = "--nodes",
             paramLabel = "N",
-            description = "Members of the cluster: 1 in this process, 3 or 5 as processes of their own (default: 1).")
+            description = "Number of cluster nodes: 1 in this process, or 3 or 5 as separate processes (default: 1).")
     private int nodes = 1;
 
     @Option(
             names = "--seed",
             paramLabel = "N",
-            description = "Seed of the market's participants (default: ${DEFAULT-VALUE}).")
+            description = "Random seed for the simulated traders (default: ${DEFAULT-VALUE}).")
     private long seed = 1;
 
     @Spec

@@ -12,7 +12,7 @@ final class DigestCommand implements Callable<Integer> {
     @Option(names = "--dir", required = true, paramLabel = "FOLDER", description = "Data folder.")
     private Path folder;
 
-    @Option(names = "--from-log", description = "Replay the whole log, whatever the snapshots say.")
+    @Option(names = "--from-log", description = "Replay the whole log and ignore snapshots.")
     private boolean fromLog;
 
     @Override

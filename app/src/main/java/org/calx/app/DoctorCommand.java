@@ -7,12 +7,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code calx doctor}. */
-@Command(name = "doctor", description = "Say what this machine has and lacks for Calx, with the mend for each.")
+@Command(name = "doctor", description = "Check that this machine can run Calx, and show how to fix each problem.")
 final class DoctorCommand implements Callable<Integer> {
-    @Option(names = "--http", paramLabel = "PORT", description = "Port to look at (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--http", paramLabel = "PORT", description = "Port to check (default: ${DEFAULT-VALUE}).")
     private int port = DemoCommand.DEFAULT_PORT;
 
-    @Option(names = "--dir", paramLabel = "FOLDER", description = "Data folder to look at (default: the demo's).")
+    @Option(names = "--dir", paramLabel = "FOLDER", description = "Data folder to check (default: the demo's).")
     private Path folder = DataFolder.standard();
 
     @Override

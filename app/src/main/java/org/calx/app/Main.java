@@ -41,7 +41,7 @@ import picocli.CommandLine.ScopeType;
 /** The command line. */
 @Command(
         name = "calx",
-        description = "An exchange for computing power, on this machine.",
+        description = "An exchange for computing power.",
         mixinStandardHelpOptions = true,
         scope = ScopeType.INHERIT,
         versionProvider = Main.Version.class,

@@ -14,17 +14,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code calx margin}. */
-@Command(name = "margin", description = "Print what portfolios require, one JSON object for each pair of files.")
+@Command(name = "margin", description = "Compute portfolio margin; prints one JSON object for each pair of files.")
 final class MarginCommand implements Callable<Integer> {
     @ArgGroup(exclusive = false, multiplicity = "1..*")
     private List<Pair> pairs;
 
     /** A portfolio and the parameters to compute it by. */
     static final class Pair {
-        @Option(names = "--parameters", required = true, paramLabel = "FILE", description = "Margin parameters, JSON.")
+        @Option(names = "--parameters", required = true, paramLabel = "FILE", description = "JSON file of margin parameters.")
         private Path parameters;
 
-        @Option(names = "--portfolio", required = true, paramLabel = "FILE", description = "Positions, JSON.")
+        @Option(names = "--portfolio", required = true, paramLabel = "FILE", description = "JSON file of positions.")
         private Path portfolio;
     }
 

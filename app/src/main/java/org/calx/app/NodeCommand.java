@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code calx node}: one member of the cluster, until it is told to end. */
-@Command(name = "node", description = "Run one member of the exchange's cluster.")
+@Command(name = "node", description = "Run one cluster node.")
 final class NodeCommand implements Callable<Integer> {
     @Option(names = "--config", required = true, paramLabel = "FILE", description = "Configuration file.")
     private Path file;

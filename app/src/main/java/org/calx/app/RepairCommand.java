@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 /** {@code calx repair}: gives up recorded events whose commands a single member's log has lost. */
 @Command(
         name = "repair",
-        description = "Give up recorded events whose commands the log of a stopped exchange has lost.")
+        description = "Truncate a stopped exchange's recorded events whose commands are missing from its log.")
 final class RepairCommand implements Callable<Integer> {
     @Option(names = "--dir", required = true, paramLabel = "FOLDER", description = "Data folder.")
     private Path folder;

@@ -12,10 +12,10 @@ import picocli.CommandLine.Parameters;
 /** {@code calx service}: runs any registered service, so that a new one needs no command of its own. */
 @Command(name = "service", description = "Run a registered service; without a name, list them.")
 final class ServiceCommand implements Callable<Integer> {
-    @Parameters(arity = "0..1", paramLabel = "NAME", description = "The service.")
+    @Parameters(arity = "0..1", paramLabel = "NAME", description = "Name of the service.")
     private String name;
 
-    @Option(names = "--config", paramLabel = "FILE", description = "Its configuration file.")
+    @Option(names = "--config", paramLabel = "FILE", description = "The service's configuration file.")
     private Path file;
 
     @Override

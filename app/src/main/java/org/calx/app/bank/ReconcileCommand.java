@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 import tools.jackson.databind.json.JsonMapper;
 
 /** {@code calx operate reconcile}: what a bank statement means to the exchange's books, and its booking. */
-@Command(name = "reconcile", description = "Match a bank statement with accounts and withdrawals, and book it.")
+@Command(name = "reconcile", description = "Match a bank statement to accounts and withdrawals, and book its entries.")
 public final class ReconcileCommand implements Callable<Integer> {
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -34,28 +34,28 @@ public final class ReconcileCommand implements Callable<Integer> {
             names = "--statement",
             required = true,
             paramLabel = "FILE",
-            description = "ISO 20022 camt.053, or a table (CSV).")
+            description = "Bank statement: ISO 20022 camt.053 or CSV.")
     private Path file;
 
-    @Option(names = "--book", description = "Book what matches (default: show it).")
+    @Option(names = "--book", description = "Book the matched entries (default: only show them).")
     private boolean book;
 
     @Option(
             names = "--also-alike",
             description =
-                    "Book entries too of which as much is booked for the same account and date from another file.")
+                    "Also book possible duplicates: entries whose amount, account and date are already" + " booked from another file.")
     private boolean alsoAlike;
 
-    @Option(names = "--bank-account", paramLabel = "ID", description = "The bank account that a table is of.")
+    @Option(names = "--bank-account", paramLabel = "ID", description = "The bank account of a CSV statement.")
     private String bankAccount = "";
 
-    @Option(names = "--currency", paramLabel = "CUR", description = "Currency of a table without a column for it.")
+    @Option(names = "--currency", paramLabel = "CUR", description = "Currency of a CSV statement that has no currency column.")
     private String currency;
 
-    @Option(names = "--opening", paramLabel = "AMOUNT", description = "Opening balance of a file that has none.")
+    @Option(names = "--opening", paramLabel = "AMOUNT", description = "Opening balance, if the file has none.")
     private BigDecimal opening;
 
-    @Option(names = "--closing", paramLabel = "AMOUNT", description = "Closing balance of a file that has none.")
+    @Option(names = "--closing", paramLabel = "AMOUNT", description = "Closing balance, if the file has none.")
     private BigDecimal closing;
 
     @Option(names = "--json", description = "Print a JSON object.")

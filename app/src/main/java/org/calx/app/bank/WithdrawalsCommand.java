@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 import tools.jackson.databind.json.JsonMapper;
 
 /** {@code calx operate withdrawals}: what accounts want to have paid out, and what became of it at the bank. */
-@Command(name = "withdrawals", description = "List withdrawals that wait to be paid, or say what became of one.")
+@Command(name = "withdrawals", description = "List pending withdrawals, or mark one as paid or returned.")
 public final class WithdrawalsCommand implements Callable<Integer> {
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -27,17 +27,17 @@ public final class WithdrawalsCommand implements Callable<Integer> {
 
     /** One of the two. */
     private static final class Outcome {
-        @Option(names = "--paid", paramLabel = "N", description = "The bank has paid this one.")
+        @Option(names = "--paid", paramLabel = "N", description = "Mark this withdrawal as paid by the bank.")
         private Long paid;
 
-        @Option(names = "--return", paramLabel = "N", description = "Give the money of this one back.")
+        @Option(names = "--return", paramLabel = "N", description = "Return this withdrawal's money to the account.")
         private Long returned;
     }
 
     @ArgGroup(exclusive = true)
     private Outcome outcome;
 
-    @Option(names = "--json", description = "Print JSON: an object for each that waits.")
+    @Option(names = "--json", description = "Print one JSON object for each pending withdrawal.")
     private boolean json;
 
     @Override

@@ -22,7 +22,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code calx emergency}: stops what must be stopped when no gateway can be reached or trusted. */
-@Command(name = "emergency", description = "Halt markets or cancel orders without a gateway, with a key of its own.")
+@Command(name = "emergency", description = "Halt markets or cancel orders with the emergency key, without a gateway.")
 public final class EmergencyCommand implements Runnable {
     private static final int ALL_INSTRUMENTS = 0;
 
@@ -31,13 +31,13 @@ public final class EmergencyCommand implements Runnable {
 
     /** Whose orders. */
     static final class Whose {
-        @Option(names = "--account", paramLabel = "N", description = "Of one account.")
+        @Option(names = "--account", paramLabel = "N", description = "Cancel this account's orders.")
         private Integer account;
 
-        @Option(names = "--product", paramLabel = "CODE", description = "In one product, of all accounts.")
+        @Option(names = "--product", paramLabel = "CODE", description = "Cancel all accounts' orders in this product.")
         private String product;
 
-        @Option(names = "--all", description = "All orders.")
+        @Option(names = "--all", description = "Cancel all orders.")
         private boolean all;
     }
 
@@ -46,7 +46,7 @@ public final class EmergencyCommand implements Runnable {
         throw new ParameterException(spec.commandLine(), "halt, kill-switch or cancel is missing");
     }
 
-    @Command(name = "halt", description = "Halt a market, or all: until an operator lifts it.")
+    @Command(name = "halt", description = "Halt one market or all markets until an operator lifts the halt.")
     int halt(
             @ArgGroup(exclusive = true) VenueOptions given,
             @Option(names = "--market", paramLabel = "CODE", description = "Only this market.") String market) {
@@ -61,7 +61,10 @@ public final class EmergencyCommand implements Runnable {
     }
 
     /** Whoever looks for it here is told where it is. */
-    @Command(name = "resume", hidden = true, description = "Not with this key: an operator lifts a halt.")
+    @Command(
+            name = "resume",
+            hidden = true,
+            description = "Not available with the emergency key: an operator lifts a halt with calx operate resume.")
     int resume(
             @ArgGroup(exclusive = true) VenueOptions given,
             @Option(names = "--market", paramLabel = "CODE") String market) {
@@ -73,10 +76,10 @@ public final class EmergencyCommand implements Runnable {
 
     @Command(
             name = "kill-switch",
-            description = "Cancel an account's orders and take none: until an operator lifts it.")
+            description = "Cancel an account's orders and block new ones until an operator lifts the kill switch.")
     int killSwitch(
             @ArgGroup(exclusive = true) VenueOptions given,
-            @Option(names = "--account", required = true, paramLabel = "N", description = "Whose.") int account) {
+            @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int account) {
         VenueOptions where = VenueOptions.orStandard(given);
         try (VenueConnection connection = VenueConnection.open(where.emergency())) {
             OperatorClient operator = connection.operator();
@@ -86,7 +89,7 @@ public final class EmergencyCommand implements Runnable {
         }
     }
 
-    @Command(name = "cancel", description = "Cancel orders; halt first, so that no new ones come.")
+    @Command(name = "cancel", description = "Mass cancel orders. Halt first, or new orders can still arrive.")
     int cancel(
             @ArgGroup(exclusive = true) VenueOptions given,
             @ArgGroup(exclusive = true, multiplicity = "1") Whose whose) {

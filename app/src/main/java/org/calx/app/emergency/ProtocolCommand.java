@@ -24,15 +24,21 @@ import picocli.CommandLine.Option;
  * {@code calx protocol}: tells the venue's protocol version and, as an operator, takes it to the next one. A member whose
  * build does not know that version would have to stop, so all of them are asked first.
  */
-@Command(name = "protocol", description = "Tell the venue's protocol version, or go to the next one.")
+@Command(name = "protocol", description = "Show the venue's protocol version, or activate the next one.")
 public final class ProtocolCommand implements Callable<Integer> {
-    @Option(names = "--config", paramLabel = "FILE", description = "Configuration: members, host, sender, key, doors.")
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "Configuration file with the keys `members`, `host`, `sender`, `key` and `doors`.")
     private Path file;
 
     @Option(names = "--dir", paramLabel = "FOLDER", description = "A venue's folder, instead of --config.")
     private Path folder;
 
-    @Option(names = "--to", paramLabel = "N", description = "Go to this version: the one after the present one.")
+    @Option(
+            names = "--to",
+            paramLabel = "N",
+            description = "Activate this version, which must be the current version plus one.")
     private Integer next;
 
     @Override

@@ -18,7 +18,7 @@ public final class ExportCommand implements Callable<Integer> {
     @Option(names = "--dir", required = true, paramLabel = "FOLDER", description = "Data folder.")
     private Path folder;
 
-    @Option(names = "--out", paramLabel = "FOLDER", description = "Where the files go (default: export in --dir).")
+    @Option(names = "--out", paramLabel = "FOLDER", description = "Output folder (default: export in --dir).")
     private Path out;
 
     @Override

@@ -16,26 +16,26 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code calx index attack}. */
-@Command(name = "attack", description = "Simulate attacks on an index, beside a plain median and plain means.")
+@Command(name = "attack", description = "Simulate manipulation of an index, and compare it with a plain median and plain means.")
 public final class AttackIndexCommand implements Callable<Integer> {
     @Option(
             names = "--share",
             required = true,
             paramLabel = "S",
-            description = "Share of the owners that attack, such as 0.1.")
+            description = "Share of the owners that take part in the attack, such as 0.1.")
     private double share;
 
     @Option(
             names = "--input",
             arity = "1..*",
             paramLabel = "FILE",
-            description = "Files of observations; without it the project's own table.")
+            description = "Observation files (default: the built-in data).")
     private List<Path> inputs = List.of();
 
-    @Option(names = "--index", paramLabel = "NAME", description = "The model attacked (${DEFAULT-VALUE}).")
+    @Option(names = "--index", paramLabel = "NAME", description = "GPU model to attack (default: ${DEFAULT-VALUE}).")
     private String index = "H100";
 
-    @Option(names = "--methodology", paramLabel = "NAME", description = "The rules attacked (${DEFAULT-VALUE}).")
+    @Option(names = "--methodology", paramLabel = "NAME", description = "Methodology to attack (default: ${DEFAULT-VALUE}).")
     private String methodology = "calx-1";
 
     @Override

@@ -24,28 +24,28 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code calx index barometer}. */
-@Command(name = "barometer", description = "Say what state the market is in, and what the inputs cannot tell.")
+@Command(name = "barometer", description = "Report market conditions, and which measures the inputs cannot support.")
 public final class BarometerIndexCommand implements Callable<Integer> {
-    @Option(names = "--input", required = true, arity = "1..*", paramLabel = "FILE", description = "Observations.")
+    @Option(names = "--input", required = true, arity = "1..*", paramLabel = "FILE", description = "Observation files.")
     private List<Path> inputs;
 
-    @Option(names = "--methodology", paramLabel = "NAME", description = "The rules (${DEFAULT-VALUE}).")
+    @Option(names = "--methodology", paramLabel = "NAME", description = "Index methodology (default: ${DEFAULT-VALUE}).")
     private String methodology = "calx-1";
 
     @Option(
             names = "--power",
             arity = "1..*",
             paramLabel = "FILE",
-            description = "Electricity prices of the same days.")
+            description = "Electricity prices for the same days.")
     private List<Path> power = List.of();
 
-    @Option(names = "--zone", paramLabel = "NAME", description = "Zone of the power prices (${DEFAULT-VALUE}).")
+    @Option(names = "--zone", paramLabel = "NAME", description = "Price zone of the electricity prices (default: ${DEFAULT-VALUE}).")
     private String zone = "DE-LU";
 
-    @Option(names = "--time-zone", paramLabel = "NAME", description = "Its local time (${DEFAULT-VALUE}).")
+    @Option(names = "--time-zone", paramLabel = "NAME", description = "Time zone of the price zone (default: ${DEFAULT-VALUE}).")
     private String timeZone = "Europe/Berlin";
 
-    @Option(names = "--out", paramLabel = "FILE", description = "CSV file to write; standard output if not given.")
+    @Option(names = "--out", paramLabel = "FILE", description = "CSV file to write (default: standard output).")
     private Path out;
 
     @Override

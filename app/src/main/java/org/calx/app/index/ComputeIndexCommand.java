@@ -20,7 +20,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code calx index compute}. */
-@Command(name = "compute", description = "Compute the fixings of input files by a methodology.")
+@Command(name = "compute", description = "Compute index fixings from observation files.")
 public final class ComputeIndexCommand implements Callable<Integer> {
     private static final String ALL_VERSIONS = "calx";
 
@@ -29,29 +29,29 @@ public final class ComputeIndexCommand implements Callable<Integer> {
             required = true,
             arity = "1..*",
             paramLabel = "FILE",
-            description = "Files of observations: CSV, CSV in gzip (.gz) or Parquet (.parquet).")
+            description = "Observation files: CSV, gzipped CSV (.gz) or Parquet (.parquet).")
     private List<Path> inputs;
 
     @Option(
             names = "--methodology",
             required = true,
             paramLabel = "NAME",
-            description = "The rules, with their version; calx for all versions in parallel.")
+            description = "Methodology and version; calx computes all versions in parallel.")
     private String methodology;
 
-    @Option(names = "--out", required = true, paramLabel = "DIR", description = "Folder for the figures.")
+    @Option(names = "--out", required = true, paramLabel = "DIR", description = "Output folder.")
     private Path out;
 
     @Option(
             names = "--key",
             paramLabel = "FILE",
-            description = "Ed25519 private key (PEM) that signs the prints; without it a key of this run alone does.")
+            description = "Ed25519 private key (PEM) that signs the fixings (default: a one-off key).")
     private Path keyFile;
 
     @Option(
             names = "--as-of",
             paramLabel = "TIME",
-            description = "Time of the run, such as 2026-06-11T20:05:00Z; without it all prints are final.")
+            description = "Time of the run, such as 2026-06-11T20:05:00Z (default: all fixings are final).")
     private String asOf;
 
     @Override

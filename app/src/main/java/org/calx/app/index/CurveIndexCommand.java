@@ -34,23 +34,23 @@ public final class CurveIndexCommand implements Callable<Integer> {
             names = "--quotes",
             arity = "1..*",
             paramLabel = "FILE",
-            description = "Futures and swaps: date,kind,model,first,last,price,currency,source.")
+            description = "CSV file of futures and swaps: date,kind,model,first,last,price,currency,source.")
     private List<Path> quoteFiles = List.of();
 
     @Option(
             names = "--input",
             arity = "1..*",
             paramLabel = "FILE",
-            description = "Observations, of which reserved terms are taken.")
+            description = "Observation files; only reserved-term offers are used.")
     private List<Path> inputs = List.of();
 
-    @Option(names = "--fixings", paramLabel = "FILE", description = "A fixings.csv: the curve's first day, days fixed.")
+    @Option(names = "--fixings", paramLabel = "FILE", description = "A fixings.csv, for the curve's first day and the days that are already fixed.")
     private Path fixingsFile;
 
     @Option(
             names = "--date",
             paramLabel = "DATE",
-            description = "Day of the curve; the last of the quotes if not given.")
+            description = "Date of the curve (default: the last date in the quotes).")
     private String dateText;
 
     @Option(names = "--out", required = true, paramLabel = "DIR", description = "Folder for curve.csv and quotes.csv.")

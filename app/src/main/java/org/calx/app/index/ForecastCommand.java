@@ -31,59 +31,59 @@ import tools.jackson.databind.node.ObjectNode;
 /** {@code calx forecast}. */
 @Command(
         name = "forecast",
-        description = "Forecast the series of a file, and say how good forecasts of them have been.")
+        description = "Forecast the time series in a file, and report backtested accuracy.")
 public final class ForecastCommand implements Callable<Integer> {
     private static final JsonMapper JSON =
             JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
     private static final int MOST_FACTORS = 20;
     private static final double INTERVAL = 0.95;
 
-    @Option(names = "--input", required = true, paramLabel = "FILE", description = "CSV (.gz too) or Parquet.")
+    @Option(names = "--input", required = true, paramLabel = "FILE", description = "Input file: CSV, gzipped CSV (.gz) or Parquet.")
     private Path input;
 
-    @Option(names = "--horizon", required = true, paramLabel = "N", description = "Steps ahead.")
+    @Option(names = "--horizon", required = true, paramLabel = "N", description = "Number of steps to forecast.")
     private int horizon;
 
     @Option(
             names = "--column",
             paramLabel = "NAME",
-            description = "Column of the values (default: one named value or price, else the last).")
+            description = "Column of the values (default: the column named value or price, else the last).")
     private String column;
 
-    @Option(names = "--series", paramLabel = "NAME", description = "One series of a file that has several.")
+    @Option(names = "--series", paramLabel = "NAME", description = "Forecast only this series of the file.")
     private String only;
 
     @Option(
             names = "--season",
             paramLabel = "S",
-            description = "Steps of a season; by the spacing of times if not given.")
+            description = "Season length in steps (default: inferred from the time spacing).")
     private Integer season;
 
     @Option(
             names = "--order",
             paramLabel = "p,d,q,P,D,Q,s",
-            description = "Order of the ARIMA model; chosen if not given.")
+            description = "Order of the ARIMA model (default: chosen automatically).")
     private String order;
 
     @Option(
             names = "--factors",
             split = ",",
             paramLabel = "COLUMN",
-            description = "Columns such as demand, known up to the last value.")
+            description = "Explanatory columns that are known up to the last value, such as demand.")
     private List<String> factors = List.of();
 
     @Option(
             names = "--known-factors",
             split = ",",
             paramLabel = "COLUMN",
-            description = "Columns known for the time that is forecast, such as a day-ahead load forecast.")
+            description = "Explanatory columns that are known for the forecast period, such as a day-ahead load forecast.")
     private List<String> knownFactors = List.of();
 
     @Option(
             names = "--time-zone",
             paramLabel = "NAME",
             description =
-                    "Local time that the series lives by (default: what the header names, else ${DEFAULT-VALUE}).")
+                    "Time zone of the series (default: the zone in the header, else ${DEFAULT-VALUE}).")
     private String timeZone = "Europe/Berlin";
 
     @Spec
@@ -93,7 +93,7 @@ public final class ForecastCommand implements Callable<Integer> {
             names = "--series-column",
             split = ",",
             paramLabel = "COLUMN",
-            description = "Columns that tell series apart, besides those with a known name.")
+            description = "Additional columns that identify a series.")
     private List<String> seriesColumns = List.of();
 
     @Option(names = "--log", description = "Forecast the logarithm of the values.")

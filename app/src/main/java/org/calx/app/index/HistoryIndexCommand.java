@@ -12,15 +12,15 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code calx index history}. */
-@Command(name = "history", description = "Write the standing prints of folders as one CSV or Parquet file.")
+@Command(name = "history", description = "Export the current fixings of output folders as one CSV or Parquet file.")
 public final class HistoryIndexCommand implements Callable<Integer> {
-    @Parameters(arity = "1..*", paramLabel = "DIR", description = "What 'index compute' wrote.")
+    @Parameters(arity = "1..*", paramLabel = "DIR", description = "Output folders of 'index compute'.")
     private List<Path> folders;
 
-    @Option(names = "--out", required = true, paramLabel = "FILE", description = "CSV, or Parquet (.parquet).")
+    @Option(names = "--out", required = true, paramLabel = "FILE", description = "File to write: CSV or Parquet (.parquet).")
     private Path out;
 
-    @Option(names = "--index", paramLabel = "NAME", description = "One index of them.")
+    @Option(names = "--index", paramLabel = "NAME", description = "Only this index.")
     private String index;
 
     @Override

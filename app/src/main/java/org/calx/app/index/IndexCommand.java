@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
 /** {@code calx index}: the benchmarks. */
 @Command(
         name = "index",
-        description = "The benchmarks: compute, verify and attack them.",
+        description = "Compute, verify, serve and analyse benchmark indices.",
         subcommands = {
             ComputeIndexCommand.class,
             VerifyIndexCommand.class,

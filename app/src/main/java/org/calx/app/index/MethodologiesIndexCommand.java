@@ -6,7 +6,7 @@ import org.calx.index.methodology.Methodology;
 import picocli.CommandLine.Command;
 
 /** {@code calx index methodologies}. */
-@Command(name = "methodologies", description = "List the methodologies with their parameters and days of effect.")
+@Command(name = "methodologies", description = "List the methodologies with their parameters and effective dates.")
 public final class MethodologiesIndexCommand implements Callable<Integer> {
 
     @Override

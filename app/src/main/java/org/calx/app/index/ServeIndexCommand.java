@@ -30,66 +30,66 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code calx index serve}: takes observations over HTTP and prints fixings, until it is told to end. */
-@Command(name = "serve", description = "Take observations over HTTP with keys, and print fixings from them.")
+@Command(name = "serve", description = "Accept authenticated observations over HTTP, and compute fixings from them.")
 public final class ServeIndexCommand implements Callable<Integer> {
     private static final int MAX_PORT = 65_535;
     private static final int MOST_CONNECTIONS = 256;
     private static final int MOST_REQUESTS = 32;
 
-    @Option(names = "--http", required = true, paramLabel = "PORT", description = "Port, 0 for any free one.")
+    @Option(names = "--http", required = true, paramLabel = "PORT", description = "HTTP port; 0 picks a free port.")
     private int port;
 
-    @Option(names = "--ops", paramLabel = "PORT", description = "Port of /livez, /readyz, /status and /metrics.")
+    @Option(names = "--ops", paramLabel = "PORT", description = "Port of the admin endpoint: /livez, /readyz, /status and /metrics.")
     private Integer opsPort;
 
-    @Option(names = "--host", paramLabel = "NAME", description = "Address to listen on (${DEFAULT-VALUE}).")
+    @Option(names = "--host", paramLabel = "NAME", description = "Address to listen on (default: ${DEFAULT-VALUE}).")
     private String host = "127.0.0.1";
 
     @Option(
             names = "--keys",
             paramLabel = "FILE",
-            description = "Who may send: name,sha256,providers. Required without --publish.")
+            description = "CSV file of contributors' keys: name,sha256,providers. Required without --publish.")
     private Path keysFile;
 
     @Option(
             names = "--publish",
             paramLabel = "FILE",
-            description = "Publish fixings to a venue, by its clock: members, host, sender, key, calendar, prices.")
+            description = "Publish fixings to a venue, on its clock. The file has the keys `members`, `host`," + " `sender`, `key`, `calendar` and `prices`.")
     private Path publishFile;
 
-    @Option(names = "--dir", required = true, paramLabel = "DIR", description = "Folder for rows and figures.")
+    @Option(names = "--dir", required = true, paramLabel = "DIR", description = "Folder for received observations and computed fixings.")
     private Path folder;
 
-    @Option(names = "--methodology", paramLabel = "NAME", description = "The rules (${DEFAULT-VALUE}).")
+    @Option(names = "--methodology", paramLabel = "NAME", description = "Index methodology (default: ${DEFAULT-VALUE}).")
     private String methodology = "calx-1";
 
-    @Option(names = "--input", arity = "1..*", paramLabel = "FILE", description = "Files that are read beside.")
+    @Option(names = "--input", arity = "1..*", paramLabel = "FILE", description = "Additional observation files.")
     private List<Path> inputs = List.of();
 
-    @Option(names = "--key", paramLabel = "FILE", description = "Ed25519 key that signs; kept in DIR if not given.")
+    @Option(names = "--key", paramLabel = "FILE", description = "Ed25519 signing key (default: a generated key, kept in DIR).")
     private Path keyFile;
 
     @Option(
             names = "--exchange",
             paramLabel = "FILE",
-            description = "A running exchange whose trades come in as they happen; a gateway's configuration will do.")
+            description = "Configuration of a running exchange whose trades are read live; a gateway's configuration works.")
     private Path exchange;
 
-    @Option(names = "--generated", description = "All its traders are programs that make their orders up.")
+    @Option(names = "--generated", description = "Treat all of that exchange's traders as simulated.")
     private boolean generated;
 
     @Option(
             names = "--every",
             paramLabel = "DURATION",
             converter = DurationConverter.class,
-            description = "How often it looks for something to print (${DEFAULT-VALUE}).")
+            description = "Interval between checks for fixings that are due (default: ${DEFAULT-VALUE}).")
     private Duration every = Duration.ofMinutes(1);
 
     @Option(
             names = "--for",
             paramLabel = "DURATION",
             converter = DurationConverter.class,
-            description = "End by itself after this long.")
+            description = "Stop after this long.")
     private Duration length;
 
     @Override

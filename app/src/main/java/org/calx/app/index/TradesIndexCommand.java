@@ -33,13 +33,13 @@ public final class TradesIndexCommand implements Callable<Integer> {
 
     @Option(
             names = "--generated",
-            description = "All traders are programs that make their orders up; the demo's own are known without it.")
+            description = "Treat all traders as simulated. The demo's own traders are recognised without this option.")
     private boolean generated;
 
     @Option(
             names = "--quotes",
             paramLabel = "FILE",
-            description = "Write the futures' last settlement prices here too, as quotes for 'index curve'.")
+            description = "Also write the futures' last settlement prices to this file, as quotes for 'index curve'.")
     private Path quotes;
 
     @Override

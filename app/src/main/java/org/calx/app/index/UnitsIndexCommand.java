@@ -14,9 +14,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code calx index units}. */
-@Command(name = "units", description = "Compare GPU models by compute units; nothing settles on them.")
+@Command(name = "units", description = "Compare GPU models in compute units. No contract settles on these units.")
 public final class UnitsIndexCommand implements Callable<Integer> {
-    @Option(names = "--fixings", paramLabel = "FILE", description = "A fixings.csv: adds each model's price of a unit.")
+    @Option(names = "--fixings", paramLabel = "FILE", description = "A fixings.csv; adds each model's price per unit.")
     private Path fixings;
 
     @Override

@@ -16,19 +16,19 @@ import picocli.CommandLine.Parameters;
 /** {@code calx index verify}. */
 @Command(
         name = "verify",
-        description = "Check the chain and signatures of a folder of figures, and compute them all again.")
+        description = "Verify the hash chain and signatures of an output folder, and recompute all its fixings.")
 public final class VerifyIndexCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "DIR", description = "What 'index compute' wrote.")
+    @Parameters(paramLabel = "DIR", description = "Output folders of 'index compute'.")
     private Path folder;
 
     @Option(
             names = "--input",
             arity = "1..*",
             paramLabel = "FILE",
-            description = "The inputs, where they lie elsewhere than the log says.")
+            description = "The input files, if they have moved from the paths in the log.")
     private List<Path> inputs = List.of();
 
-    @Option(names = "--public-key", paramLabel = "HEX", description = "The key that must have signed.")
+    @Option(names = "--public-key", paramLabel = "HEX", description = "Public key of the expected signer.")
     private String publicKey;
 
     @Override

@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
 /** {@code calx maker}: quotes the options of some products, at one venue or several, until it is told to end; then it takes its quotes away. */
 @Command(
         name = "maker",
-        description = "Make a market: quote and hedge option chains, or quote futures, within limits.",
+        description = "Run the market maker: quote and hedge option chains, or quote futures, within risk limits.",
         subcommands = {ReplayMakerCommand.class, PlayMakerCommand.class, PanicMakerCommand.class})
 public final class MakerCommand implements Callable<Integer> {
     private final Map<String, MakerAtVenue> makers = new TreeMap<>();

@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
 /** {@code calx maker panic}: cancels a maker's orders without it, and compares its recording with the venue. */
 @Command(
         name = "panic",
-        description = "Cancel all orders of a maker with another key, and tell what its recording has otherwise.")
+        description = "Cancel a maker's orders with the emergency key, and report differences from its recording.")
 public final class PanicMakerCommand implements Callable<Integer> {
 
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(30);

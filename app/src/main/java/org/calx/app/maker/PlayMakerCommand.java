@@ -25,15 +25,15 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code calx maker play}: a recorded session of the wire against the port of a venue elsewhere, without the venue. */
-@Command(name = "play", description = "Play a recorded session of the wire against a venue's port, without the venue.")
+@Command(name = "play", description = "Play a recorded network session through a venue's connector, without contacting the venue.")
 public final class PlayMakerCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "FILE", arity = "1..*", description = "The files of one session, from its first one on.")
+    @Parameters(paramLabel = "FILE", arity = "1..*", description = "The files of one session, starting with the first.")
     private List<Path> files;
 
     @Option(names = "--config", required = true, paramLabel = "FILE", description = "The maker's configuration file.")
     private Path file;
 
-    @Option(names = "--venue", paramLabel = "NAME", description = "Which of its venues, if it has several.")
+    @Option(names = "--venue", paramLabel = "NAME", description = "The venue, if the configuration has several.")
     private String name = "";
 
     @Override

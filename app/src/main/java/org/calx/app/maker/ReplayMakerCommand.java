@@ -23,27 +23,27 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code calx maker replay}: decides again what a maker has decided, and compares. */
-@Command(name = "replay", description = "Decide again by what a maker recorded, and compare decision by decision.")
+@Command(name = "replay", description = "Replay a maker's recording and compare each decision with the recorded one.")
 public final class ReplayMakerCommand implements Callable<Integer> {
 
-    @Parameters(paramLabel = "DIR", description = "Folder of recordings, or one of them.")
+    @Parameters(paramLabel = "DIR", description = "A folder of recordings, or one recording.")
     private Path place;
 
     @Option(
             names = "--rules",
             paramLabel = "FILE",
-            description = "Tell when these rules would have held, instead of comparing.")
+            description = "Report when these rules would have triggered, instead of comparing decisions.")
     private Path rules;
 
     @Option(
             names = "--fills",
-            description = "Trade again in the exchange's order book, and tell live against replayed fills.")
+            description = "Re-execute the orders in the exchange's order book, and compare live and replayed fills.")
     private boolean fills;
 
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
-            description = "With --fills: a parameter in place of the recorded one.")
+            description = "With --fills: override a recorded parameter.")
     private Map<String, String> changes = new TreeMap<>();
 
     @Option(

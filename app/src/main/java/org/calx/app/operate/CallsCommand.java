@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 import tools.jackson.databind.json.JsonMapper;
 
 /** {@code calx operate calls}: accounts that are called to cover what they must hold. */
-@Command(name = "calls", description = "List margin calls that are not met, make some, or say how long they give.")
+@Command(name = "calls", description = "List open margin calls, issue calls, or set their deadline.")
 final class CallsCommand implements Callable<Integer> {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final int ALL = 0;
@@ -34,20 +34,20 @@ final class CallsCommand implements Callable<Integer> {
         @Option(
                 names = "--give",
                 paramLabel = "MINUTES",
-                description = "How long accounts have to meet a call, in venue time; 0 for no calls.")
+                description = "Time that accounts have to meet a call, in venue time; 0 disables calls.")
         private Integer minutes;
 
-        @Option(names = "--account", paramLabel = "N", description = "Call this account, if it lacks anything.")
+        @Option(names = "--account", paramLabel = "N", description = "Issue a call to this account if it has a margin deficit.")
         private Integer account;
 
-        @Option(names = "--all", description = "Call all accounts that lack anything.")
+        @Option(names = "--all", description = "Issue calls to all accounts with a margin deficit.")
         private boolean all;
     }
 
     @ArgGroup(exclusive = true)
     private Order order;
 
-    @Option(names = "--json", description = "Print JSON: an object for each call.")
+    @Option(names = "--json", description = "Print one JSON object for each call.")
     private boolean json;
 
     @Override

@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
 /** {@code calx operate collateral}: what covers margin besides cash in its currency. Kinds are known by their names. */
 @Command(
         name = "collateral",
-        description = "Declare kinds of collateral, set their prices, and book what accounts deposit and get back.")
+        description = "Declare and price collateral types, and book deposits and withdrawals.")
 final class CollateralCommand implements Runnable {
     @Spec
     private CommandSpec spec;
@@ -33,7 +33,7 @@ final class CollateralCommand implements Runnable {
                 spec.commandLine(), "list, declare, exclude, price, deposit or withdraw is missing");
     }
 
-    @Command(name = "list", description = "List the kinds with their prices, and what accounts have deposited.")
+    @Command(name = "list", description = "List collateral types, their prices and accounts' deposits.")
     int list(
             @ArgGroup(exclusive = true) VenueOptions given,
             @Option(names = "--json", description = "Print a JSON object.") boolean json) {
@@ -44,33 +44,33 @@ final class CollateralCommand implements Runnable {
         }
     }
 
-    @Command(name = "declare", description = "Declare a kind, or give one other terms.")
+    @Command(name = "declare", description = "Declare a collateral type, or change its terms.")
     int declare(
             @ArgGroup(exclusive = true) VenueOptions given,
-            @Option(names = "--kind", required = true, paramLabel = "NAME", description = "Such as US-BILL.")
+            @Option(names = "--kind", required = true, paramLabel = "NAME", description = "Code of the collateral type, such as US-BILL.")
                     String name,
             @Option(
                             names = "--asset",
                             defaultValue = "USD",
                             description = "Currency of its face amount (default: USD).")
                     Currency asset,
-            @Option(names = "--cash", description = "It is cash of the accounts in that currency, not a security.")
+            @Option(names = "--cash", description = "The collateral is the accounts' cash in that currency, not a security.")
                     boolean isCash,
-            @Option(names = "--covers", defaultValue = "USD", description = "Currency of the margin (default: USD).")
+            @Option(names = "--covers", defaultValue = "USD", description = "Margin currency that it covers (default: USD).")
                     Currency covers,
-            @Option(names = "--haircut", required = true, paramLabel = "PERCENT", description = "Off its value.")
+            @Option(names = "--haircut", required = true, paramLabel = "PERCENT", description = "Haircut deducted from its value.")
                     BigDecimal haircut,
             @Option(
                             names = "--share",
                             defaultValue = "100",
                             paramLabel = "PERCENT",
-                            description = "Most of an account's cover that may be of it (default: 100).")
+                            description = "Concentration limit: the max share of an account's margin cover (default: 100).")
                     BigDecimal share,
             @Option(
                             names = "--price-hours",
                             defaultValue = "24",
                             paramLabel = "N",
-                            description = "How long a price counts, in venue time (default: 24).")
+                            description = "How long a price stays valid, in venue time (default: 24).")
                     int hours,
             @Option(names = "--json", description = "Print a JSON object.") boolean json) {
         int haircutBps = OptionNumbers.bps("--haircut", haircut, 0);
@@ -113,13 +113,13 @@ final class CollateralCommand implements Runnable {
         return kindId;
     }
 
-    @Command(name = "exclude", description = "Let a kind count for nothing while an account trades a product.")
+    @Command(name = "exclude", description = "Exclude a collateral type for accounts that trade a product.")
     int exclude(
             @ArgGroup(exclusive = true) VenueOptions given,
-            @Option(names = "--kind", required = true, paramLabel = "NAME", description = "The kind.") String name,
+            @Option(names = "--kind", required = true, paramLabel = "NAME", description = "The collateral type.") String name,
             @Option(names = "--product", required = true, paramLabel = "CODE", description = "The product.")
                     String product,
-            @Option(names = "--lift", description = "Let it count again.") boolean lift,
+            @Option(names = "--lift", description = "Remove the exclusion.") boolean lift,
             @Option(names = "--json", description = "Print a JSON object.") boolean json) {
         return OneOrder.send(given, name, new OrderOutput("exclusions set", json), operator -> {
             int productId = new ManualDay(operator).product(product).spec.productId();
@@ -127,15 +127,15 @@ final class CollateralCommand implements Runnable {
         });
     }
 
-    @Command(name = "price", description = "Set what a unit of a kind's face amount is worth.")
+    @Command(name = "price", description = "Set the price of a collateral type, per unit of face amount.")
     int price(
             @ArgGroup(exclusive = true) VenueOptions given,
-            @Option(names = "--kind", required = true, paramLabel = "NAME", description = "The kind.") String name,
+            @Option(names = "--kind", required = true, paramLabel = "NAME", description = "The collateral type.") String name,
             @Option(
                             names = "--price",
                             required = true,
                             paramLabel = "P",
-                            description = "In the currency that it covers, exchange rate included.")
+                            description = "Price in the margin currency, including the exchange rate.")
                     BigDecimal price,
             @Option(names = "--json", description = "Print a JSON object.") boolean json) {
         long micros = OptionNumbers.micros("--price", price);
@@ -143,12 +143,12 @@ final class CollateralCommand implements Runnable {
                 .setCollateralPrice(kind(operator, name), micros));
     }
 
-    @Command(name = "deposit", description = "Book what the custodian has received, or set cash of an account aside.")
+    @Command(name = "deposit", description = "Book collateral that the custodian has received, or pledge an account's cash.")
     int deposit(
             @ArgGroup(exclusive = true) VenueOptions given,
-            @Option(names = "--account", required = true, paramLabel = "N", description = "Whose.") int account,
-            @Option(names = "--kind", required = true, paramLabel = "NAME", description = "The kind.") String name,
-            @Option(names = "--amount", required = true, paramLabel = "FACE", description = "Its face amount.")
+            @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int account,
+            @Option(names = "--kind", required = true, paramLabel = "NAME", description = "The collateral type.") String name,
+            @Option(names = "--amount", required = true, paramLabel = "FACE", description = "Face amount.")
                     BigDecimal amount,
             @Option(names = "--json", description = "Print a JSON object.") boolean json) {
         long micros = OptionNumbers.micros("--amount", amount);
@@ -157,12 +157,12 @@ final class CollateralCommand implements Runnable {
                         .depositCollateral(account, kind(operator, name), micros));
     }
 
-    @Command(name = "withdraw", description = "Give an account collateral back that it does not need.")
+    @Command(name = "withdraw", description = "Release an account's excess collateral.")
     int withdraw(
             @ArgGroup(exclusive = true) VenueOptions given,
-            @Option(names = "--account", required = true, paramLabel = "N", description = "Whose.") int account,
-            @Option(names = "--kind", required = true, paramLabel = "NAME", description = "The kind.") String name,
-            @Option(names = "--amount", required = true, paramLabel = "FACE", description = "Its face amount.")
+            @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int account,
+            @Option(names = "--kind", required = true, paramLabel = "NAME", description = "The collateral type.") String name,
+            @Option(names = "--amount", required = true, paramLabel = "FACE", description = "Face amount.")
                     BigDecimal amount,
             @Option(names = "--json", description = "Print a JSON object.") boolean json) {
         long micros = OptionNumbers.micros("--amount", amount);

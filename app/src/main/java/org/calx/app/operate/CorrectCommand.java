@@ -12,17 +12,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code calx operate correct}: the second operator runs the same. */
-@Command(name = "correct", description = "Take back a trade that was an error, or give it another price.")
+@Command(name = "correct", description = "Bust an erroneous trade, or adjust its price.")
 final class CorrectCommand implements Callable<Integer> {
     private static final int MICRO_DIGITS = 6;
 
     @ArgGroup(exclusive = true)
     private VenueOptions given;
 
-    @Option(names = "--trade", required = true, paramLabel = "N", description = "Number of the trade.")
+    @Option(names = "--trade", required = true, paramLabel = "N", description = "Trade id.")
     private long tradeId;
 
-    @Option(names = "--price", paramLabel = "PRICE", description = "Its price from now on (default: it is taken back).")
+    @Option(names = "--price", paramLabel = "PRICE", description = "The adjusted price (default: bust the trade).")
     private BigDecimal price;
 
     @Option(names = "--json", description = "Print a JSON object.")

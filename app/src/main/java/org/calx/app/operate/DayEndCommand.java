@@ -10,12 +10,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code calx operate day-end}: how far markets are after their variation, and the way past a gate. */
-@Command(name = "day-end", description = "Show how far a day's end is, or let it go on without a step.")
+@Command(name = "day-end", description = "Show the progress of the end of day, or waive a step.")
 final class DayEndCommand {
     /** The last step that a market is past. */
     public record Past(String market, String date, DayEndStep step, boolean waived) {}
 
-    @Command(name = "status", description = "List the last step that each market is past.")
+    @Command(name = "status", description = "List each market's last completed step.")
     int status(@Mixin ClearingOptions venue) {
         return venue.print(operator -> operator.venue().listings().markets().stream()
                 .flatMap(market -> market.dayEnd().stream()
@@ -27,11 +27,11 @@ final class DayEndCommand {
                 .toList());
     }
 
-    @Command(name = "waive", description = "Let the market's date go on after a step that is not done.")
+    @Command(name = "waive", description = "Waive an unfinished step so that the market's business date can advance.")
     int waive(
             @Mixin ClearingOptions venue,
-            @Option(names = "--market", required = true, paramLabel = "CODE", description = "Which.") String code,
-            @Option(names = "--step", required = true, paramLabel = "STEP", description = "${COMPLETION-CANDIDATES}.")
+            @Option(names = "--market", required = true, paramLabel = "CODE", description = "The account.") String code,
+            @Option(names = "--step", required = true, paramLabel = "STEP", description = "The step: ${COMPLETION-CANDIDATES}.")
                     DayEndStep step) {
         return venue.send(code, "steps waived", operator -> {
             MarketView market = operator.venue()

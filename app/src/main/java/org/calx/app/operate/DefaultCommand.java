@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 /** {@code calx operate default}: money that is held against defaults, and who bears one. */
 @Command(
         name = "default",
-        description = "Call contributions to the default fund, auction a portfolio, or have others bear a default.")
+        description = "Manage the default fund, auction a defaulter's portfolio, or run the default waterfall.")
 final class DefaultCommand implements Runnable {
     @Spec
     private CommandSpec spec;
@@ -34,20 +34,20 @@ final class DefaultCommand implements Runnable {
         @ArgGroup(exclusive = false)
         private Contribution one;
 
-        @Option(names = "--from", paramLabel = "FILE", description = "All that calx fund has printed for an exchange.")
+        @Option(names = "--from", paramLabel = "FILE", description = "File with the complete output of calx fund for this exchange.")
         private Path file;
     }
 
     /** One account's. */
     static final class Contribution {
-        @Option(names = "--account", required = true, paramLabel = "N", description = "Whose.")
+        @Option(names = "--account", required = true, paramLabel = "N", description = "The account.")
         private int account;
 
-        @Option(names = "--amount", required = true, paramLabel = "AMOUNT", description = "As much as it is to have.")
+        @Option(names = "--amount", required = true, paramLabel = "AMOUNT", description = "The account's new total contribution.")
         private BigDecimal amount;
     }
 
-    @Command(name = "contribution", description = "Set what accounts have in the default fund.")
+    @Command(name = "contribution", description = "Set accounts' contributions to the default fund.")
     int contribution(
             @ArgGroup(exclusive = true) VenueOptions given,
             @ArgGroup(exclusive = true, multiplicity = "1") Contributions contributions,
@@ -67,10 +67,10 @@ final class DefaultCommand implements Runnable {
         }
     }
 
-    @Command(name = "capital", description = "Set the house's own capital against defaults.")
+    @Command(name = "capital", description = "Set the clearing house's own capital in the default waterfall.")
     int capital(
             @ArgGroup(exclusive = true) VenueOptions given,
-            @Option(names = "--amount", required = true, paramLabel = "AMOUNT", description = "As much as it is to be.")
+            @Option(names = "--amount", required = true, paramLabel = "AMOUNT", description = "The new total capital.")
                     BigDecimal amount,
             @Option(names = "--currency", defaultValue = "USD", description = "USD, EUR or CNY (default: USD).")
                     Currency currency,
@@ -81,14 +81,14 @@ final class DefaultCommand implements Runnable {
                 given, "capital", output, operator -> operator.client().setHouseCapital(currency, micros));
     }
 
-    @Command(name = "auction", description = "Auction all positions of an account that cannot cover its margin.")
+    @Command(name = "auction", description = "Auction all positions of an under-margined account.")
     int auction(
             @ArgGroup(exclusive = true) VenueOptions given,
-            @Option(names = "--account", required = true, paramLabel = "N", description = "Whose.") int account,
+            @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int account,
             @Option(
                             names = "--reserve",
                             paramLabel = "AMOUNT",
-                            description = "Least bid that is taken, below zero for what the bidder may be paid.")
+                            description = "Reserve price: the lowest acceptable bid. A negative value is the max payment to the bidder.")
                     BigDecimal reserve,
             @Option(names = "--currency", defaultValue = "USD", description = "USD, EUR or CNY (default: USD).")
                     Currency currency,
@@ -96,11 +96,11 @@ final class DefaultCommand implements Runnable {
                             names = "--minutes",
                             defaultValue = "60",
                             paramLabel = "N",
-                            description = "How long bids are taken (default: 60).")
+                            description = "Length of the bidding period (default: 60).")
                     int minutes,
-            @Option(names = "--open", description = "Let accounts without a part in the default fund bid too.")
+            @Option(names = "--open", description = "Also accept bids from accounts without a default fund contribution.")
                     boolean open,
-            @Option(names = "--cancel", description = "End the one that runs, without a sale.") boolean cancel,
+            @Option(names = "--cancel", description = "Cancel the running auction without a sale.") boolean cancel,
             @Option(names = "--json", description = "Print a JSON object.") boolean json) {
         if (cancel != (reserve == null)) {
             throw new UserError(
@@ -124,17 +124,17 @@ final class DefaultCommand implements Runnable {
                 .beginPortfolioAuction(account, currency, micros, durationNs, open));
     }
 
-    @Command(name = "close", description = "Have others bear what an account owes that has no positions left.")
+    @Command(name = "close", description = "Run the default waterfall on a closed-out account's debt.")
     int close(
             @ArgGroup(exclusive = true) VenueOptions given,
-            @Option(names = "--account", required = true, paramLabel = "N", description = "Whose.") int account,
+            @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int account,
             @Option(names = "--currency", defaultValue = "USD", description = "USD, EUR or CNY (default: USD).")
                     Currency currency,
             @Option(
                             names = "--assess",
                             defaultValue = "100",
                             paramLabel = "PERCENT",
-                            description = "Most that a member pays beyond its contribution (default: 100).")
+                            description = "Max assessment of a clearing member beyond its contribution (default: 100).")
                     int percent,
             @Option(names = "--json", description = "Print a JSON object.") boolean json) {
         if (percent < 0 || percent > ClearingBounds.MAX_ASSESSMENT_PERCENT) {

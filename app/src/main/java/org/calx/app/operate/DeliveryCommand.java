@@ -19,35 +19,35 @@ final class DeliveryCommand {
     @Command(name = "forward", description = "List a forward that is delivered in the month of a future.")
     int forward(
             @Mixin ClearingOptions venue,
-            @Option(names = "--future", required = true, paramLabel = "NAME", description = "The month future.")
+            @Option(names = "--future", required = true, paramLabel = "NAME", description = "The month future that sets the delivery month.")
                     String future,
             @Option(
                             names = "--last-trading",
                             required = true,
                             paramLabel = "DATE",
-                            description = "Before that month begins.")
+                            description = "Last trading day, before the delivery month begins.")
                     LocalDate lastTrading,
-            @Option(names = "--gpus", defaultValue = "1", paramLabel = "N", description = "Of a lot (default: 1).")
+            @Option(names = "--gpus", defaultValue = "1", paramLabel = "N", description = "GPUs per lot (default: 1).")
                     int gpus,
             @Option(
                             names = "--bond",
                             defaultValue = "20",
                             paramLabel = "PERCENT",
-                            description = "Of each side (default: 20).")
+                            description = "Performance bond of each side (default: 20).")
                     BigDecimal bond,
             @Option(
                             names = "--penalty",
                             defaultValue = "20",
                             paramLabel = "PERCENT",
-                            description = "For failing (default: 20).")
+                            description = "Penalty for a failed delivery (default: 20).")
                     BigDecimal penalty,
             @Option(
                             names = "--cure-hours",
                             defaultValue = "4",
                             paramLabel = "N",
-                            description = "To make up (default: 4).")
+                            description = "Cure period: the hours allowed to make up a shortfall (default: 4).")
                     int cureHours,
-            @Option(names = "--payment-days", paramLabel = "N", description = "T+N (default: the product's term).")
+            @Option(names = "--payment-days", paramLabel = "N", description = "Payment term, T+N (default: the product's term).")
                     Integer paymentDays) {
         int bondBps = OptionNumbers.bps("--bond", bond, 0);
         int penaltyBps = OptionNumbers.bps("--penalty", penalty, 0);
@@ -64,36 +64,36 @@ final class DeliveryCommand {
         });
     }
 
-    @Command(name = "certify", description = "Let GPUs of a seller stand in place of its bond.")
+    @Command(name = "certify", description = "Certify a seller's GPUs, which replace its performance bond.")
     int certify(
             @Mixin ClearingOptions venue,
-            @Option(names = "--account", required = true, paramLabel = "N", description = "Whose.") int account,
-            @Option(names = "--product", required = true, paramLabel = "CODE", description = "Of which model.")
+            @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int account,
+            @Option(names = "--product", required = true, paramLabel = "CODE", description = "The product of the GPU model.")
                     String product,
-            @Option(names = "--gpus", required = true, paramLabel = "N", description = "In all, 0 for none.")
+            @Option(names = "--gpus", required = true, paramLabel = "N", description = "Total number of certified GPUs; 0 for none.")
                     long gpus) {
         return venue.send("account " + account, "capacities certified", operator -> operator.client()
                 .certifyCapacity(
                         account, new ManualDay(operator).product(product).spec.productId(), gpus));
     }
 
-    @Command(name = "meter", description = "Book what was delivered in the next hour.")
+    @Command(name = "meter", description = "Book the meter reading for a delivery's next hour.")
     int meter(
             @Mixin ClearingOptions venue,
-            @Option(names = "--delivery", required = true, paramLabel = "N", description = "Which.") long delivery,
-            @Option(names = "--hour", required = true, paramLabel = "N", description = "As many as are metered.")
+            @Option(names = "--delivery", required = true, paramLabel = "N", description = "The account.") long delivery,
+            @Option(names = "--hour", required = true, paramLabel = "N", description = "The hour to meter, which equals the number of hours already metered.")
                     int hour,
-            @Option(names = "--gpu-hours", required = true, paramLabel = "N", description = "Delivered in it.")
+            @Option(names = "--gpu-hours", required = true, paramLabel = "N", description = "GPU-hours delivered in that hour.")
                     long gpuHours) {
         return venue.send("delivery " + delivery, "hours metered", operator -> operator.client()
                 .meterDelivery(delivery, hour, gpuHours));
     }
 
-    @Command(name = "end", description = "End a delivery before its time.")
+    @Command(name = "end", description = "Terminate a delivery early.")
     int end(
             @Mixin ClearingOptions venue,
-            @Option(names = "--delivery", required = true, paramLabel = "N", description = "Which.") long delivery,
-            @Option(names = "--account", required = true, paramLabel = "N", description = "The side that fails.")
+            @Option(names = "--delivery", required = true, paramLabel = "N", description = "The account.") long delivery,
+            @Option(names = "--account", required = true, paramLabel = "N", description = "The account that failed to perform.")
                     int account) {
         return venue.send("delivery " + delivery, "deliveries ended", operator -> operator.client()
                 .endDelivery(delivery, account));

@@ -28,7 +28,7 @@ final class DepositCommand implements Callable<Integer> {
     @Option(names = "--account", required = true, paramLabel = "N", description = "The account.")
     private int accountId;
 
-    @Option(names = "--amount", required = true, paramLabel = "AMOUNT", description = "Above 0.")
+    @Option(names = "--amount", required = true, paramLabel = "AMOUNT", description = "The amount, above 0.")
     private BigDecimal amount;
 
     @Option(names = "--currency", paramLabel = "CODE", description = "USD, EUR or CNY (default: ${DEFAULT-VALUE}).")

@@ -18,14 +18,14 @@ final class FinalSettlementCommand implements Callable<Integer> {
     @Mixin
     private ClearingOptions venue;
 
-    @Option(names = "--instrument", required = true, paramLabel = "NAME", description = "The month future.")
+    @Option(names = "--instrument", required = true, paramLabel = "NAME", description = "The month future that sets the delivery month.")
     private String instrument;
 
     @Option(
             names = "--fixings",
             required = true,
             paramLabel = "N",
-            description = "How many final fixings it has, as calx operate status shows.")
+            description = "Number of final fixings in the month, as shown by calx operate status.")
     private int fixings;
 
     @Override

@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code calx operate interest}: what accounts' cash bears. */
-@Command(name = "interest", description = "List the interest on accounts' cash, set a rate, or have it booked by hand.")
+@Command(name = "interest", description = "List interest on accounts' cash, set the rate, or book interest manually.")
 final class InterestCommand implements Callable<Integer> {
     /** Of a percent. */
     private static final int DIGITS = 4;
@@ -31,7 +31,7 @@ final class InterestCommand implements Callable<Integer> {
         @Option(
                 names = "--rate",
                 paramLabel = "PERCENT",
-                description = "A year of 360 days, from -100 to 100; below zero accounts pay it.")
+                description = "Annual rate on a 360-day year, from -100 to 100. At a negative rate, accounts pay interest.")
         private BigDecimal percent;
 
         @ArgGroup(exclusive = false)
@@ -44,7 +44,7 @@ final class InterestCommand implements Callable<Integer> {
                 names = "--pay",
                 required = true,
                 paramLabel = "DATE",
-                description = "Book it for this business date, which must be settled.")
+                description = "Book interest for this business date, which must be settled.")
         private LocalDate date;
 
         @Option(names = "--until", required = true, paramLabel = "DATE", description = "The next business date.")

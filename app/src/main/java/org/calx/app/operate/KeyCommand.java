@@ -89,7 +89,7 @@ final class KeyCommand {
 
     @Command(
             name = "create",
-            description = "Create an API key and print its secret. It works at once, at every gateway.")
+            description = "Create an API key and print its secret. The key works immediately at every gateway.")
     int create(
             @Mixin OperatorOptions venue,
             @Mixin Secrets secrets,
@@ -121,7 +121,7 @@ final class KeyCommand {
 
     @Command(
             name = "revoke",
-            description = "Revoke an API key for good. Its tokens and connections end at every gateway.")
+            description = "Revoke an API key permanently. Its tokens and connections end at every gateway.")
     int revoke(
             @Mixin OperatorOptions venue,
             @Mixin KeyId id,
@@ -171,7 +171,7 @@ final class KeyCommand {
     @Command(name = "list", description = "List API keys, without their secrets.")
     int list(
             @Mixin OperatorOptions venue,
-            @Option(names = "--account", paramLabel = "N", description = "Only this account's.") Integer account) {
+            @Option(names = "--account", paramLabel = "N", description = "Only this account's keys.") Integer account) {
         return venue.run(operator -> {
             if (account != null) {
                 OperatorOptions.account(operator, account);

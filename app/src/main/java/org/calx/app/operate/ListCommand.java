@@ -21,7 +21,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code calx operate list}. */
-@Command(name = "list", description = "List the months that a calendar has for the present date, or one month.")
+@Command(name = "list", description = "List the contract months that the calendar requires today, or one given month.")
 final class ListCommand implements Callable<Integer> {
     private static final int MICRO_DIGITS = 6;
 
@@ -48,7 +48,7 @@ final class ListCommand implements Callable<Integer> {
 
     /** One month by hand. */
     static final class Month {
-        @Option(names = "--product", required = true, paramLabel = "CODE", description = "Its product.")
+        @Option(names = "--product", required = true, paramLabel = "CODE", description = "The product.")
         private String product;
 
         @Option(names = "--month", required = true, paramLabel = "YYYY-MM", description = "The contract month.")
@@ -57,7 +57,7 @@ final class ListCommand implements Callable<Integer> {
         @Option(
                 names = "--units",
                 paramLabel = "N",
-                description = "Units of a lot (default: as the product's other months, if they are all alike).")
+                description = "Units per lot (default: that of the product's other months, if they all agree).")
         private int units;
 
         @Option(
@@ -69,7 +69,7 @@ final class ListCommand implements Callable<Integer> {
         @Option(
                 names = "--reference-price",
                 paramLabel = "PRICE",
-                description = "First price per unit of a product that has had none.")
+                description = "Initial price per unit, for a product that has no price yet.")
         private BigDecimal price = BigDecimal.ZERO;
     }
 

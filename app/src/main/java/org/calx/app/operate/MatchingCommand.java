@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code calx operate matching}: the second operator runs the same. */
-@Command(name = "matching", description = "Set how the resting orders at a price share what comes in, in a product.")
+@Command(name = "matching", description = "Set a product's matching algorithm.")
 final class MatchingCommand implements Callable<Integer> {
     private static final String PRICE_TIME = "price-time";
     private static final String PRO_RATA = "pro-rata";
@@ -24,7 +24,7 @@ final class MatchingCommand implements Callable<Integer> {
     @ArgGroup(exclusive = true)
     private VenueOptions given;
 
-    @Parameters(paramLabel = "price-time|pro-rata", description = "The oldest first, or all by their lots.")
+    @Parameters(paramLabel = "price-time|pro-rata", description = "Fill the oldest order first, or all orders in proportion to their size.")
     private String algorithm;
 
     @Option(names = "--product", required = true, paramLabel = "CODE", description = "The product.")
@@ -33,13 +33,13 @@ final class MatchingCommand implements Callable<Integer> {
     @Option(
             names = "--minimum",
             paramLabel = "LOTS",
-            description = "Smallest share by pro rata; what would be less goes by time (default: 1).")
+            description = "Min pro-rata allocation; smaller shares are allocated by time priority (default: 1).")
     private Long minimumLots;
 
     @Option(
             names = "--top",
             paramLabel = "LOTS",
-            description = "Most lots that the top order gets before the others (default: no such priority).")
+            description = "Max lots allocated to the top order first (default: no top-order priority).")
     private Long topLots;
 
     @Option(names = "--json", description = "Print a JSON object.")

@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
 /** {@code calx operate}: the venue's day, by its calendar or step by step, signed with an operator's or a service's key. */
 @Command(
         name = "operate",
-        description = "Run a venue's days by a calendar, or take a step by hand.",
+        description = "Run a venue's trading days from a calendar, or send an operator command.",
         subcommands = {
             StatusCommand.class,
             ApplyCommand.class,
@@ -69,11 +69,11 @@ public final class OperateCommand implements Runnable {
 
     @Command(
             name = "halt",
-            description = "Halt all markets, one, a product or an instrument, until the halt is lifted.")
+            description = "Halt all markets, one market, a product or an instrument until the halt is lifted.")
     int halt(
             @ArgGroup(exclusive = true) VenueOptions given,
             @ArgGroup(exclusive = true) HaltOptions what,
-            @Option(names = "--reason", paramLabel = "TEXT", description = "What everybody is to read.") String reason,
+            @Option(names = "--reason", paramLabel = "TEXT", description = "Reason for the halt, shown to all participants.") String reason,
             @Option(names = "--json", description = "Print a JSON object.") boolean json) {
         HaltOptions halted = HaltOptions.orAll(what);
         return order(
@@ -88,7 +88,7 @@ public final class OperateCommand implements Runnable {
     @Command(
             name = "resume",
             description =
-                    "Lift the halt of all markets, one, a product or an instrument: it goes on from where it was.")
+                    "Lift the halt of all markets, one market, a product or an instrument. Trading resumes" + " in its previous phase.")
     int resume(
             @ArgGroup(exclusive = true) VenueOptions given,
             @ArgGroup(exclusive = true) HaltOptions what,
@@ -103,10 +103,10 @@ public final class OperateCommand implements Runnable {
                         : halted.send(operator, markets, false, ""));
     }
 
-    @Command(name = "approve", description = "Order the same as a proposal that waits for a second operator.")
+    @Command(name = "approve", description = "Approve a pending four-eyes proposal.")
     int approve(
             @ArgGroup(exclusive = true) VenueOptions given,
-            @Parameters(paramLabel = "N", description = "The number of the proposal, as status tells it.")
+            @Parameters(paramLabel = "N", description = "The proposal number, as shown by status.")
                     long proposal,
             @Option(names = "--json", description = "Print a JSON object.") boolean json) {
         return order(given, null, new OrderOutput("proposals approved", json), (operator, markets) -> Approval.of(
@@ -114,10 +114,10 @@ public final class OperateCommand implements Runnable {
                 .send());
     }
 
-    @Command(name = "withdraw", description = "Withdraw what waits for a second operator.")
+    @Command(name = "withdraw", description = "Withdraw a pending four-eyes proposal.")
     int withdraw(
             @ArgGroup(exclusive = true) VenueOptions given,
-            @Parameters(paramLabel = "N", description = "The number of the proposal.") long proposal,
+            @Parameters(paramLabel = "N", description = "The proposal number.") long proposal,
             @Option(names = "--json", description = "Print a JSON object.") boolean json) {
         return order(given, null, new OrderOutput("proposals withdrawn", json), (operator, markets) -> {
             operator.send("proposal " + proposal, operator.client().setHalt(HaltSubject.PROPOSAL, proposal, true, ""));
@@ -125,15 +125,15 @@ public final class OperateCommand implements Runnable {
         });
     }
 
-    @Command(name = "phase", description = "Move a market, or all, to a phase, or to a new business date.")
+    @Command(name = "phase", description = "Move one market or all markets to a phase, or to a new business date.")
     int phase(
             @ArgGroup(exclusive = true) VenueOptions given,
             @Parameters(
                             paramLabel = "auction|open|closing|closed",
-                            description = "auction collects orders; closing is the settlement window.")
+                            description = "The phase: auction collects orders, and closing is the settlement window.")
                     MarketPhase phase,
             @Option(names = "--market", paramLabel = "CODE", description = "Only this market.") String market,
-            @Option(names = "--date", paramLabel = "DATE", description = "Business date (default: the present one).")
+            @Option(names = "--date", paramLabel = "DATE", description = "Business date (default: the current date of the market).")
                     LocalDate date,
             @Option(names = "--json", description = "Print a JSON object.") boolean json) {
         if (phase == MarketPhase.HALTED) {
@@ -144,7 +144,7 @@ public final class OperateCommand implements Runnable {
                         .phase(markets, phase, date));
     }
 
-    @Command(name = "settle", description = "Settle for its date what a closed market has not settled yet.")
+    @Command(name = "settle", description = "Run the daily settlement of a closed market's unsettled instruments.")
     int settle(
             @ArgGroup(exclusive = true) VenueOptions given,
             @Option(names = "--market", paramLabel = "CODE", description = "Only this market.") String market,
@@ -155,7 +155,7 @@ public final class OperateCommand implements Runnable {
                 .settle(markets, symbol));
     }
 
-    @Command(name = "fund", description = "Have holders of settled perpetuals pay each other the date's funding.")
+    @Command(name = "fund", description = "Pay the date's funding between the holders of settled perpetuals.")
     int fund(
             @ArgGroup(exclusive = true) VenueOptions given,
             @Option(names = "--market", paramLabel = "CODE", description = "Only this market.") String market,
@@ -166,7 +166,7 @@ public final class OperateCommand implements Runnable {
                 .fund(markets, symbol));
     }
 
-    @Command(name = "expire", description = "Settle finally what has traded for the last time, in a closed market.")
+    @Command(name = "expire", description = "Run the final settlement of a closed market's instruments whose last trading day is over.")
     int expire(
             @ArgGroup(exclusive = true) VenueOptions given,
             @Option(names = "--market", paramLabel = "CODE", description = "Only this market.") String market,
@@ -177,11 +177,11 @@ public final class OperateCommand implements Runnable {
                 .expire(markets, symbol));
     }
 
-    @Command(name = "kill-switch", description = "Cancel an account's orders and take none, until it is lifted.")
+    @Command(name = "kill-switch", description = "Cancel an account's orders and block new ones until the kill switch is lifted.")
     int killSwitch(
             @ArgGroup(exclusive = true) VenueOptions given,
-            @Option(names = "--account", required = true, paramLabel = "N", description = "Whose.") int account,
-            @Option(names = "--lift", description = "Take its orders again.") boolean lift,
+            @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int account,
+            @Option(names = "--lift", description = "Lift the kill switch.") boolean lift,
             @Option(names = "--json", description = "Print a JSON object.") boolean json) {
         OrderOutput output = new OrderOutput("kill switches " + (lift ? "lifted" : "pulled"), json);
         return order(given, null, output, (operator, markets) -> {
@@ -192,10 +192,10 @@ public final class OperateCommand implements Runnable {
 
     @Command(
             name = "liquidate",
-            description = "Take a step to bring an account back whose equity does not cover its margin.")
+            description = "Run one liquidation step on an under-margined account.")
     int liquidate(
             @ArgGroup(exclusive = true) VenueOptions given,
-            @Option(names = "--account", required = true, paramLabel = "N", description = "Whose.") int account,
+            @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int account,
             @Option(names = "--json", description = "Print a JSON object.") boolean json) {
         return order(given, null, new OrderOutput("steps taken", json), (operator, markets) -> {
             operator.send("account " + account, operator.client().liquidateAccount(account));

@@ -140,7 +140,7 @@ final class OperatorsCommand {
     @Command(name = "remove", description = "Revoke a sender's signing key. A venue that has two operators keeps two.")
     int remove(
             @Mixin OperatorOptions venue,
-            @Option(names = "--sender", required = true, paramLabel = "N", description = "Its number.") int id) {
+            @Option(names = "--sender", required = true, paramLabel = "N", description = "The sender id.") int id) {
         return venue.run(operator -> {
             SenderView sender = operator.venue()
                     .senders()

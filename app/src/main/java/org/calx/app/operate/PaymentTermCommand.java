@@ -8,12 +8,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code calx operate payment-term}. */
-@Command(name = "payment-term", description = "Say after how many days a product's settlements can be paid out.")
+@Command(name = "payment-term", description = "Set the number of days before a product's settlement gains can be withdrawn.")
 final class PaymentTermCommand implements Callable<Integer> {
     @Mixin
     private ClearingOptions venue;
 
-    @Option(names = "--product", required = true, paramLabel = "CODE", description = "Which.")
+    @Option(names = "--product", required = true, paramLabel = "CODE", description = "The account.")
     private String product;
 
     @Option(names = "--days", required = true, paramLabel = "N", description = "T+N, 0 to 30 calendar days.")

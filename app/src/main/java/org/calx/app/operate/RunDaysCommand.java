@@ -27,7 +27,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code calx operate run}: a venue's days, until it is told to end. */
-@Command(name = "run", description = "Run a venue's days by its calendar, until it is told to end.")
+@Command(name = "run", description = "Run a venue's trading days from its calendar until interrupted.")
 final class RunDaysCommand implements Callable<Integer> {
     private static final Executor BESIDE = work -> Thread.ofPlatform().daemon().start(work);
 
@@ -40,15 +40,14 @@ final class RunDaysCommand implements Callable<Integer> {
     @Option(
             names = "--day-end",
             paramLabel = "FILE",
-            description = "What follows variation: calls, collateral, default fund, statements, reconciliation.")
+            description = "Configuration of the steps after variation margin: calls, collateral, default fund," + " statements and reconciliation.")
     private Path dayEndFile;
 
     @Option(
             names = "--liquidate-after",
             paramLabel = "MINUTES",
             description =
-                    "Liquidate accounts whose equity has not covered their margin for so long, or that have missed"
-                            + " a margin call (default: never).")
+                    "Liquidate accounts that have been under-margined for this long, or have missed a margin" + " call (default: never).")
     private Integer liquidateAfterMinutes;
 
     @Override

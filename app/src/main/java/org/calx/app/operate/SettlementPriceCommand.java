@@ -8,15 +8,15 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code calx operate settlement-price}. */
-@Command(name = "settlement-price", description = "Say at which price an instrument will be settled today.")
+@Command(name = "settlement-price", description = "Set an instrument's settlement price for today.")
 final class SettlementPriceCommand implements Callable<Integer> {
     @Mixin
     private ClearingOptions venue;
 
-    @Option(names = "--instrument", required = true, paramLabel = "NAME", description = "Which.")
+    @Option(names = "--instrument", required = true, paramLabel = "NAME", description = "The account.")
     private String instrument;
 
-    @Option(names = "--price", required = true, paramLabel = "PRICE", description = "Of a unit.")
+    @Option(names = "--price", required = true, paramLabel = "PRICE", description = "Price per unit.")
     private BigDecimal price;
 
     @Override

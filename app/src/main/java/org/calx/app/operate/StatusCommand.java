@@ -15,14 +15,14 @@ import picocli.CommandLine.Option;
 import tools.jackson.databind.json.JsonMapper;
 
 /** {@code calx operate status}. */
-@Command(name = "status", description = "Tell markets, phases, what comes next, halts, and what waits for an operator.")
+@Command(name = "status", description = "Show markets, phases, next steps, halts and pending approvals.")
 final class StatusCommand implements Callable<Integer> {
     private static final VenueCalendar NO_CALENDAR = new VenueCalendar(Map.of(), Map.of());
 
     @ArgGroup(exclusive = true)
     private VenueOptions given;
 
-    @Option(names = "--calendar", paramLabel = "FILE", description = "The venue's calendar, to tell what comes next.")
+    @Option(names = "--calendar", paramLabel = "FILE", description = "The venue's calendar, needed to show the next steps.")
     private Path calendar;
 
     @Option(names = "--json", description = "Print a JSON object.")

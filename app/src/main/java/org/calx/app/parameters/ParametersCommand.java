@@ -39,9 +39,9 @@ public final class ParametersCommand implements Runnable {
         throw new ParameterException(spec.commandLine(), "check, preview, stage, approve, list or withdraw is missing");
     }
 
-    @Command(name = "check", description = "Check a file for itself and, with --dir, against a stopped exchange.")
+    @Command(name = "check", description = "Validate a parameter file, and with --dir check it against a stopped exchange.")
     int check(
-            @Option(names = "--parameters", required = true, paramLabel = "FILE", description = "The parameters, JSON.")
+            @Option(names = "--parameters", required = true, paramLabel = "FILE", description = "JSON file of margin parameters.")
                     Path file,
             @Option(names = "--dir", paramLabel = "FOLDER", description = "Data folder.") Path folder) {
         ParameterFile read = read(file);
@@ -58,9 +58,9 @@ public final class ParametersCommand implements Runnable {
         }
     }
 
-    @Command(name = "preview", description = "Print what a file would do to every account of a stopped exchange.")
+    @Command(name = "preview", description = "Show a parameter file's effect on every account of a stopped exchange.")
     int preview(
-            @Option(names = "--parameters", required = true, paramLabel = "FILE", description = "The parameters, JSON.")
+            @Option(names = "--parameters", required = true, paramLabel = "FILE", description = "JSON file of margin parameters.")
                     Path file,
             @Option(names = "--dir", required = true, paramLabel = "FOLDER", description = "Data folder.")
                     Path folder) {
@@ -82,15 +82,15 @@ public final class ParametersCommand implements Runnable {
 
     @Command(
             name = "stage",
-            description = "Stage a file at a running exchange, and order its activation as the first of two.")
+            description = "Stage a parameter file on a running exchange, and propose its activation (four-eyes).")
     int stage(
-            @Option(names = "--parameters", required = true, paramLabel = "FILE", description = "The parameters, JSON.")
+            @Option(names = "--parameters", required = true, paramLabel = "FILE", description = "JSON file of margin parameters.")
                     Path file,
             @Option(
                             names = "--config",
                             required = true,
                             paramLabel = "FILE",
-                            description = "Configuration: members, host, sender, key.")
+                            description = "Configuration file with the keys `members`, `host`, `sender` and `key`.")
                     Path config) {
         return atExchange(config, file, (operator, set) -> {
             for (ParameterPart part : set.parts()) {
@@ -100,15 +100,15 @@ public final class ParametersCommand implements Runnable {
         });
     }
 
-    @Command(name = "approve", description = "Order the activation of what a file says, as the second of two.")
+    @Command(name = "approve", description = "Approve the activation of a parameter file as the second operator.")
     int approve(
-            @Option(names = "--parameters", required = true, paramLabel = "FILE", description = "The parameters, JSON.")
+            @Option(names = "--parameters", required = true, paramLabel = "FILE", description = "JSON file of margin parameters.")
                     Path file,
             @Option(
                             names = "--config",
                             required = true,
                             paramLabel = "FILE",
-                            description = "Configuration: members, host, sender, key.")
+                            description = "Configuration file with the keys `members`, `host`, `sender` and `key`.")
                     Path config) {
         return atExchange(config, file, ParametersCommand::activate);
     }
@@ -136,13 +136,13 @@ public final class ParametersCommand implements Runnable {
         }
     }
 
-    @Command(name = "list", description = "Print the staged sets of a running exchange and what each market is at.")
+    @Command(name = "list", description = "List a running exchange's staged parameter sets, and the set in force in each market.")
     int list(
             @Option(
                             names = "--config",
                             required = true,
                             paramLabel = "FILE",
-                            description = "Configuration: members, host, sender, key.")
+                            description = "Configuration file with the keys `members`, `host`, `sender` and `key`.")
                     Path config) {
         try (VenueConnection connection = VenueConnection.open(VenueAccess.ofFile(config))) {
             StagedList.lines(new VenueNames(connection.operator().venue())).forEach(System.out::println);
@@ -150,15 +150,15 @@ public final class ParametersCommand implements Runnable {
         }
     }
 
-    @Command(name = "withdraw", description = "Withdraw a staged set of a running exchange.")
+    @Command(name = "withdraw", description = "Withdraw a staged parameter set from a running exchange.")
     int withdraw(
-            @Option(names = "--version", required = true, paramLabel = "N", description = "The set's number.")
+            @Option(names = "--version", required = true, paramLabel = "N", description = "Version of the parameter set.")
                     long version,
             @Option(
                             names = "--config",
                             required = true,
                             paramLabel = "FILE",
-                            description = "Configuration: members, host, sender, key.")
+                            description = "Configuration file with the keys `members`, `host`, `sender` and `key`.")
                     Path config) {
         try (VenueConnection connection = VenueConnection.open(VenueAccess.ofFile(config))) {
             OperatorClient operator = connection.operator();

@@ -16,7 +16,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code calx auction}. */
-@Command(name = "auction", description = "The price at which the orders of a file trade in an auction.")
+@Command(name = "auction", description = "Compute the auction price for a file of orders.")
 public final class AuctionCommand implements Callable<Integer> {
     private static final List<String> COLUMNS = List.of("side", "price", "quantity");
 
@@ -27,13 +27,13 @@ public final class AuctionCommand implements Callable<Integer> {
             names = "--orders",
             required = true,
             paramLabel = "FILE",
-            description = "CSV with side (buy or sell), price (empty for an order without a limit) and quantity.")
+            description = "CSV file with side (buy or sell), price (empty for a market order) and quantity.")
     private Path file;
 
     @Option(
             names = "--reference",
             paramLabel = "PRICE",
-            description = "The price that decides between several, such as the last one; the highest limit if absent.")
+            description = "Reference price that breaks ties, such as the last price (default: the highest limit).")
     private BigDecimal reference;
 
     /** Lots to buy and to sell, at a limit or without one. */

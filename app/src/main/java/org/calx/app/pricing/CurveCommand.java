@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code calx curve}. */
-@Command(name = "curve", description = "Models of futures curves.", subcommands = CurveCommand.Fit.class)
+@Command(name = "curve", description = "Fit models of futures curves.", subcommands = CurveCommand.Fit.class)
 public final class CurveCommand implements Runnable {
     @CommandLine.Spec
     private CommandLine.Model.CommandSpec spec;
@@ -52,7 +52,7 @@ public final class CurveCommand implements Runnable {
         @Option(names = "--input", required = true, paramLabel = "FILE", description = "CSV file of futures prices.")
         private Path input;
 
-        @Option(names = "--out", required = true, paramLabel = "FILE", description = "JSON file of the model.")
+        @Option(names = "--out", required = true, paramLabel = "FILE", description = "JSON file to write the model to.")
         private Path out;
 
         @Override

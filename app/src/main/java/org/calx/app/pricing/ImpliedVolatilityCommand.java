@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 /** {@code calx implied-volatility}. */
 @Command(
         name = "implied-volatility",
-        description = "Invert the prices of a file; print them with Black-76 volatility and status.")
+        description = "Compute the Black-76 implied volatility and status of each option price in a file.")
 public final class ImpliedVolatilityCommand implements Callable<Integer> {
     private static final List<String> COLUMNS = List.of("forward", "strike", "expiryYears", "price", "rate", "type");
 

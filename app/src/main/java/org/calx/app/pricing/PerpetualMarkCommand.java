@@ -13,31 +13,31 @@ import picocli.CommandLine.Option;
 /** {@code calx perpetual-mark}. */
 @Command(
         name = "perpetual-mark",
-        description = "Mark and funding of a perpetual future from its index and the best prices of its book.")
+        description = "Compute a perpetual's mark price and funding from its index and its best bid and offer.")
 public final class PerpetualMarkCommand implements Callable<Integer> {
     private static final List<String> COLUMNS = List.of("seconds", "index", "bid", "ask", "last");
     private static final double SECONDS_AN_HOUR = 3_600;
     private static final double MOST_SECONDS = 1e9;
 
-    @Option(names = "--input", required = true, paramLabel = "FILE", description = "CSV file, in the order of time.")
+    @Option(names = "--input", required = true, paramLabel = "FILE", description = "CSV file, sorted by time.")
     private Path input;
 
     @Option(
             names = "--memory",
             paramLabel = "SECONDS",
-            description = "In which a premium loses its weight to 1/e (default ${DEFAULT-VALUE}).")
+            description = "Time in which a premium's weight decays to 1/e (default: ${DEFAULT-VALUE}).")
     private double memorySeconds = 60;
 
     @Option(
             names = "--funding-hours",
             paramLabel = "HOURS",
-            description = "Whose mean premium is the funding (default ${DEFAULT-VALUE}).")
+            description = "Hours over which the premium is averaged for funding (default: ${DEFAULT-VALUE}).")
     private double fundingHours = 8;
 
     @Option(
             names = "--funding-bound",
             paramLabel = "SHARE",
-            description = "Greatest funding, as a share of the index (default ${DEFAULT-VALUE}).")
+            description = "Max funding, as a share of the index (default: ${DEFAULT-VALUE}).")
     private double bound = 0.005;
 
     @Override

@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code calx price}. */
-@Command(name = "price", description = "Value the options of a file; print them with price and Greeks.")
+@Command(name = "price", description = "Compute the price and Greeks of each option in a file.")
 public final class PriceCommand implements Callable<Integer> {
     static final List<String> COLUMNS = List.of("forward", "strike", "expiryYears", "volatility", "rate", "type");
 
@@ -22,7 +22,7 @@ public final class PriceCommand implements Callable<Integer> {
             required = true,
             paramLabel = "NAME",
             completionCandidates = PricedModel.Names.class,
-            description = "One of ${COMPLETION-CANDIDATES}.")
+            description = "Pricing model: ${COMPLETION-CANDIDATES}.")
     private String name;
 
     @Option(names = "--input", required = true, paramLabel = "FILE", description = "CSV file of options.")

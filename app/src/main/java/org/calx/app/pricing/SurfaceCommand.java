@@ -22,7 +22,7 @@ import picocli.CommandLine.ParameterException;
 /** {@code calx surface}. */
 @Command(
         name = "surface",
-        description = "Volatility surfaces.",
+        description = "Fit volatility surfaces and value options on them.",
         subcommands = {SurfaceCommand.Fit.class, SurfaceGreeksCommand.class})
 public final class SurfaceCommand implements Runnable {
     @CommandLine.Spec
@@ -36,19 +36,19 @@ public final class SurfaceCommand implements Runnable {
     /** {@code calx surface fit}. */
     @Command(name = "fit", description = "Fit an arbitrage-free surface to the quotes of a chain.")
     static final class Fit implements Callable<Integer> {
-        @Option(names = "--chain", required = true, paramLabel = "FILE", description = "CSV file, .gz if compressed.")
+        @Option(names = "--chain", required = true, paramLabel = "FILE", description = "Option chain: CSV or gzipped CSV (.gz).")
         private Path chain;
 
-        @Option(names = "--underlying", paramLabel = "NAME", description = "The one to fit, if the chain has several.")
+        @Option(names = "--underlying", paramLabel = "NAME", description = "The underlying to fit, if the chain has several.")
         private String underlying;
 
         @Option(
                 names = "--model",
                 paramLabel = "NAME",
-                description = "One of: mixture, svi, ssvi, essvi (default mixture).")
+                description = "One of: mixture, svi, ssvi, essvi (default: mixture).")
         private String model = "mixture";
 
-        @Option(names = "--out", required = true, paramLabel = "FILE", description = "JSON file of the surface.")
+        @Option(names = "--out", required = true, paramLabel = "FILE", description = "JSON file to write the surface to.")
         private Path out;
 
         @Override

@@ -16,11 +16,11 @@ import picocli.CommandLine.Option;
 /** {@code calx surface greeks}. */
 @Command(
         name = "greeks",
-        description = "Value options on a fitted surface; print Greeks for a smile that stays and one that moves.")
+        description = "Value options on a fitted surface, with Greeks for a fixed smile and for a moving smile.")
 final class SurfaceGreeksCommand implements Callable<Integer> {
     private static final List<String> COLUMNS = List.of("forward", "strike", "expiryYears", "rate", "type");
 
-    @Option(names = "--surface", required = true, paramLabel = "FILE", description = "JSON file of `surface fit`.")
+    @Option(names = "--surface", required = true, paramLabel = "FILE", description = "JSON file written by 'surface fit'.")
     private Path surfaceFile;
 
     @Option(names = "--input", required = true, paramLabel = "FILE", description = "CSV file of options.")

@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** {@code calx drill}. */
 @Command(
         name = "drill",
-        description = "Who would bear a member's default if all prices moved, from a stopped exchange's data folder.")
+        description = "Simulate a clearing member's default after a price shock, on a stopped exchange's data folder.")
 public final class DrillCommand implements Callable<Integer> {
     private static final BigDecimal MOST_PERCENT = BigDecimal.valueOf(1_000);
     private static final int PPM_OF_PERCENT_DIGITS = 4;
@@ -33,7 +33,7 @@ public final class DrillCommand implements Callable<Integer> {
             names = "--dir",
             required = true,
             paramLabel = "FOLDER",
-            description = "Data folder. Nothing changes in it.")
+            description = "Data folder. It is not modified.")
     private Path folder;
 
     @Option(names = "--member", required = true, paramLabel = "ACCOUNT", description = "The account's number or name.")
@@ -43,7 +43,7 @@ public final class DrillCommand implements Callable<Integer> {
             names = "--shock",
             required = true,
             paramLabel = "PERCENT",
-            description = "By how much all prices move, such as -40 or 25.")
+            description = "Shock to all prices, such as -40 or 25.")
     private String shock;
 
     @Option(names = "--currency", defaultValue = "USD", description = "USD, EUR or CNY (default: USD).")
@@ -53,7 +53,7 @@ public final class DrillCommand implements Callable<Integer> {
             names = "--assess",
             defaultValue = "100",
             paramLabel = "PERCENT",
-            description = "Most that a member pays beyond its contribution (default: 100).")
+            description = "Max assessment of a clearing member beyond its contribution (default: 100).")
     private int assessmentPercent;
 
     @Option(names = "--json", description = "Print a JSON object.")

@@ -39,7 +39,7 @@ public final class StatementCommand implements Callable<Integer> {
 
     /** For programs; without it the statement is for people. */
     static final class Form {
-        @Option(names = "--csv", description = "Print lines and positions as CSV.")
+        @Option(names = "--csv", description = "Print entries and positions as CSV.")
         private boolean csv;
 
         @Option(names = "--json", description = "Print a JSON object.")

@@ -13,21 +13,21 @@ final class CloseOutOptions {
     @Option(
             names = "--depth",
             paramLabel = "FILE",
-            description = "CSV: factor,halfSpread,dailyVolatility,dailyVolume,scanRange; adds what closing out costs.")
+            description = "CSV file of market depth, which adds close-out costs:" + " factor,halfSpread,dailyVolatility,dailyVolume,scanRange.")
     private Path depth;
 
-    @Option(names = "--impact", description = "Coefficient of the square-root law (default ${DEFAULT-VALUE}).")
+    @Option(names = "--impact", description = "Coefficient of the square-root law (default: ${DEFAULT-VALUE}).")
     private double impact = 1;
 
     @Option(
             names = "--participation",
-            description = "Share of the daily volume that can be traded (default ${DEFAULT-VALUE}).")
+            description = "Share of the daily volume that can be traded (default: ${DEFAULT-VALUE}).")
     private double participation = 0.2;
 
     @Option(
             names = "--covered-days",
             paramLabel = "DAYS",
-            description = "Days of the scan range, which margin covers (default ${DEFAULT-VALUE}).")
+            description = "Days of price moves that margin covers (default: ${DEFAULT-VALUE}).")
     private double coveredDays = 2;
 
     void check() {

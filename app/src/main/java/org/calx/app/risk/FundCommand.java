@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code calx fund}. */
-@Command(name = "fund", description = "Size of the default fund by its stress test, and each group's contribution.")
+@Command(name = "fund", description = "Size the default fund by stress test, and allocate each group's contribution.")
 public final class FundCommand implements Callable<Integer> {
     @ArgGroup(exclusive = true, multiplicity = "1")
     private PositionSource source;

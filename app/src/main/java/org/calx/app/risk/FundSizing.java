@@ -23,10 +23,10 @@ public final class FundSizing {
     @Mixin
     StressInputs inputs = new StressInputs();
 
-    @Option(names = "--buffer", description = "Thousandths on the largest loss (default ${DEFAULT-VALUE}).")
+    @Option(names = "--buffer", description = "Buffer on top of the largest loss, in thousandths (default: ${DEFAULT-VALUE}).")
     private int bufferPermille = 100;
 
-    @Option(names = "--minimum", description = "Least contribution of a group, money (default ${DEFAULT-VALUE}).")
+    @Option(names = "--minimum", description = "Min contribution per group, in money (default: ${DEFAULT-VALUE}).")
     private double minimum;
 
     /** A fund, and the scenario that has sized it. */

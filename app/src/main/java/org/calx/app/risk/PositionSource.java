@@ -14,16 +14,16 @@ import picocli.CommandLine.Option;
 
 /** Whose positions are stressed: those of a file, or of an exchange. */
 final class PositionSource {
-    @Option(names = "--positions", paramLabel = "FILE", description = "CSV: positions with groups.")
+    @Option(names = "--positions", paramLabel = "FILE", description = "CSV file of positions with their groups.")
     private Path positions;
 
-    @Option(names = "--dir", paramLabel = "FOLDER", description = "Instead: data folder of a stopped exchange.")
+    @Option(names = "--dir", paramLabel = "FOLDER", description = "Read positions from the data folder of a stopped exchange.")
     private Path folder;
 
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "Instead: a running exchange, as for operate: members, host, sender, key.")
+            description = "Read positions from a running exchange. The configuration file is the same as for calx operate.")
     private Path config;
 
     private VenueMirror known;

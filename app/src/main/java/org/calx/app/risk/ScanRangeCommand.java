@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code calx scan-range}. */
-@Command(name = "scan-range", description = "How far a price may move: the price scan range of risk-arrays.")
+@Command(name = "scan-range", description = "Compute the price scan range for risk-arrays from a price history.")
 public final class ScanRangeCommand implements Callable<Integer> {
     @Option(names = "--history", required = true, paramLabel = "FILE", description = "CSV with a column of prices.")
     private Path history;
@@ -19,22 +19,21 @@ public final class ScanRangeCommand implements Callable<Integer> {
     @Option(
             names = "--column",
             paramLabel = "NAME",
-            description = "Column of the prices (default: one named price or close, else the last).")
+            description = "Column of the prices (default: the column named price or close, else the last).")
     private String column;
 
-    @Option(names = "--confidence", description = "Share of moves covered (default ${DEFAULT-VALUE}).")
+    @Option(names = "--confidence", description = "Share of moves covered (default: ${DEFAULT-VALUE}).")
     private double confidence = 0.99;
 
-    @Option(names = "--days", description = "Days to close out (default ${DEFAULT-VALUE}).")
+    @Option(names = "--days", description = "Close-out period in days (default: ${DEFAULT-VALUE}).")
     private double days = 1;
 
-    @Option(names = "--decay", description = "Weight of the last variance (default ${DEFAULT-VALUE}).")
+    @Option(names = "--decay", description = "Decay factor: the weight of the previous variance (default: ${DEFAULT-VALUE}).")
     private double decay = 0.94;
 
     @Option(
             names = "--procyclicality",
-            description = "What keeps it from falling too low, one of: ${COMPLETION-CANDIDATES} "
-                    + "(default ${DEFAULT-VALUE}).")
+            description = "Anti-procyclicality measure: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     private AntiProcyclicality procyclicality = AntiProcyclicality.LONG_RUN_FLOOR;
 
     @Override

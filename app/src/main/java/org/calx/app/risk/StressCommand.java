@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code calx stress}. */
-@Command(name = "stress", description = "What groups lose beyond margin in scenarios, and what would break the fund.")
+@Command(name = "stress", description = "Compute groups' stress losses beyond margin, and run a reverse stress test of the default fund.")
 public final class StressCommand implements Callable<Integer> {
     private static final int MAX_TOP = 100_000;
 
@@ -27,13 +27,13 @@ public final class StressCommand implements Callable<Integer> {
     @Mixin
     private StressInputs inputs = new StressInputs();
 
-    @Option(names = "--resources", description = "Prefunded money beyond margin, for reverse stress.")
+    @Option(names = "--resources", description = "Prefunded resources beyond margin, for the reverse stress test.")
     private Double resources;
 
-    @Option(names = "--largest-multiple", description = "Where reverse stress ends (default ${DEFAULT-VALUE}).")
+    @Option(names = "--largest-multiple", description = "Max scenario multiple in the reverse stress test (default: ${DEFAULT-VALUE}).")
     private double largestMultiple = 10;
 
-    @Option(names = "--top", description = "Scenarios to print, the worst first (default ${DEFAULT-VALUE}).")
+    @Option(names = "--top", description = "Number of scenarios to print, worst first (default: ${DEFAULT-VALUE}).")
     private int top = 10;
 
     @Override

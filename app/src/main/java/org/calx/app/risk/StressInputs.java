@@ -32,28 +32,28 @@ final class StressInputs {
     private static final List<String> SCENARIO_COLUMNS = List.of("scenario", "factor", "shift");
     private static final List<String> MARGIN_COLUMNS = List.of("group", "margin");
 
-    @Option(names = "--currency", defaultValue = "USD", description = "Of an exchange's accounts (default: USD).")
+    @Option(names = "--currency", defaultValue = "USD", description = "Currency of the exchange accounts to test (default: USD).")
     private Currency currency;
 
-    @Option(names = "--history", required = true, paramLabel = "FILE", description = "CSV: past levels.")
+    @Option(names = "--history", required = true, paramLabel = "FILE", description = "CSV file of historical factor levels.")
     private Path history;
 
-    @Option(names = "--margins", paramLabel = "FILE", description = "CSV: group,margin (default 0 each).")
+    @Option(names = "--margins", paramLabel = "FILE", description = "CSV file of margins: group,margin (default: 0 for each group).")
     private Path margins;
 
     @Option(
             names = "--scenarios",
             paramLabel = "FILE",
-            description = "CSV: scenario,factor,shift[,kind] instead of the built-in hypothetical ones.")
+            description = "CSV file that replaces the built-in hypothetical scenarios: scenario,factor,shift[,kind].")
     private Path scenarioFile;
 
-    @Option(names = "--shifts", description = "One of: ${COMPLETION-CANDIDATES} (default ${DEFAULT-VALUE}).")
+    @Option(names = "--shifts", description = "Type of historical shifts: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     private ShiftKind shifts = ShiftKind.RELATIVE;
 
-    @Option(names = "--horizon", paramLabel = "DAYS", description = "Days of a stretch (default ${DEFAULT-VALUE}).")
+    @Option(names = "--horizon", paramLabel = "DAYS", description = "Length of a historical scenario in days (default: ${DEFAULT-VALUE}).")
     private int horizon = 2;
 
-    @Option(names = "--cover", description = "Groups that default together (default ${DEFAULT-VALUE}).")
+    @Option(names = "--cover", description = "Number of groups that default together (default: ${DEFAULT-VALUE}).")
     private int cover = 2;
 
     @Mixin

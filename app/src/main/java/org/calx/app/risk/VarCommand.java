@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code calx var}. */
-@Command(name = "var", description = "Value at risk and expected shortfall of positions, with backtests.")
+@Command(name = "var", description = "Compute value at risk and expected shortfall of positions, with backtests.")
 public final class VarCommand implements Callable<Integer> {
     private static final String METHODS = "historical, filtered, monte-carlo";
     private static final int MAX_SCENARIOS = 10_000_000;
@@ -31,7 +31,7 @@ public final class VarCommand implements Callable<Integer> {
     @Option(names = "--positions", required = true, paramLabel = "FILE", description = "CSV file of positions.")
     private Path positions;
 
-    @Option(names = "--history", required = true, paramLabel = "FILE", description = "CSV file of past levels.")
+    @Option(names = "--history", required = true, paramLabel = "FILE", description = "CSV file of historical factor levels.")
     private Path history;
 
     @Option(
@@ -42,31 +42,31 @@ public final class VarCommand implements Callable<Integer> {
             description = "One of: " + METHODS + ".")
     private VarMethod method;
 
-    @Option(names = "--confidence", description = "Confidence, within 0 and 1 (default ${DEFAULT-VALUE}).")
+    @Option(names = "--confidence", description = "Confidence level, between 0 and 1 (default: ${DEFAULT-VALUE}).")
     private double confidence = 0.99;
 
-    @Option(names = "--shifts", description = "One of: ${COMPLETION-CANDIDATES} (default ${DEFAULT-VALUE}).")
+    @Option(names = "--shifts", description = "Type of historical shifts: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     private ShiftKind shifts = ShiftKind.RELATIVE;
 
-    @Option(names = "--decay", description = "Weight of the last variance in the filter (default ${DEFAULT-VALUE}).")
+    @Option(names = "--decay", description = "Decay factor of the volatility filter (default: ${DEFAULT-VALUE}).")
     private double decay = 0.94;
 
-    @Option(names = "--lowest-scale", description = "Floor of the filter's scaling (default ${DEFAULT-VALUE}: none).")
+    @Option(names = "--lowest-scale", description = "Floor of the filter's scaling (default: ${DEFAULT-VALUE}, no floor).")
     private double lowestScale;
 
-    @Option(names = "--scenarios", description = "Scenarios of monte-carlo (default ${DEFAULT-VALUE}).")
+    @Option(names = "--scenarios", description = "Number of monte-carlo scenarios (default: ${DEFAULT-VALUE}).")
     private int scenarios = 100_000;
 
     @Option(names = "--degrees", description = "Student-t degrees of freedom of monte-carlo; 0 for normal (default).")
     private int degrees;
 
-    @Option(names = "--seed", description = "Seed of monte-carlo (default ${DEFAULT-VALUE}).")
+    @Option(names = "--seed", description = "Seed of monte-carlo (default: ${DEFAULT-VALUE}).")
     private long seed = 1;
 
-    @Option(names = "--threads", description = "Threads; the result is the same (default ${DEFAULT-VALUE}).")
+    @Option(names = "--threads", description = "Number of threads; does not change the result (default: ${DEFAULT-VALUE}).")
     private int threads = 1;
 
-    @Option(names = "--backtest", paramLabel = "DAYS", description = "Also test forecasts from so many days each.")
+    @Option(names = "--backtest", paramLabel = "DAYS", description = "Also run a backtest, with an estimation window of this many days.")
     private Integer window;
 
     @Override

@@ -25,7 +25,7 @@ final class VolatilityFitCommand implements Callable<Integer> {
 
     @Option(
             names = "--errors",
-            description = "Error distribution, one of: ${COMPLETION-CANDIDATES} (default ${DEFAULT-VALUE}).")
+            description = "Error distribution, one of: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     private ErrorDistribution errors = ErrorDistribution.NORMAL;
 
     @Option(names = "--input", required = true, paramLabel = "FILE", description = "CSV file with the returns.")
@@ -34,10 +34,10 @@ final class VolatilityFitCommand implements Callable<Integer> {
     @Option(
             names = "--column",
             paramLabel = "NAME",
-            description = "Column of the returns (default: one named return, else the last).")
+            description = "Column of the returns (default: the column named return, else the last).")
     private String column;
 
-    @Option(names = "--prices", description = "The column holds prices; their log returns in percent are taken.")
+    @Option(names = "--prices", description = "The column holds prices; fit their log returns in percent.")
     private boolean prices;
 
     @Option(names = "--out", paramLabel = "FILE", description = "JSON file to write (default: standard output).")

@@ -20,13 +20,13 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code calx waterfall}. */
-@Command(name = "waterfall", description = "Who bears what a defaulter has lost, layer by layer.")
+@Command(name = "waterfall", description = "Allocate a default loss through the layers of the default waterfall.")
 public final class WaterfallCommand implements Callable<Integer> {
     @Option(
             names = "--scenario",
             required = true,
             paramLabel = "FILE",
-            description = "JSON: the loss, and who has what.")
+            description = "JSON file with the loss and each party's resources.")
     private Path file;
 
     /** A survivor, and the most that may be asked of it beyond its contribution. */

@@ -157,7 +157,7 @@ class ParametersCommandTest {
                             file,
                             "--config",
                             first.toString()))
-                    .contains("another operator must order it");
+                    .contains("requires a different operator");
             Path changed = edited("30000", "30001");
             assertThat(run(
                             ExitCode.OK,
@@ -175,7 +175,7 @@ class ParametersCommandTest {
                     .contains("\"version\":5,\"status\":\"IN_FORCE\",\"market\":\"COMPUTE\"")
                     .doesNotContain("STAGED");
             assertThat(run(ExitCode.FAILED, "parameters", "withdraw", "--version", "5", "--config", first.toString()))
-                    .contains("No set of parameters of this version is staged.");
+                    .contains("No parameter set with this version is staged.");
         } finally {
             node.closeNow();
         }

@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "bench",
         mixinStandardHelpOptions = true,
-        description = "Measures Calx, and its peers beside it.",
+        description = "Benchmark Calx and compare it with its peers.",
         subcommands = {
             MatchingBench.class,
             CoreBench.class,

@@ -16,23 +16,23 @@ import picocli.CommandLine.Option;
 @Command(
         name = "builds",
         mixinStandardHelpOptions = true,
-        description = "The core's time per command beside that of another build.")
+        description = "Compare the core's time per command with another build.")
 final class BuildsBench implements Callable<Integer> {
     @Option(names = "--other", required = true, description = "A checkout in which ./calx bench has been run.")
     private Path other;
 
     @Option(
             names = "--workload",
-            description = "An order stream for the book alone, FILE.bin.xz; may be given more than once.")
+            description = "Order stream for the book alone, FILE.bin.xz. May be repeated.")
     private List<Path> workloads = List.of();
 
-    @Option(names = "--commands", description = "Commands a turn (default ${DEFAULT-VALUE}).")
+    @Option(names = "--commands", description = "Commands per round (default: ${DEFAULT-VALUE}).")
     private int commands = 100_000;
 
-    @Option(names = "--warmups", description = "Untimed turns (default ${DEFAULT-VALUE}).")
+    @Option(names = "--warmups", description = "Warm-up rounds (default: ${DEFAULT-VALUE}).")
     private int warmups = 25;
 
-    @Option(names = "--turns", description = "Timed turns (default ${DEFAULT-VALUE}).")
+    @Option(names = "--turns", description = "Timed rounds (default: ${DEFAULT-VALUE}).")
     private int turns = 15;
 
     @Override

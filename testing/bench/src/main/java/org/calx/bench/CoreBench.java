@@ -43,19 +43,19 @@ final class CoreBench implements Callable<Integer> {
         }
     }
 
-    @Option(names = "--commands", description = "Commands an iteration (default ${DEFAULT-VALUE}).")
+    @Option(names = "--commands", description = "Commands per iteration (default: ${DEFAULT-VALUE}).")
     private int commands = 1_000_000;
 
-    @Option(names = "--warmups", description = "Untimed iterations (default ${DEFAULT-VALUE}).")
+    @Option(names = "--warmups", description = "Untimed iterations (default: ${DEFAULT-VALUE}).")
     private int warmups = 5;
 
-    @Option(names = "--iterations", description = "Timed iterations (default ${DEFAULT-VALUE}).")
+    @Option(names = "--iterations", description = "Timed iterations (default: ${DEFAULT-VALUE}).")
     private int iterations = 7;
 
-    @Option(names = "--seed", description = "Seed of the commands (default ${DEFAULT-VALUE}).")
+    @Option(names = "--seed", description = "Seed of the commands (default: ${DEFAULT-VALUE}).")
     private long seed = 1;
 
-    @Option(names = "--case", description = "Prints this row alone; may be given more than once.")
+    @Option(names = "--case", description = "Print only this case. May be repeated.")
     private List<String> wanted = List.of();
 
     @Option(names = "--no-peer", description = "Run without exchange-core.")
@@ -63,11 +63,11 @@ final class CoreBench implements Callable<Integer> {
 
     @Option(
             names = "--peer-home",
-            description = "Folder of the peer's module (default ${DEFAULT-VALUE}).",
+            description = "Folder of the peer's module (default: ${DEFAULT-VALUE}).",
             defaultValue = "${sys:calx.root:-.}/testing/bench/peer-exchange-core")
     private Path peerHome;
 
-    @Option(names = "--peer-java", description = "JDK 17 for the peer (found in the usual folders).")
+    @Option(names = "--peer-java", description = "JDK 17 for the peer (default: searched in the usual folders).")
     private Path peerJava;
 
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();

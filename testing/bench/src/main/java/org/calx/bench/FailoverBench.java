@@ -22,25 +22,25 @@ import picocli.CommandLine.Option;
 @Command(
         name = "failover",
         mixinStandardHelpOptions = true,
-        description = "Leader kill to the next acknowledged order, beside an echo service with the same timeouts.")
+        description = "Time from a leader kill to the next acknowledged order, versus an echo service with the" + " same timeouts.")
 final class FailoverBench implements Callable<Integer> {
     private static final double NS_PER_US = 1_000.0;
     private static final int WARMUP_SECONDS = 3;
 
-    @Option(names = "--kills", defaultValue = "20", description = "Leaders killed of each side, at each timeout.")
+    @Option(names = "--kills", defaultValue = "20", description = "Leader kills per side and timeout.")
     private int kills;
 
     @Option(
             names = "--heartbeat-ms",
             split = ",",
             defaultValue = "1000,200",
-            description = "Timeouts of a silent leader in milliseconds.")
+            description = "Leader heartbeat timeouts in milliseconds.")
     private int[] heartbeatMs;
 
-    @Option(names = "--rate", defaultValue = "500", description = "Messages a second of the round trip.")
+    @Option(names = "--rate", defaultValue = "500", description = "Messages per second in the round-trip test.")
     private int rate;
 
-    @Option(names = "--seconds", defaultValue = "5", description = "Timed seconds of the round trip; 0 for none.")
+    @Option(names = "--seconds", defaultValue = "5", description = "Timed seconds of the round-trip test; 0 skips it.")
     private int seconds;
 
     @Override

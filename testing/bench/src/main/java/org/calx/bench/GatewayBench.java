@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
         name = "gateway",
         mixinStandardHelpOptions = true,
         description =
-                "What a trader notices of a badly behaved program at the same gateway, and what the gateway bears.")
+                "A trader's latency while a misbehaving client shares the gateway, and the gateway's capacity.")
 final class GatewayBench implements Callable<Integer> {
     private static final double NS_PER_MS = 1_000_000.0;
     private static final int BEFOREHAND_SECONDS = 3;
@@ -36,17 +36,16 @@ final class GatewayBench implements Callable<Integer> {
             names = "--neighbours",
             split = ",",
             completionCandidates = Cases.class,
-            description = "Who is beside him, or what is asked of the gateway: ${COMPLETION-CANDIDATES}"
-                    + " (default: each in turn).")
+            description = "Competing clients or loads: ${COMPLETION-CANDIDATES} (default: each in turn).")
     private List<String> cases = new Cases();
 
-    @Option(names = "--seconds", defaultValue = "20", description = "Timed seconds beside each.")
+    @Option(names = "--seconds", defaultValue = "20", description = "Timed seconds per case.")
     private int seconds;
 
-    @Option(names = "--warmup", defaultValue = "10", description = "Untimed seconds before, with nobody beside him.")
+    @Option(names = "--warmup", defaultValue = "10", description = "Warm-up seconds, without competing clients.")
     private int warmupSeconds;
 
-    @Option(names = "--rate", defaultValue = "50", description = "The trader's requests a second.")
+    @Option(names = "--rate", defaultValue = "50", description = "The trader's requests per second.")
     private int rate;
 
     @Spec

@@ -32,10 +32,10 @@ final class IndexBench implements Callable<Integer> {
     private static final double[] PRICES = {2.9, 3.6, 1.6, 4.9, 1.2, 2.2};
     private static final String[] REGIONS = {"US", "DE", "JP", "GB", "IN", ""};
 
-    @Option(names = "--rows", description = "Rows of the file (default ${DEFAULT-VALUE}).")
+    @Option(names = "--rows", description = "Rows of the file (default: ${DEFAULT-VALUE}).")
     private long rows = 10_000_000;
 
-    @Option(names = "--seed", description = "Seed of the offers (default ${DEFAULT-VALUE}).")
+    @Option(names = "--seed", description = "Seed of the offers (default: ${DEFAULT-VALUE}).")
     private long seed = 1;
 
     @Override

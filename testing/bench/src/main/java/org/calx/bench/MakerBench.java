@@ -19,21 +19,21 @@ final class MakerBench implements Callable<Integer> {
     /** Ticks of a turn; even, as the future moves there and back. */
     private static final int TURN = 1_000;
 
-    @Option(names = "--options", description = "Options on the future (default ${DEFAULT-VALUE}).")
+    @Option(names = "--options", description = "Options on the future (default: ${DEFAULT-VALUE}).")
     private int options = 1_000;
 
-    @Option(names = "--ticks", description = "Measured moves of the future (default ${DEFAULT-VALUE}).")
+    @Option(names = "--ticks", description = "Measured moves of the future (default: ${DEFAULT-VALUE}).")
     private int ticks = 200_000;
 
-    @Option(names = "--warmup", description = "Moves before them (default ${DEFAULT-VALUE}).")
+    @Option(names = "--warmup", description = "Warm-up moves (default: ${DEFAULT-VALUE}).")
     private int warmup = 100_000;
 
     @Option(
             names = "--move-ticks",
-            description = "How far it moves, there and back; at ${DEFAULT-VALUE}, the default, every quote changes.")
+            description = "Size of each move, up and back; at the default of ${DEFAULT-VALUE}, every quote changes.")
     private long moveTicks = 40;
 
-    @Option(names = "--most-commands", description = "Bids and offers that a move may change (default: all).")
+    @Option(names = "--most-commands", description = "Max bids and offers that one move may change (default: all).")
     private Integer mostCommands;
 
     @Override

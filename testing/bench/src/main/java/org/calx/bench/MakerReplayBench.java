@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "maker-replay",
         mixinStandardHelpOptions = true,
-        description = "Time to trade a recorded day again with queue position and latencies, beside hftbacktest.")
+        description = "Time to replay a recorded day with queue position and latencies, versus hftbacktest.")
 final class MakerReplayBench implements Callable<Integer> {
     private static final long LEAST_ROWS = 10_000;
 
@@ -25,24 +25,24 @@ final class MakerReplayBench implements Callable<Integer> {
 
     @Option(
             names = "--rows",
-            description = "Of others' orders in a made-up day, 53 bytes each on disk (default ${DEFAULT-VALUE}).")
+            description = "Rows of other traders' orders in the simulated day, 53 bytes each on disk (default:" + " ${DEFAULT-VALUE}).")
     private long rows = 100_000_000;
 
-    @Option(names = "--seed", description = "Of that day (default ${DEFAULT-VALUE}).")
+    @Option(names = "--seed", description = "Seed of the simulated day (default: ${DEFAULT-VALUE}).")
     private long seed = 1;
 
     @Option(
             names = "--file",
-            description = "A recording with flow; if there is none, the made-up day is written here and kept.")
+            description = "A recording with order flow. If the file does not exist, the simulated day is written to it.")
     private Path file;
 
     @Option(
             names = "--python",
             paramLabel = "PROGRAM",
-            description = "One that has hftbacktest (default ${DEFAULT-VALUE}).")
+            description = "Python interpreter with hftbacktest installed (default: ${DEFAULT-VALUE}).")
     private String python = "python3";
 
-    @Option(names = "--no-peer", description = "Leave hftbacktest out.")
+    @Option(names = "--no-peer", description = "Run without hftbacktest.")
     private boolean alone;
 
     @Override

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
         name = "maker-week",
         mixinStandardHelpOptions = true,
         description =
-                "What the market maker earns in a week of the demo's market, beside one with quotes of a fixed width.")
+                "The market maker's P&L over a week of the demo market, versus fixed-width quotes.")
 final class MakerWeekBench implements Callable<Integer> {
     private static final double NS = 1e9;
     private static final double HOUR = 3_600;
@@ -35,47 +35,47 @@ final class MakerWeekBench implements Callable<Integer> {
     /** Quotes that know neither vega nor what is held. */
     private static final InventoryQuotes NO_INVENTORY = new InventoryQuotes(1e-6, 0, 1, 1e6);
 
-    @Option(names = "--seeds", description = "Markets (default ${DEFAULT-VALUE}).")
+    @Option(names = "--seeds", description = "Number of simulated markets (default: ${DEFAULT-VALUE}).")
     private int seeds = 10;
 
-    @Option(names = "--first-seed", description = "Of the first market (default ${DEFAULT-VALUE}).")
+    @Option(names = "--first-seed", description = "Seed of the first market (default: ${DEFAULT-VALUE}).")
     private int firstSeed = 1;
 
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
-            description = "A parameter of the market maker; those of its hedger hold for both.")
+            description = "Override a market maker parameter; hedging parameters apply to both makers.")
     private Map<String, String> parameters = new HashMap<>();
 
-    @Option(names = "--no-peer", description = "Leave the quotes of a fixed width out.")
+    @Option(names = "--no-peer", description = "Run without the fixed-width maker.")
     private boolean alone;
 
-    @Option(names = "--days", description = "Whole business dates of each, 2 or more (default ${DEFAULT-VALUE}).")
+    @Option(names = "--days", description = "Full business dates per market, at least 2 (default: ${DEFAULT-VALUE}).")
     private int days = 5;
 
-    @Option(names = "--day", description = "Seconds of a date (default ${DEFAULT-VALUE}).")
+    @Option(names = "--day", description = "Seconds per business date (default: ${DEFAULT-VALUE}).")
     private double daySeconds = 20;
 
     @Option(
             names = "--half-ticks",
-            description = "Distance of the fixed quotes from the value (default ${DEFAULT-VALUE}).")
+            description = "Distance of the fixed quotes from the value (default: ${DEFAULT-VALUE}).")
     private int halfTicks = 3;
 
-    @Option(names = "--least-half-ticks", description = "Of the market maker (default: its usual one).")
+    @Option(names = "--least-half-ticks", description = "The market maker's min half-spread (default: its usual setting).")
     private Integer leastHalfTicks;
 
-    @Option(names = "--hedge-cost", description = "Of the market maker (default: its usual one).")
+    @Option(names = "--hedge-cost", description = "The market maker's min half-spread (default: its usual setting).")
     private Double hedgeCost;
 
-    @Option(names = "--duty-ticks", description = "Widest spread that the duty allows (default: the demo's).")
+    @Option(names = "--duty-ticks", description = "Max spread of the quoting obligation (default: the demo's).")
     private int dutyTicks;
 
     @Option(
             names = "--answer",
-            description = "Seconds in which a request is to be answered (default ${DEFAULT-VALUE}).")
+            description = "Seconds allowed to answer an RFQ (default: ${DEFAULT-VALUE}).")
     private double answerSeconds = 0.1;
 
-    @Option(names = "--shown", description = "Seconds for which an answer is to stand (default ${DEFAULT-VALUE}).")
+    @Option(names = "--shown", description = "Seconds that an RFQ response must rest (default: ${DEFAULT-VALUE}).")
     private double shownSeconds = 1.5;
 
     @Override

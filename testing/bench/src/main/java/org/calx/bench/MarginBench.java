@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "margin",
         mixinStandardHelpOptions = true,
-        description = "Time of margin: of an order, of an account from scratch, of 10,000 accounts after a new array.")
+        description = "Time to margin an order, a whole account, and 10,000 accounts after a new risk array.")
 final class MarginBench implements Callable<Integer> {
     private static final int POSITIONS = 200;
     private static final int HOLDER = 2;
@@ -34,16 +34,16 @@ final class MarginBench implements Callable<Integer> {
     private static final long PRICE_MICROS = 2_500_000;
     private static final long TICK_MICROS = 10_000;
 
-    @Option(names = "--iterations", description = "Timed orders and computations (default ${DEFAULT-VALUE}).")
+    @Option(names = "--iterations", description = "Timed orders and computations (default: ${DEFAULT-VALUE}).")
     private int iterations = 1_000_000;
 
-    @Option(names = "--accounts", description = "Accounts that hold what gets a new array (default ${DEFAULT-VALUE}).")
+    @Option(names = "--accounts", description = "Accounts that hold the instrument with the new risk array (default: ${DEFAULT-VALUE}).")
     private int accounts = 10_000;
 
-    @Option(names = "--seed", description = "Seed of parameters and positions (default ${DEFAULT-VALUE}).")
+    @Option(names = "--seed", description = "Seed of parameters and positions (default: ${DEFAULT-VALUE}).")
     private long seed = 1;
 
-    @Option(names = "--only", paramLabel = "CASE", description = "Run the cases whose names begin so.")
+    @Option(names = "--only", paramLabel = "CASE", description = "Run only the cases whose names start with this prefix.")
     private String only = "";
 
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();

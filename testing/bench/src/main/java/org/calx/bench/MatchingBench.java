@@ -42,30 +42,30 @@ final class MatchingBench implements Callable<Integer> {
     @Option(names = "--workload", required = true, description = "The order stream, FILE.bin.xz.")
     private Path workload;
 
-    @Option(names = "--peer", description = "Book to run by turns with ours: " + EXCHANGE_CORE + ".")
+    @Option(names = "--peer", description = "Peer order book, run alternately with Calx's: " + EXCHANGE_CORE + ".")
     private String peer;
 
     @Option(
             names = "--peer-home",
-            description = "Folder with the peer's classes/ and lib/ (default ${DEFAULT-VALUE}).",
+            description = "Folder with the peer's classes/ and lib/ (default: ${DEFAULT-VALUE}).",
             defaultValue = "${sys:calx.root:-.}/testing/bench/peer-exchange-core/target")
     private Path peerHome;
 
     @Option(
             names = {"--gc", "--peer-gc"},
-            description = "Collector of all processes, ours and the peer's: ${COMPLETION-CANDIDATES}.")
+            description = "Garbage collector for Calx and the peer: ${COMPLETION-CANDIDATES}.")
     private Collector collector = Collector.Parallel;
 
-    @Option(names = "--forks", description = "Processes a book (default ${DEFAULT-VALUE}).", defaultValue = "3")
+    @Option(names = "--forks", description = "Processes per book (default: ${DEFAULT-VALUE}).", defaultValue = "3")
     private int forks;
 
-    @Option(names = "--warmups", description = "Untimed iterations (default ${DEFAULT-VALUE}).", defaultValue = "4")
+    @Option(names = "--warmups", description = "Untimed iterations (default: ${DEFAULT-VALUE}).", defaultValue = "4")
     private int warmups;
 
-    @Option(names = "--iterations", description = "Timed iterations (default ${DEFAULT-VALUE}).", defaultValue = "7")
+    @Option(names = "--iterations", description = "Timed iterations (default: ${DEFAULT-VALUE}).", defaultValue = "7")
     private int iterations;
 
-    @Option(names = "--heap", description = "Heap of each process (default ${DEFAULT-VALUE}).", defaultValue = "3g")
+    @Option(names = "--heap", description = "Heap of each process (default: ${DEFAULT-VALUE}).", defaultValue = "3g")
     private String heap;
 
     @Override

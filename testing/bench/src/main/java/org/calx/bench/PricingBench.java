@@ -39,31 +39,31 @@ final class PricingBench implements Callable<Integer> {
     private static final String IMPLIED = "implied-volatility";
     private static final String TWO_THREADS = "two-threads-black76-five";
 
-    @Option(names = "--seconds", description = "Measured time of each side of a case (default ${DEFAULT-VALUE}).")
+    @Option(names = "--seconds", description = "Measured time of each side of a case (default: ${DEFAULT-VALUE}).")
     private double seconds = 2;
 
-    @Option(names = "--warmup", description = "Seconds before it (default ${DEFAULT-VALUE}).")
+    @Option(names = "--warmup", description = "Warm-up seconds (default: ${DEFAULT-VALUE}).")
     private double warmup = 4;
 
-    @Option(names = "--seed", description = "Seed of the options (default ${DEFAULT-VALUE}).")
+    @Option(names = "--seed", description = "Seed of the options (default: ${DEFAULT-VALUE}).")
     private long seed = 1;
 
-    @Option(names = "--no-peer", description = "Leave Strata and QuantLib out.")
+    @Option(names = "--no-peer", description = "Run without Strata and QuantLib.")
     private boolean alone;
 
-    @Option(names = "--only", paramLabel = "CASE", description = "Run the cases whose names begin so.")
+    @Option(names = "--only", paramLabel = "CASE", description = "Run only the cases whose names start with this prefix.")
     private String only = "";
 
     @Option(
             names = "--peer-home",
-            description = "Folder with Strata's classes/ and lib/ (default ${DEFAULT-VALUE}).",
+            description = "Folder with Strata's classes/ and lib/ (default: ${DEFAULT-VALUE}).",
             defaultValue = "${sys:calx.root:-.}/testing/bench/peer-strata/target")
     private Path peerHome;
 
     @Option(
             names = "--quantlib",
             paramLabel = "PROGRAM",
-            description = "QuantLib's peer (default ${DEFAULT-VALUE}).",
+            description = "The QuantLib peer program (default: ${DEFAULT-VALUE}).",
             defaultValue = "${sys:calx.root:-.}/testing/bench/peer-quantlib/target/quantlib_peer")
     private Path quantLib;
 

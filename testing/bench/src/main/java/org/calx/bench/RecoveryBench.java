@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "recovery",
         mixinStandardHelpOptions = true,
-        description = "Restart from a log of many commands, without a snapshot, until orders are taken.")
+        description = "Time to restart from a long log, without a snapshot, until orders are accepted.")
 final class RecoveryBench implements Callable<Integer> {
     private static final double NS_PER_S = 1e9;
 

@@ -25,13 +25,13 @@ final class RiskArraysBench implements Callable<Integer> {
     private static final int CONTRACTS = 10_000;
     private static final ScanRange RANGE = ScanRange.usual(12, 0.1, 3, 1 / 3.0, 1 / 365.0);
 
-    @Option(names = "--seconds", description = "Measured time (default ${DEFAULT-VALUE}).")
+    @Option(names = "--seconds", description = "Measured time (default: ${DEFAULT-VALUE}).")
     private double seconds = 4;
 
-    @Option(names = "--warmup", description = "Seconds before it (default ${DEFAULT-VALUE}).")
+    @Option(names = "--warmup", description = "Warm-up seconds (default: ${DEFAULT-VALUE}).")
     private double warmup = 4;
 
-    @Option(names = "--seed", description = "Seed of the contracts (default ${DEFAULT-VALUE}).")
+    @Option(names = "--seed", description = "Seed of the contracts (default: ${DEFAULT-VALUE}).")
     private long seed = 1;
 
     @Override

@@ -21,28 +21,27 @@ import picocli.CommandLine.Option;
 @Command(
         name = "roundtrip",
         mixinStandardHelpOptions = true,
-        description = "Order to acknowledgement through the embedded cluster, beside an echo on the same cluster.")
+        description = "Time from order to acknowledgement through the embedded cluster, versus an echo on the" + " same cluster.")
 final class RoundtripBench implements Callable<Integer> {
     private static final double NS_PER_US = 1_000.0;
     private static final int SETTLING_SECONDS = 1;
 
-    @Option(names = "--rates", split = ",", defaultValue = "1000,10000,50000", description = "Orders a second.")
+    @Option(names = "--rates", split = ",", defaultValue = "1000,10000,50000", description = "Orders per second.")
     private int[] rates;
 
-    @Option(names = "--rounds", defaultValue = "3", description = "Timed turns of each side.")
+    @Option(names = "--rounds", defaultValue = "3", description = "Timed rounds per side.")
     private int rounds;
 
     @Option(
             names = "--warmup",
             defaultValue = "4",
-            description = "Untimed seconds at the highest rate, each turn: code that runs a thousand times a second is"
-                    + " not compiled within seconds.")
+            description = "Warm-up seconds per round, at the highest rate. The JIT compiler needs many seconds at" + " low rates.")
     private int warmupSeconds;
 
-    @Option(names = "--seconds", defaultValue = "5", description = "Timed seconds at each rate, each turn.")
+    @Option(names = "--seconds", defaultValue = "5", description = "Timed seconds per rate and round.")
     private int seconds;
 
-    @Option(names = "--idle", defaultValue = "YIELD", description = "Idle threads: ${COMPLETION-CANDIDATES}.")
+    @Option(names = "--idle", defaultValue = "YIELD", description = "Idle strategy of the threads: ${COMPLETION-CANDIDATES}.")
     private IdleMode idle;
 
     @Option(names = "--file-sync", defaultValue = "0", description = "File sync level, 0 to 2.")

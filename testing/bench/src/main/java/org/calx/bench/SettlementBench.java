@@ -16,16 +16,16 @@ import picocli.CommandLine.Option;
 final class SettlementBench implements Callable<Integer> {
     private static final int SMALLER = 10;
 
-    @Option(names = "--accounts", description = "Who trades (default ${DEFAULT-VALUE}).")
+    @Option(names = "--accounts", description = "Number of trading accounts (default: ${DEFAULT-VALUE}).")
     private int accounts = 10_000;
 
-    @Option(names = "--instruments", description = "What is traded (default ${DEFAULT-VALUE}).")
+    @Option(names = "--instruments", description = "Number of instruments (default: ${DEFAULT-VALUE}).")
     private int instruments = 500;
 
-    @Option(names = "--trades", description = "Of the day (default ${DEFAULT-VALUE}).")
+    @Option(names = "--trades", description = "Trades per day (default: ${DEFAULT-VALUE}).")
     private int trades = 1_000_000;
 
-    @Option(names = "--rounds", description = "Timed days, after one that is not (default ${DEFAULT-VALUE}).")
+    @Option(names = "--rounds", description = "Timed days, after one warm-up day (default: ${DEFAULT-VALUE}).")
     private int rounds = 3;
 
     @Override

@@ -31,7 +31,7 @@ final class SnapshotBench implements Callable<Integer> {
     @Option(names = "--orders", defaultValue = "1000000", description = "Resting orders.")
     private int orders;
 
-    @Option(names = "--rounds", defaultValue = "7", description = "Snapshots; the first is not counted.")
+    @Option(names = "--rounds", defaultValue = "7", description = "Number of snapshots; the first is a warm-up.")
     private int rounds;
 
     private OrderFlow flow;

@@ -15,15 +15,15 @@ import picocli.CommandLine.Option;
 final class UiBench implements Callable<Integer> {
     private static final int MISSING = 5;
 
-    @Option(names = "--minutes", description = "How long (default ${DEFAULT-VALUE}).")
+    @Option(names = "--minutes", description = "Duration (default: ${DEFAULT-VALUE}).")
     private double minutes = 1;
 
-    @Option(names = "--rows", description = "Rows of the option chain (default ${DEFAULT-VALUE}).")
+    @Option(names = "--rows", description = "Rows of the option chain (default: ${DEFAULT-VALUE}).")
     private int rows = 500;
 
     @Option(
             names = "--quotes",
-            description = "Options with a new quote in each of 20 updates a second (default ${DEFAULT-VALUE}).")
+            description = "Options with a new quote in each of 20 updates a second (default: ${DEFAULT-VALUE}).")
     private int quotes = 50;
 
     @Override

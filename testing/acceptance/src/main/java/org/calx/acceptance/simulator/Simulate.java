@@ -17,7 +17,7 @@ import picocli.CommandLine.ParameterException;
         name = "calx simulate",
         mixinStandardHelpOptions = true,
         usageHelpAutoWidth = true,
-        description = "Run simulated clusters from seeds and check everything that they promise.")
+        description = "Run seeded cluster simulations and check their invariants.")
 public final class Simulate implements Callable<Integer> {
     private static final long MOST_SEEDS = 1_000_000_000;
     private static final long MOST_COMMANDS = 1_000_000;
@@ -28,29 +28,29 @@ public final class Simulate implements Callable<Integer> {
             names = "--seeds",
             paramLabel = "N",
             defaultValue = "20",
-            description = "How many seeds (${DEFAULT-VALUE}).")
+            description = "Number of seeds (default: ${DEFAULT-VALUE}).")
     private long seeds;
 
-    @Option(names = "--seed", paramLabel = "S", defaultValue = "1", description = "The first seed (${DEFAULT-VALUE}).")
+    @Option(names = "--seed", paramLabel = "S", defaultValue = "1", description = "The first seed (default: ${DEFAULT-VALUE}).")
     private long firstSeed;
 
-    @Option(names = "--minutes", paramLabel = "M", description = "As many seeds as begin in this time, instead of N.")
+    @Option(names = "--minutes", paramLabel = "M", description = "Start new seeds for this many minutes, instead of running --seeds.")
     private Long minutes;
 
     @Option(
             names = "--commands",
             paramLabel = "N",
             defaultValue = "10000",
-            description = "Commands of each seed (${DEFAULT-VALUE}).")
+            description = "Commands per seed (default: ${DEFAULT-VALUE}).")
     private long commands;
 
     @Option(
             names = "--threads",
             paramLabel = "N",
-            description = "Seeds that run at the same time (as many as there are processors).")
+            description = "Seeds to run in parallel (default: the number of processors).")
     private int threads = Runtime.getRuntime().availableProcessors();
 
-    @Option(names = "--debug", description = "Print the stack trace of a broken promise too, not only of a crash.")
+    @Option(names = "--debug", description = "Print the stack trace of a violated invariant too, not only of a crash.")
     private boolean debug;
 
     @CommandLine.Spec

@@ -18,7 +18,7 @@ import picocli.CommandLine.ParameterException;
         name = "book",
         mixinStandardHelpOptions = true,
         usageHelpAutoWidth = true,
-        description = "Tell the order book and a naive one the same random commands and compare them.")
+        description = "Send the same random commands to the order book and a naive reference book, and compare them.")
 public final class SimulateBook implements Callable<Integer> {
     private static final int STREAM = 100_000;
     private static final int INTERVAL = 1_000;
@@ -31,7 +31,7 @@ public final class SimulateBook implements Callable<Integer> {
             names = "--commands",
             paramLabel = "N",
             defaultValue = "1000000",
-            description = "How many commands (${DEFAULT-VALUE}).")
+            description = "Number of commands (default: ${DEFAULT-VALUE}).")
     private long commands;
 
     @Option(
@@ -44,7 +44,7 @@ public final class SimulateBook implements Callable<Integer> {
     @Option(
             names = "--stream",
             paramLabel = "COMMANDS",
-            description = "These commands alone, as a failure prints them.")
+            description = "Run only these commands, in the format that a failure prints.")
     private String stream;
 
     @CommandLine.Spec
