@@ -325,7 +325,7 @@
         <enum name="ProposalStatus" encodingType="uint8" description="What became of a command that needs two operators.">
             <validValue name="MADE" description="One operator has ordered it: it waits for another.">0</validValue>
             <validValue name="APPROVED" description="A second operator approved it: it is executed or rejected in this command.">1</validValue>
-            <validValue name="EXPIRED" description="Nobody else has ordered it in time.">2</validValue>
+            <validValue name="EXPIRED" description="No second operator approved it in time.">2</validValue>
             <validValue name="WITHDRAWN" description="An operator has withdrawn it.">3</validValue>
         </enum>
         <enum name="HaltSubject" encodingType="uint8" description="What an operator's halt is about.">
@@ -1875,7 +1875,7 @@
         <field name="accountId" id="2" type="int32"/>
         <field name="currency" id="3" type="Currency"/>
         <field name="owedMicros" id="4" type="int64" description="What it lacks, also for the next settlement."/>
-        <field name="fundMicros" id="5" type="int64" description="Borne by its own part of the default fund."/>
+        <field name="fundMicros" id="5" type="int64" description="Absorbed by its own default fund contribution."/>
         <field name="houseMicros" id="6" type="int64" description="By the house's capital."/>
         <field name="survivorsMicros" id="7" type="int64" description="By the others' parts of the fund."/>
         <field name="assessmentsMicros" id="8" type="int64" description="By members beyond their parts."/>

@@ -10,14 +10,14 @@ die() {
 }
 
 usage() {
-  printf 'Usage: calx COMMAND [ARGUMENT]...\n\nAn exchange for computing power, on this machine.\n\n'
+  printf 'Usage: calx COMMAND [ARGUMENT]...\n\nAn exchange for computing power.\n\n'
   cat "$commands"
   cat <<'TEXT'
 
-  calx COMMAND --help tells a command's options.
-  --version prints the version, --debug after a command prints the stack trace of a failure.
+  calx COMMAND --help lists a command's options.
+  --version prints the version. --debug after a command prints the stack trace of a failure.
 
-Exit codes: 0 done, 1 failed, 2 wrong usage, 3 not found, 4 conflict, 5 something needed is missing.
+Exit codes: 0 success, 1 failure, 2 invalid usage, 3 not found, 4 conflict, 5 missing prerequisite.
 TEXT
 }
 
@@ -28,6 +28,10 @@ need_command() {
   esac
   die 2 "'$1' is not a command; calx --help lists them"
 }
+
+# Java can only find out whether standard input and output are terminals, and progress goes to standard error.
+progress=
+[ ! -t 2 ] || [ "${TERM:-dumb}" = dumb ] || progress=-Dcalx.progress=true
 
 # Java reads the names of files by the locale. Where none works (cron, containers) only English letters would survive.
 need_letters() {
@@ -54,6 +58,6 @@ run_exchange() {
     "maker --config"* | "maker replay "*--fills*) vectors=--add-modules=jdk.incubator.vector ;;
     *) vectors= ;;
   esac
-  exec "$jdk/bin/java" -Xmx768m -XX:+UseCompactObjectHeaders -XX:-UsePerfData $at_the_end_of_memory $vectors \
+  exec "$jdk/bin/java" -Xmx768m -XX:+UseCompactObjectHeaders -XX:-UsePerfData $at_the_end_of_memory $vectors $progress \
     --sun-misc-unsafe-memory-access=allow "$place" "-Dcalx.ui=$page" ${CALX_JAVA_OPTS:-} -jar "$app_jar" "$@"
 }

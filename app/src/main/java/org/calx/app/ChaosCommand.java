@@ -35,14 +35,17 @@ final class ChaosCommand implements Callable<Integer> {
     @Option(names = "--kills", defaultValue = "3", description = "Number of leaders to kill (default: 3).")
     private int kills;
 
-    @Option(names = "--minutes", defaultValue = "10", description = "Max duration of fault injection (default: 10).")
+    @Option(names = "--minutes", defaultValue = "10", description = "Max minutes of fault injection (default: 10).")
     private int minutes;
 
     @Option(
             names = "--faults",
             split = ",",
             paramLabel = "FAULT",
-            description = "Faults to inject between leader kills, and drills to run once each:" + " ${COMPLETION-CANDIDATES} (default: all except the drills LONG_PAUSE, FULL_DISKS," + " KILL_ALL, STEP_CLOCK and LOSE_GATEWAY). If only drills are given, no additional" + " leaders are killed.")
+            description = "Faults to inject between leader kills, and drills to run once each:"
+                    + " ${COMPLETION-CANDIDATES} (default: all except the drills LONG_PAUSE, FULL_DISKS,"
+                    + " KILL_ALL, STEP_CLOCK and LOSE_GATEWAY). If only drills are given, no additional"
+                    + " leaders are killed.")
     private List<Fault> faults =
             Arrays.stream(Fault.values()).filter(fault -> !fault.isDrill()).toList();
 
@@ -66,8 +69,8 @@ final class ChaosCommand implements Callable<Integer> {
     @Option(
             names = "--dir",
             paramLabel = "FOLDER",
-            description =
-                    "New folder for the cluster, kept afterwards (default: a temporary folder, kept only if" + " there are findings).")
+            description = "New folder for the cluster, kept afterwards (default: a temporary folder, kept only if"
+                    + " there are findings).")
     private Path dir;
 
     @Spec
@@ -82,12 +85,16 @@ final class ChaosCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--clients must be from 1 to " + MOST_CLIENTS);
         }
         Path folder = folder();
-        ChaosRun.Outcome outcome = ChaosCluster.run(
-                folder,
-                new ChaosPlan(kills, Duration.ofMinutes(minutes), faults(), pause, clients, seed),
-                ChaosTrader::new,
-                what -> System.err.println("calx: chaos: " + what),
-                () -> removeIfTemporary(folder));
+        ChaosRun.Outcome outcome;
+        try (Progress progress = Progress.start("chaos")) {
+            progress.update("faults for up to " + minutes + " min, then checks");
+            outcome = ChaosCluster.run(
+                    folder,
+                    new ChaosPlan(kills, Duration.ofMinutes(minutes), faults(), pause, clients, seed),
+                    ChaosTrader::new,
+                    what -> System.err.println("calx: chaos: " + what),
+                    () -> removeIfTemporary(folder));
+        }
         System.out.println(JSON.writeValueAsString(outcome));
         outcome.findings().forEach(finding -> System.err.println("calx: chaos: " + finding));
         if (!outcome.findings().isEmpty()) {

@@ -34,7 +34,9 @@ final class ClusterCommand implements Runnable {
                 spec.commandLine(), "start, status, snapshot, prune, kill, kill-leader or stop is missing");
     }
 
-    @Command(name = "start", description = "Create the cluster if needed, and start the processes that are not running.")
+    @Command(
+            name = "start",
+            description = "Create the cluster if needed, and start the processes that are not running.")
     int start(
             @Parameters(
                             arity = "0..1",
@@ -59,7 +61,8 @@ final class ClusterCommand implements Runnable {
                             names = "--http",
                             paramLabel = "PORT",
                             defaultValue = "8080",
-                            description = "Port of the first gateway; the others use the next ports. 0 picks free ports (default: 8080).")
+                            description =
+                                    "Port of the first gateway; the others use the next ports. 0 picks free ports (default: 8080).")
                     int port,
             @Option(names = "--no-market", description = "Do not run the demo market.") boolean noMarket) {
         if (name != null) {
@@ -83,7 +86,7 @@ final class ClusterCommand implements Runnable {
             print(cluster, System.out);
             if (!Logout.mend().isEmpty()) {
                 System.err.println(
-                        "calx: when you log out, systemd deletes the members' message buffers, and they stop: "
+                        "calx: when you log out, systemd deletes the nodes' message buffers, which stops the nodes: "
                                 + Logout.mend());
             }
             if (!ready) {
@@ -96,7 +99,9 @@ final class ClusterCommand implements Runnable {
     }
 
     @Command(name = "status", description = "Show the state of the nodes, gateways and demo market.")
-    int status(@Option(names = "--dir", required = true, paramLabel = "FOLDER") Path dir) {
+    int status(
+            @Option(names = "--dir", required = true, paramLabel = "FOLDER", description = "The cluster's folder.")
+                    Path dir) {
         try (LocalCluster cluster = open(dir)) {
             print(cluster, System.out);
         }
@@ -104,22 +109,29 @@ final class ClusterCommand implements Runnable {
     }
 
     @Command(name = "snapshot", description = "Take a snapshot on every node.")
-    int snapshot(@Option(names = "--dir", required = true, paramLabel = "FOLDER") Path dir) {
+    int snapshot(
+            @Option(names = "--dir", required = true, paramLabel = "FOLDER", description = "The cluster's folder.")
+                    Path dir) {
         try (LocalCluster cluster = open(dir)) {
-            LocalCluster.Member leader =
-                    cluster.leader().orElseThrow(() -> new UserError(ExitCode.CONFLICT, "no member leads just now"));
+            LocalCluster.Member leader = cluster.leader()
+                    .orElseThrow(() -> new UserError(
+                            ExitCode.CONFLICT, "the cluster has no leader; check calx cluster status and retry"));
             return tell(cluster, leader, "/snapshot");
         }
     }
 
-    @Command(name = "prune", description = "Delete snapshots, log segments and events that are no longer needed, on every node.")
+    @Command(
+            name = "prune",
+            description = "Delete snapshots, log segments and events that are no longer needed, on every node.")
     int prune(
-            @Option(names = "--dir", required = true, paramLabel = "FOLDER") Path dir,
+            @Option(names = "--dir", required = true, paramLabel = "FOLDER", description = "The cluster's folder.")
+                    Path dir,
             @Option(
                             names = "--snapshots",
                             paramLabel = "N",
                             defaultValue = "3",
-                            description = "Number of snapshots to keep, with the log since the oldest of them (default: 3).")
+                            description =
+                                    "Number of snapshots to keep, with the log since the oldest of them (default: 3).")
                     int snapshots,
             @Option(
                             names = "--event-bytes",
@@ -148,10 +160,13 @@ final class ClusterCommand implements Runnable {
     }
 
     @Command(name = "kill-leader", description = "Kill the leader node without cleanup.")
-    int killLeader(@Option(names = "--dir", required = true, paramLabel = "FOLDER") Path dir) {
+    int killLeader(
+            @Option(names = "--dir", required = true, paramLabel = "FOLDER", description = "The cluster's folder.")
+                    Path dir) {
         try (LocalCluster cluster = open(dir)) {
             LocalProcess leader = cluster.leader()
-                    .orElseThrow(() -> new UserError(ExitCode.CONFLICT, "no member leads just now"))
+                    .orElseThrow(() -> new UserError(
+                            ExitCode.CONFLICT, "the cluster has no leader; check calx cluster status and retry"))
                     .process();
             leader.kill();
             System.out.println(leader.name() + " killed");
@@ -161,9 +176,9 @@ final class ClusterCommand implements Runnable {
 
     @Command(name = "kill", description = "Kill a process without cleanup.")
     int kill(
-            @Parameters(paramLabel = "NAME", description = "A node number, or a name shown by status.")
-                    String name,
-            @Option(names = "--dir", required = true, paramLabel = "FOLDER") Path dir) {
+            @Parameters(paramLabel = "NAME", description = "A node number, or a name shown by status.") String name,
+            @Option(names = "--dir", required = true, paramLabel = "FOLDER", description = "The cluster's folder.")
+                    Path dir) {
         try (LocalCluster cluster = open(dir)) {
             LocalProcess process = cluster.process(name);
             System.out.println(process.name() + (process.kill() ? " killed" : " does not run"));
@@ -172,7 +187,9 @@ final class ClusterCommand implements Runnable {
     }
 
     @Command(name = "stop", description = "Stop all processes.")
-    int stop(@Option(names = "--dir", required = true, paramLabel = "FOLDER") Path dir) {
+    int stop(
+            @Option(names = "--dir", required = true, paramLabel = "FOLDER", description = "The cluster's folder.")
+                    Path dir) {
         try (LocalCluster cluster = open(dir)) {
             cluster.stop();
             System.out.println("stopped");

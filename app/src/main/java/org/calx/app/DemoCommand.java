@@ -50,7 +50,8 @@ final class DemoCommand implements Callable<Integer> {
     @Option(
             names = "--dir",
             paramLabel = "FOLDER",
-            description = "Data folder; an existing market resumes (default: data/demo, or" + " ~/.local/share/calx/demo for an installed Calx; demo-N with --nodes N).")
+            description = "Data folder; an existing market resumes (default: data/demo, or"
+                    + " ~/.local/share/calx/demo for an installed Calx; demo-N with --nodes N).")
     private Path chosenFolder;
 
     @Option(
@@ -60,7 +61,10 @@ final class DemoCommand implements Callable<Integer> {
             description = "Length of a business day, 2s to 24h (default: 60s).")
     private Duration day = Duration.ofNanos(DemoConfig.DEFAULT.dayNs());
 
-    @Option(names = "--prices", paramLabel = "FILE", description = "Price file for the index (default: the built-in prices).")
+    @Option(
+            names = "--prices",
+            paramLabel = "FILE",
+            description = "Price file for the index (default: the built-in prices).")
     private Path prices;
 
     @Option(

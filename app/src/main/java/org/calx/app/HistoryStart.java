@@ -30,7 +30,7 @@ record HistoryStart(long after, String history) {
                 ? new HistoryStart(0, "the whole history is known")
                 : new HistoryStart(
                         first - 1,
-                        "the members have removed the events before " + first
+                        "the nodes have pruned the events before " + first
                                 + ": the history is known from the first state image after it on");
     }
 

@@ -61,6 +61,7 @@ public final class Main implements Runnable {
             MarginCommand.class,
             ParametersCommand.class,
             DoctorCommand.class,
+            CompletionCommand.class,
             NodeCommand.class,
             GatewayCommand.class,
             MarketCommand.class,
@@ -111,6 +112,11 @@ public final class Main implements Runnable {
                 .execute(arguments);
     }
 
+    /** The model of every command and option, for completion scripts and the reference page. */
+    public static CommandLine allCommands() {
+        return commandLine(new Main());
+    }
+
     /** Reading what all commands take costs as long as most of them run, so the one asked for is enough, if there is one. */
     private static CommandLine commandLine(Main main, String... arguments) {
         CommandLine calx = new CommandLine(main);
@@ -150,7 +156,8 @@ public final class Main implements Runnable {
             System.err.println("calx: " + oneLine(error.getMessage()));
             return error.exitCode();
         }
-        System.err.println("calx: failed: " + oneLine(problem.toString()) + (debug ? "" : "; --debug tells more"));
+        System.err.println(
+                "calx: failed: " + oneLine(problem.toString()) + (debug ? "" : "; --debug prints the stack trace"));
         return ExitCode.FAILED;
     }
 

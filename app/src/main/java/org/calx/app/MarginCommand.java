@@ -21,7 +21,11 @@ final class MarginCommand implements Callable<Integer> {
 
     /** A portfolio and the parameters to compute it by. */
     static final class Pair {
-        @Option(names = "--parameters", required = true, paramLabel = "FILE", description = "JSON file of margin parameters.")
+        @Option(
+                names = "--parameters",
+                required = true,
+                paramLabel = "FILE",
+                description = "JSON file of margin parameters.")
         private Path parameters;
 
         @Option(names = "--portfolio", required = true, paramLabel = "FILE", description = "JSON file of positions.")

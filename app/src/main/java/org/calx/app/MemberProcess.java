@@ -41,11 +41,11 @@ public final class MemberProcess {
                     + settings.node().members().size() + " runs, ops http://" + settings.ops());
             Throwable failure = end.join();
             if (failure instanceof VirtualMachineError) {
-                System.err.println("calx: the member stops at once: " + failure);
+                System.err.println("calx: the node is stopping immediately: " + failure);
                 Runtime.getRuntime().halt(ExitCode.FAILED);
             }
             if (failure != null) {
-                throw new UserError(ExitCode.FAILED, "the member has stopped: " + failure.getMessage(), failure);
+                throw new UserError(ExitCode.FAILED, "the node has stopped: " + failure.getMessage(), failure);
             }
             return ExitCode.OK;
         } catch (FolderInUseException e) {
@@ -57,9 +57,9 @@ public final class MemberProcess {
 
     private static Metrics metrics(ClusterNode node) {
         return new Metrics()
-                .flag("calx.member.leads", "Whether this member leads", () -> node.status()
+                .flag("calx.member.leads", "Whether this node is the leader", () -> node.status()
                         .leads())
-                .flag("calx.member.ready", "Whether this member takes part", () -> node.status()
+                .flag("calx.member.ready", "Whether this node is ready", () -> node.status()
                         .ready())
                 .gauge("calx.leadership.term", "Number of the present leadership", () -> node.status()
                         .leadershipTerm())

@@ -66,7 +66,7 @@ class FileFormsTest {
         assertThat(german.error()).isEmpty();
         Run titled = price(file("title.csv", "Prices,,,,,,\r\n,,,,,,\r\n" + OPTIONS.replace("\n", ",\r\n")));
         assertThat(titled.out()).isEqualTo(clean);
-        assertThat(titled.error()).contains("title.csv: line 1 is left out: it stands above the header");
+        assertThat(titled.error()).contains("title.csv: line 1 is left out: it is above the header");
         Run further = price(file(
                 "further.csv",
                 OPTIONS.replace("expiryYears", "Expiry Years")
@@ -82,7 +82,7 @@ class FileFormsTest {
             delimiter = '|',
             value = {
                 "2.75,|#REF!,|line 2: strike '#REF!' is an error that the spreadsheet shows",
-                "2.75,|########,|line 2: strike '########' stands for a number that did not fit",
+                "2.75,|########,|line 2: strike '########' is a placeholder for a number that did not fit",
                 "2.75,|'\"2,750\",'|line 2: strike '2,750' can be 2.750 or 2750",
                 "2.75,|'\"2.75,'|line 2: a quotation mark is opened and never closed",
                 "call|'\u001b[31mcall'|type '[31mcall' is not call or put"
@@ -104,8 +104,8 @@ class FileFormsTest {
         Run sorted = var(POSITIONS, newestFirst);
         assertThat(sorted.out()).isEqualTo(clean.out());
         assertThat(sorted.error())
-                .contains("its rows stand newest first; they are sorted")
-                .contains("h, line 4: is left out: the same row stands twice");
+                .contains("its rows are newest first; they are sorted")
+                .contains("h, line 4: is left out: the same row appears twice");
         String dayLast = HISTORY.replaceAll("(?m)^([^,\n]*),(.*)$", "$2,$1").replace("H100", "h100");
         assertThat(var(POSITIONS, dayLast).out()).isEqualTo(clean.out());
         String american = HISTORY.replaceAll("2026-07-([0-9]+)", "7/$1/2026");

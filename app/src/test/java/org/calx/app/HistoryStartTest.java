@@ -11,7 +11,7 @@ class HistoryStartTest {
         HistoryStart pruned = HistoryStart.whole(4_711);
         assertThat(pruned.after()).isEqualTo(4_710);
         assertThat(pruned.isShort(History.WHOLE)).isTrue();
-        assertThat(pruned.history()).contains("removed the events before 4711");
+        assertThat(pruned.history()).contains("pruned the events before 4711");
     }
 
     @Test

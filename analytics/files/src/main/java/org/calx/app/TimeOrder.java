@@ -111,8 +111,7 @@ public final class TimeOrder {
                 .toArray();
         if (!IntStream.range(0, order.length).allMatch(row -> order[row] == row)) {
             boolean newestFirst = times.getFirst().isAfter(times.getLast());
-            table.tell(
-                    "its rows stand " + (newestFirst ? "newest first" : "in no order of time") + "; they are sorted");
+            table.tell("its rows are " + (newestFirst ? "newest first" : "not in time order") + "; they are sorted");
         }
         return table.reordered(withoutRepeats(table, column, order, times));
     }
@@ -125,7 +124,7 @@ public final class TimeOrder {
         for (int row : order) {
             boolean isRepeated = !kept.isEmpty() && times.get(kept.getLast()).equals(times.get(row));
             if (isRepeated && table.line(kept.getLast()).equals(table.line(row))) {
-                table.tell(row, "is left out: the same row stands twice");
+                table.tell(row, "is left out: the same row appears twice");
             } else if (isRepeated && (areDays || isOtherSeries(table, kept.getLast(), row))) {
                 throw table.rejectConflict(
                         kept.getLast(),

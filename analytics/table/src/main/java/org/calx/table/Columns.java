@@ -43,7 +43,7 @@ public final class Columns {
         String key = key(name);
         int place = keys.indexOf(key);
         if (place >= 0 && keys.lastIndexOf(key) != place) {
-            throw new IllegalArgumentException("column " + name + " must stand there once");
+            throw new IllegalArgumentException("column " + name + " must appear exactly once");
         }
         return place;
     }

@@ -53,8 +53,9 @@ final class DateText {
         if (order == DayOrder.MONTH_FIRST) {
             return day(year, date.group(1), date.group(3));
         }
-        String reason =
-                order == DayOrder.BOTH ? "other cells of the column show both" : "no other cell of the column tells";
+        String reason = order == DayOrder.BOTH
+                ? "other cells of the column show both"
+                : "no other cell of the column shows the order";
         throw new IllegalArgumentException("'" + text + "' can be " + iso(year, date.group(3), date.group(1)) + " or "
                 + iso(year, date.group(1), date.group(3)) + "; " + reason + ", so write days as 2026-07-14");
     }

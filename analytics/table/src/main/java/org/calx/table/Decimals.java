@@ -152,7 +152,7 @@ public final class Decimals {
             return "'" + text + "' is an error that the spreadsheet shows instead of a number";
         }
         if (isTooNarrow(text)) {
-            return "'" + text + "' stands for a number that did not fit its column when the file was saved";
+            return "'" + text + "' is a placeholder for a number that did not fit its column when the file was saved";
         }
         return text.isEmpty() ? "is empty where a number is needed" : "'" + text + "' is not a finite decimal number";
     }

@@ -100,7 +100,7 @@ class CellFormsTest {
                 .hasToString("2026-07-05");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> TimeForm.of(List.of("7/5/2026")).read("7/5/2026"))
-                .withMessage("'7/5/2026' can be 2026-05-07 or 2026-07-05; no other cell of the column tells, "
+                .withMessage("'7/5/2026' can be 2026-05-07 or 2026-07-05; no other cell of the column shows the order, "
                         + "so write days as 2026-07-14");
     }
 

@@ -42,14 +42,17 @@ public final class ReconcileCommand implements Callable<Integer> {
 
     @Option(
             names = "--also-alike",
-            description =
-                    "Also book possible duplicates: entries whose amount, account and date are already" + " booked from another file.")
+            description = "Also book possible duplicates: entries whose amount, account and date are already"
+                    + " booked from another file.")
     private boolean alsoAlike;
 
     @Option(names = "--bank-account", paramLabel = "ID", description = "The bank account of a CSV statement.")
     private String bankAccount = "";
 
-    @Option(names = "--currency", paramLabel = "CUR", description = "Currency of a CSV statement that has no currency column.")
+    @Option(
+            names = "--currency",
+            paramLabel = "CUR",
+            description = "Currency of a CSV statement that has no currency column.")
     private String currency;
 
     @Option(names = "--opening", paramLabel = "AMOUNT", description = "Opening balance, if the file has none.")

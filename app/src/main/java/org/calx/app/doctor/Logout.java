@@ -33,7 +33,7 @@ public final class Logout {
         String mend = mend();
         return mend.isEmpty()
                 ? Finding.good("Logout", "ends no process's message buffers")
-                : Finding.limited("Logout", "systemd deletes the message buffers of members that go on running", mend);
+                : Finding.limited("Logout", "systemd deletes the message buffers of nodes that keep running", mend);
     }
 
     String mend(int userId, String user) throws IOException {
@@ -41,7 +41,7 @@ public final class Logout {
                 || !Files.isDirectory(root.resolve("run/systemd/system"))
                 || Files.exists(root.resolve("var/lib/systemd/linger").resolve(user))
                 || isSwitchedOff();
-        return safe ? "" : "loginctl enable-linger " + user + ", or run members as a system user";
+        return safe ? "" : "loginctl enable-linger " + user + ", or run the nodes as a system user";
     }
 
     private boolean isSwitchedOff() throws IOException {

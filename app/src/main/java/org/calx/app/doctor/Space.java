@@ -51,7 +51,7 @@ final class Space {
             }
             return Finding.good(
                     "Shared mem",
-                    mib + " MiB free in /dev/shm: a member with " + (mib - WANTED_SHARED_MIB) / READER_MIB
+                    mib + " MiB free in /dev/shm: enough for a node with " + (mib - WANTED_SHARED_MIB) / READER_MIB
                             + " readers of events");
         } catch (IOException e) {
             return Finding.limited("Shared mem", "could not be measured: " + e.getMessage(), "look at /dev/shm");

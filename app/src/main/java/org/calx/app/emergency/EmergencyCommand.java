@@ -67,7 +67,7 @@ public final class EmergencyCommand implements Runnable {
             description = "Not available with the emergency key: an operator lifts a halt with calx operate resume.")
     int resume(
             @ArgGroup(exclusive = true) VenueOptions given,
-            @Option(names = "--market", paramLabel = "CODE") String market) {
+            @Option(names = "--market", paramLabel = "CODE", description = "Only this market.") String market) {
         throw new UserError(
                 ExitCode.FAILED,
                 "the emergency key cannot lift a halt; an operator does: "

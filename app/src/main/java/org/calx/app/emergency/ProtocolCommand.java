@@ -48,8 +48,8 @@ public final class ProtocolCommand implements Callable<Integer> {
         if (next != null && next > known) {
             throw new UserError(
                     ExitCode.FAILED,
-                    "--to: a member knows versions up to " + known
-                            + " only; install the new build on all members first");
+                    "--to: a node supports versions up to " + known
+                            + " only; install the new build on all nodes first");
         }
         try (VenueConnection connection = VenueConnection.open(VenueAccess.of(settings))) {
             OperatorClient operator = connection.operator();
@@ -61,7 +61,8 @@ public final class ProtocolCommand implements Callable<Integer> {
             CommandOutcome outcome = operator.outcome(operator.client().setProtocolVersion(next));
             if (!outcome.accepted()) {
                 throw new UserError(
-                        ExitCode.FAILED, "refused: " + outcome.reason().text() + " It is at " + present + ".");
+                        ExitCode.FAILED,
+                        "rejected: " + outcome.reason().text() + " The current version is " + present + ".");
             }
             System.out.println(
                     outcome.reference() < 0
@@ -95,7 +96,8 @@ public final class ProtocolCommand implements Callable<Integer> {
                     .mapToInt(door -> ops.json(door.toString(), "/status")
                             .map(status -> status.path("newestProtocolVersion").asInt(1))
                             .orElseThrow(() -> new UserError(
-                                    ExitCode.FAILED, "doors: " + door + " does not tell which versions it knows")))
+                                    ExitCode.FAILED,
+                                    "doors: " + door + " did not report its protocol versions; check the node")))
                     .min()
                     .orElseThrow();
         }

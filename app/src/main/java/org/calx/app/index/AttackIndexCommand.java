@@ -16,7 +16,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code calx index attack}. */
-@Command(name = "attack", description = "Simulate manipulation of an index, and compare it with a plain median and plain means.")
+@Command(
+        name = "attack",
+        description = "Simulate manipulation of an index, and compare it with a plain median and plain means.")
 public final class AttackIndexCommand implements Callable<Integer> {
     @Option(
             names = "--share",
@@ -35,7 +37,10 @@ public final class AttackIndexCommand implements Callable<Integer> {
     @Option(names = "--index", paramLabel = "NAME", description = "GPU model to attack (default: ${DEFAULT-VALUE}).")
     private String index = "H100";
 
-    @Option(names = "--methodology", paramLabel = "NAME", description = "Methodology to attack (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--methodology",
+            paramLabel = "NAME",
+            description = "Methodology to attack (default: ${DEFAULT-VALUE}).")
     private String methodology = "calx-1";
 
     @Override

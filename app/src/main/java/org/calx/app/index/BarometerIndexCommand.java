@@ -29,7 +29,10 @@ public final class BarometerIndexCommand implements Callable<Integer> {
     @Option(names = "--input", required = true, arity = "1..*", paramLabel = "FILE", description = "Observation files.")
     private List<Path> inputs;
 
-    @Option(names = "--methodology", paramLabel = "NAME", description = "Index methodology (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--methodology",
+            paramLabel = "NAME",
+            description = "Index methodology (default: ${DEFAULT-VALUE}).")
     private String methodology = "calx-1";
 
     @Option(
@@ -39,10 +42,16 @@ public final class BarometerIndexCommand implements Callable<Integer> {
             description = "Electricity prices for the same days.")
     private List<Path> power = List.of();
 
-    @Option(names = "--zone", paramLabel = "NAME", description = "Price zone of the electricity prices (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--zone",
+            paramLabel = "NAME",
+            description = "Price zone of the electricity prices (default: ${DEFAULT-VALUE}).")
     private String zone = "DE-LU";
 
-    @Option(names = "--time-zone", paramLabel = "NAME", description = "Time zone of the price zone (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--time-zone",
+            paramLabel = "NAME",
+            description = "Time zone of the price zone (default: ${DEFAULT-VALUE}).")
     private String timeZone = "Europe/Berlin";
 
     @Option(names = "--out", paramLabel = "FILE", description = "CSV file to write (default: standard output).")

@@ -10,6 +10,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.calx.api.client.SigningKey;
 import org.calx.app.ExitCode;
+import org.calx.app.Progress;
 import org.calx.app.UserError;
 import org.calx.index.methodology.Methodology;
 import org.calx.index.print.PrintLog;
@@ -60,17 +61,22 @@ public final class ComputeIndexCommand implements Callable<Integer> {
         List<Methodology> versions = parallel ? Methodology.versions() : List.of(IndexInputs.methodology(methodology));
         Instant time = time();
         SigningKey key = key();
-        IndexRun.Summary summary = IndexInputs.refusing(inputs, () -> {
-            IndexRun.Summary done = parallel
-                    ? VersionedRun.compute(inputs, versions, out, IndexInputs::tell)
-                    : IndexRun.compute(inputs, versions.getFirst(), out, IndexInputs::tell);
-            Instant when = time == null ? PrintLog.whenFinal(done.lastDay()) : time;
-            for (Methodology rules : versions) {
-                Path folder = parallel ? VersionedRun.folder(out, rules) : out;
-                Publication.publish(inputs, rules, folder, when, key);
-            }
-            return done;
-        });
+        IndexRun.Summary summary;
+        try (Progress progress = Progress.start("index compute")) {
+            summary = IndexInputs.refusing(inputs, () -> {
+                progress.update("computing fixings");
+                IndexRun.Summary done = parallel
+                        ? VersionedRun.compute(inputs, versions, out, IndexInputs::tell)
+                        : IndexRun.compute(inputs, versions.getFirst(), out, IndexInputs::tell);
+                progress.update("signing fixings");
+                Instant when = time == null ? PrintLog.whenFinal(done.lastDay()) : time;
+                for (Methodology rules : versions) {
+                    Path folder = parallel ? VersionedRun.folder(out, rules) : out;
+                    Publication.publish(inputs, rules, folder, when, key);
+                }
+                return done;
+            });
+        }
         String causes = summary.causes().entrySet().stream()
                 .map(one -> "\"" + one.getKey() + "\":" + one.getValue())
                 .collect(Collectors.joining(",", "{", "}"));

@@ -44,7 +44,10 @@ public final class CurveIndexCommand implements Callable<Integer> {
             description = "Observation files; only reserved-term offers are used.")
     private List<Path> inputs = List.of();
 
-    @Option(names = "--fixings", paramLabel = "FILE", description = "A fixings.csv, for the curve's first day and the days that are already fixed.")
+    @Option(
+            names = "--fixings",
+            paramLabel = "FILE",
+            description = "A fixings.csv, for the curve's first day and the days that are already fixed.")
     private Path fixingsFile;
 
     @Option(

@@ -43,7 +43,7 @@ final class ExchangeTrades implements AutoCloseable {
             if (first > service.lastTradeEvent() + 1) {
                 throw new UserError(
                         ExitCode.FAILED,
-                        "--exchange: the members have removed the events before " + first
+                        "--exchange: the nodes have pruned the events before " + first
                                 + ", and the index has those up to " + service.lastTradeEvent());
             }
             LiveTrades trades = new LiveTrades(

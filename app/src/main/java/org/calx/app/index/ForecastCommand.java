@@ -10,6 +10,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.calx.app.ExitCode;
 import org.calx.app.FitWarnings;
+import org.calx.app.Progress;
 import org.calx.app.UserError;
 import org.calx.index.forecast.ArimaFit;
 import org.calx.index.forecast.ArimaOrder;
@@ -29,16 +30,18 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code calx forecast}. */
-@Command(
-        name = "forecast",
-        description = "Forecast the time series in a file, and report backtested accuracy.")
+@Command(name = "forecast", description = "Forecast the time series in a file, and report backtested accuracy.")
 public final class ForecastCommand implements Callable<Integer> {
     private static final JsonMapper JSON =
             JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
     private static final int MOST_FACTORS = 20;
     private static final double INTERVAL = 0.95;
 
-    @Option(names = "--input", required = true, paramLabel = "FILE", description = "Input file: CSV, gzipped CSV (.gz) or Parquet.")
+    @Option(
+            names = "--input",
+            required = true,
+            paramLabel = "FILE",
+            description = "Input file: CSV, gzipped CSV (.gz) or Parquet.")
     private Path input;
 
     @Option(names = "--horizon", required = true, paramLabel = "N", description = "Number of steps to forecast.")
@@ -76,14 +79,14 @@ public final class ForecastCommand implements Callable<Integer> {
             names = "--known-factors",
             split = ",",
             paramLabel = "COLUMN",
-            description = "Explanatory columns that are known for the forecast period, such as a day-ahead load forecast.")
+            description =
+                    "Explanatory columns that are known for the forecast period, such as a day-ahead load forecast.")
     private List<String> knownFactors = List.of();
 
     @Option(
             names = "--time-zone",
             paramLabel = "NAME",
-            description =
-                    "Time zone of the series (default: the zone in the header, else ${DEFAULT-VALUE}).")
+            description = "Time zone of the series (default: the zone in the header, else ${DEFAULT-VALUE}).")
     private String timeZone = "Europe/Berlin";
 
     @Spec
@@ -123,9 +126,12 @@ public final class ForecastCommand implements Callable<Integer> {
         ObjectNode out = JSON.createObjectNode();
         ArrayNode list = out.putArray("series");
         int forecasts = 0;
-        for (Map.Entry<String, SeriesFile.Series> one : all.entrySet()) {
-            if (only == null || only.equals(one.getKey())) {
-                forecasts += add(list.addObject().put("name", one.getKey()), one.getValue()) ? 1 : 0;
+        try (Progress progress = Progress.start("forecast")) {
+            for (Map.Entry<String, SeriesFile.Series> one : all.entrySet()) {
+                if (only == null || only.equals(one.getKey())) {
+                    progress.update("series " + (list.size() + 1) + " of " + (only == null ? all.size() : 1));
+                    forecasts += add(list.addObject().put("name", one.getKey()), one.getValue()) ? 1 : 0;
+                }
             }
         }
         if (forecasts == 0) {

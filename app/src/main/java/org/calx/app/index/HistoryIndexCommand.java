@@ -17,7 +17,11 @@ public final class HistoryIndexCommand implements Callable<Integer> {
     @Parameters(arity = "1..*", paramLabel = "DIR", description = "Output folders of 'index compute'.")
     private List<Path> folders;
 
-    @Option(names = "--out", required = true, paramLabel = "FILE", description = "File to write: CSV or Parquet (.parquet).")
+    @Option(
+            names = "--out",
+            required = true,
+            paramLabel = "FILE",
+            description = "File to write: CSV or Parquet (.parquet).")
     private Path out;
 
     @Option(names = "--index", paramLabel = "NAME", description = "Only this index.")

@@ -26,15 +26,25 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code calx index power}. */
-@Command(name = "power", description = "Average electricity prices by block and period, and compare them with compute prices.")
+@Command(
+        name = "power",
+        description = "Average electricity prices by block and period, and compare them with compute prices.")
 public final class PowerIndexCommand implements Callable<Integer> {
-    @Option(names = "--input", required = true, arity = "1..*", paramLabel = "FILE", description = "Electricity price files.")
+    @Option(
+            names = "--input",
+            required = true,
+            arity = "1..*",
+            paramLabel = "FILE",
+            description = "Electricity price files.")
     private List<Path> inputs;
 
     @Option(names = "--out", required = true, paramLabel = "DIR", description = "Folder for power.csv and spread.csv.")
     private Path out;
 
-    @Option(names = "--zone", paramLabel = "NAME", description = "Price zone for files that name none (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--zone",
+            paramLabel = "NAME",
+            description = "Price zone for files that name none (default: ${DEFAULT-VALUE}).")
     private String zone = "DE-LU";
 
     @Option(
@@ -53,16 +63,28 @@ public final class PowerIndexCommand implements Callable<Integer> {
             description = "Additional columns that identify a series.")
     private List<String> seriesColumns = List.of();
 
-    @Option(names = "--holidays", paramLabel = "C", description = "Holiday calendar; holidays have no peak hours (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--holidays",
+            paramLabel = "C",
+            description = "Holiday calendar; holidays have no peak hours (default: ${DEFAULT-VALUE}).")
     private String holidays = "none";
 
-    @Option(names = "--compute", paramLabel = "FILE", description = "A fixings.csv to compare with the zone's baseload price.")
+    @Option(
+            names = "--compute",
+            paramLabel = "FILE",
+            description = "A fixings.csv to compare with the zone's baseload price.")
     private Path compute;
 
-    @Option(names = "--index", paramLabel = "NAME", description = "Index to read from --compute (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--index",
+            paramLabel = "NAME",
+            description = "Index to read from --compute (default: ${DEFAULT-VALUE}).")
     private String index = "H100";
 
-    @Option(names = "--watt-hours", paramLabel = "W", description = "Watt-hours per GPU-hour (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--watt-hours",
+            paramLabel = "W",
+            description = "Watt-hours per GPU-hour (default: ${DEFAULT-VALUE}).")
     private int wattHours = ComputeSpread.H100_WATT_HOURS;
 
     @Option(names = "--usd-per-eur", paramLabel = "R", description = "USD per EUR; required with --compute.")

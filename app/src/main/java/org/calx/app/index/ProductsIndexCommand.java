@@ -26,7 +26,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code calx index products}. */
-@Command(name = "products", description = "Compute investable indices: rolled futures, leveraged indices and a fund unit.")
+@Command(
+        name = "products",
+        description = "Compute investable indices: rolled futures, leveraged indices and a fund unit.")
 public final class ProductsIndexCommand implements Callable<Integer> {
     private static final int MAX_ORDERS = 1_000_000;
     private static final int GPU_HOURS_OF_LOT = 730;
@@ -42,19 +44,32 @@ public final class ProductsIndexCommand implements Callable<Integer> {
     @Option(names = "--model", paramLabel = "NAME", description = "GPU model (default: ${DEFAULT-VALUE}).")
     private String model = "H100";
 
-    @Option(names = "--rate", paramLabel = "R", description = "Annual interest rate on cash (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--rate",
+            paramLabel = "R",
+            description = "Annual interest rate on cash (default: ${DEFAULT-VALUE}).")
     private double rate;
 
-    @Option(names = "--leverage", arity = "1..*", paramLabel = "L", description = "Daily leverage factors (default: -1 and 2).")
+    @Option(
+            names = "--leverage",
+            arity = "1..*",
+            paramLabel = "L",
+            description = "Daily leverage factors (default: -1 and 2).")
     private List<Double> leverages = List.of(-1.0, 2.0);
 
-    @Option(names = "--units", paramLabel = "N", description = "Initial number of fund units (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--units",
+            paramLabel = "N",
+            description = "Initial number of fund units (default: ${DEFAULT-VALUE}).")
     private long units = 100_000;
 
     @Option(names = "--fee", paramLabel = "F", description = "Annual fee of the fund (default: ${DEFAULT-VALUE}).")
     private double fee = 0.0065;
 
-    @Option(names = "--orders", paramLabel = "FILE", description = "CSV file of creations and redemptions: date,side,units.")
+    @Option(
+            names = "--orders",
+            paramLabel = "FILE",
+            description = "CSV file of creations and redemptions: date,side,units.")
     private Path ordersFile;
 
     @Option(names = "--out", required = true, paramLabel = "DIR", description = "Folder for indices.csv and unit.csv.")

@@ -39,7 +39,10 @@ public final class ServeIndexCommand implements Callable<Integer> {
     @Option(names = "--http", required = true, paramLabel = "PORT", description = "HTTP port; 0 picks a free port.")
     private int port;
 
-    @Option(names = "--ops", paramLabel = "PORT", description = "Port of the admin endpoint: /livez, /readyz, /status and /metrics.")
+    @Option(
+            names = "--ops",
+            paramLabel = "PORT",
+            description = "Port of the admin endpoint: /livez, /readyz, /status and /metrics.")
     private Integer opsPort;
 
     @Option(names = "--host", paramLabel = "NAME", description = "Address to listen on (default: ${DEFAULT-VALUE}).")
@@ -54,25 +57,37 @@ public final class ServeIndexCommand implements Callable<Integer> {
     @Option(
             names = "--publish",
             paramLabel = "FILE",
-            description = "Publish fixings to a venue, on its clock. The file has the keys `members`, `host`," + " `sender`, `key`, `calendar` and `prices`.")
+            description = "Publish fixings to a venue, on its clock. The file has the keys `members`, `host`,"
+                    + " `sender`, `key`, `calendar` and `prices`.")
     private Path publishFile;
 
-    @Option(names = "--dir", required = true, paramLabel = "DIR", description = "Folder for received observations and computed fixings.")
+    @Option(
+            names = "--dir",
+            required = true,
+            paramLabel = "DIR",
+            description = "Folder for received observations and computed fixings.")
     private Path folder;
 
-    @Option(names = "--methodology", paramLabel = "NAME", description = "Index methodology (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--methodology",
+            paramLabel = "NAME",
+            description = "Index methodology (default: ${DEFAULT-VALUE}).")
     private String methodology = "calx-1";
 
     @Option(names = "--input", arity = "1..*", paramLabel = "FILE", description = "Additional observation files.")
     private List<Path> inputs = List.of();
 
-    @Option(names = "--key", paramLabel = "FILE", description = "Ed25519 signing key (default: a generated key, kept in DIR).")
+    @Option(
+            names = "--key",
+            paramLabel = "FILE",
+            description = "Ed25519 signing key (default: a generated key, kept in DIR).")
     private Path keyFile;
 
     @Option(
             names = "--exchange",
             paramLabel = "FILE",
-            description = "Configuration of a running exchange whose trades are read live; a gateway's configuration works.")
+            description =
+                    "Configuration of a running exchange whose trades are read live; a gateway's configuration works.")
     private Path exchange;
 
     @Option(names = "--generated", description = "Treat all of that exchange's traders as simulated.")

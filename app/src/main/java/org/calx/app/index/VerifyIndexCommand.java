@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
         name = "verify",
         description = "Verify the hash chain and signatures of an output folder, and recompute all its fixings.")
 public final class VerifyIndexCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "DIR", description = "Output folders of 'index compute'.")
+    @Parameters(paramLabel = "DIR", description = "Output folder of 'index compute'.")
     private Path folder;
 
     @Option(

@@ -25,7 +25,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code calx maker play}: a recorded session of the wire against the port of a venue elsewhere, without the venue. */
-@Command(name = "play", description = "Play a recorded network session through a venue's connector, without contacting the venue.")
+@Command(
+        name = "play",
+        description = "Play a recorded network session through a venue's connector, without contacting the venue.")
 public final class PlayMakerCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", arity = "1..*", description = "The files of one session, starting with the first.")
     private List<Path> files;

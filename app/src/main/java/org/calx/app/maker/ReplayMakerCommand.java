@@ -40,10 +40,7 @@ public final class ReplayMakerCommand implements Callable<Integer> {
             description = "Re-execute the orders in the exchange's order book, and compare live and replayed fills.")
     private boolean fills;
 
-    @Option(
-            names = "--set",
-            paramLabel = "KEY=VALUE",
-            description = "With --fills: override a recorded parameter.")
+    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "With --fills: override a recorded parameter.")
     private Map<String, String> changes = new TreeMap<>();
 
     @Option(

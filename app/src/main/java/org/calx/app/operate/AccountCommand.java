@@ -31,7 +31,9 @@ final class AccountCommand {
                             names = "--name",
                             required = true,
                             paramLabel = "NAME",
-                            description = "A unique name of 1 to 64 ASCII characters. It stays in the log permanently, so prefer a" + " customer number to a person's name.")
+                            description =
+                                    "A unique name of 1 to 64 ASCII characters. It stays in the log permanently, so prefer a"
+                                            + " customer number to a person's name.")
                     String name) {
         if (!name.matches("[!-~]([ -~]{0,62}[!-~])?")) {
             throw new UserError(
@@ -88,8 +90,12 @@ final class AccountCommand {
     int limits(
             @Mixin OperatorOptions venue,
             @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int id,
-            @Option(names = "--rating", paramLabel = "A|B|C|D", description = "Multiplier of the account's margin.") Rating rating,
-            @Option(names = "--max-order-lots", paramLabel = "N", description = "Max order size; 0 uses the product's limit.")
+            @Option(names = "--rating", paramLabel = "A|B|C|D", description = "Multiplier of the account's margin.")
+                    Rating rating,
+            @Option(
+                            names = "--max-order-lots",
+                            paramLabel = "N",
+                            description = "Max order size; 0 uses the product's limit.")
                     Long maxOrderLots,
             @Option(names = "--orders-per-second", paramLabel = "N", description = "Max order rate; 0 for no limit.")
                     Integer ordersPerSecond,
@@ -120,7 +126,11 @@ final class AccountCommand {
             @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int id,
             @Option(names = "--product", required = true, paramLabel = "CODE", description = "The product.")
                     String product,
-            @Option(names = "--tier", required = true, paramLabel = "N", description = "Fee tier; 0 for the standard fees.")
+            @Option(
+                            names = "--tier",
+                            required = true,
+                            paramLabel = "N",
+                            description = "Fee tier; 0 for the standard fees.")
                     int tier) {
         OptionNumbers.within("--tier", tier, 0, FeeTier.MAX_TIER);
         return venue.run(operator -> OperatorOptions.submit(

@@ -37,7 +37,10 @@ final class CallsCommand implements Callable<Integer> {
                 description = "Time that accounts have to meet a call, in venue time; 0 disables calls.")
         private Integer minutes;
 
-        @Option(names = "--account", paramLabel = "N", description = "Issue a call to this account if it has a margin deficit.")
+        @Option(
+                names = "--account",
+                paramLabel = "N",
+                description = "Issue a call to this account if it has a margin deficit.")
         private Integer account;
 
         @Option(names = "--all", description = "Issue calls to all accounts with a margin deficit.")

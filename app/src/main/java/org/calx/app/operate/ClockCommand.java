@@ -22,7 +22,8 @@ final class ClockCommand implements Callable<Integer> {
     @Option(
             names = "--set",
             paramLabel = "TIME",
-            description = "A later time, such as 2026-08-06T00:00:00Z. Every step due before it runs, and cannot be undone.")
+            description =
+                    "A later time, such as 2026-08-06T00:00:00Z. Every step due before it runs, and cannot be undone.")
     private String time;
 
     @Override

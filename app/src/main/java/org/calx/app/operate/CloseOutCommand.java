@@ -38,7 +38,9 @@ final class CloseOutCommand {
                 .tearUp(account, ClearingOptions.instrumentId(operator, instrument)));
     }
 
-    @Command(name = "reduce", description = "Fill losing accounts' orders at a daily limit against profitable positions.")
+    @Command(
+            name = "reduce",
+            description = "Fill losing accounts' orders at a daily limit against profitable positions.")
     int reduce(
             @Mixin ClearingOptions venue,
             @Option(names = "--instrument", required = true, paramLabel = "NAME", description = "The instrument.")
@@ -58,7 +60,7 @@ final class CloseOutCommand {
     int hedger(
             @Mixin ClearingOptions venue,
             @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int account,
-            @Option(names = "--product", required = true, paramLabel = "CODE", description = "The instrument.")
+            @Option(names = "--product", required = true, paramLabel = "CODE", description = "The product.")
                     String product,
             @Option(names = "--lift", description = "Remove the hedger status.") boolean lift) {
         return venue.send("account " + account, "hedgers set", operator -> operator.client()

@@ -20,9 +20,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code calx operate collateral}: what covers margin besides cash in its currency. Kinds are known by their names. */
-@Command(
-        name = "collateral",
-        description = "Declare and price collateral types, and book deposits and withdrawals.")
+@Command(name = "collateral", description = "Declare and price collateral types, and book deposits and withdrawals.")
 final class CollateralCommand implements Runnable {
     @Spec
     private CommandSpec spec;
@@ -47,24 +45,40 @@ final class CollateralCommand implements Runnable {
     @Command(name = "declare", description = "Declare a collateral type, or change its terms.")
     int declare(
             @ArgGroup(exclusive = true) VenueOptions given,
-            @Option(names = "--kind", required = true, paramLabel = "NAME", description = "Code of the collateral type, such as US-BILL.")
+            @Option(
+                            names = "--kind",
+                            required = true,
+                            paramLabel = "NAME",
+                            description = "Code of the collateral type, such as US-BILL.")
                     String name,
             @Option(
                             names = "--asset",
+                            paramLabel = "CODE",
                             defaultValue = "USD",
                             description = "Currency of its face amount (default: USD).")
                     Currency asset,
-            @Option(names = "--cash", description = "The collateral is the accounts' cash in that currency, not a security.")
+            @Option(
+                            names = "--cash",
+                            description = "The collateral is the accounts' cash in that currency, not a security.")
                     boolean isCash,
-            @Option(names = "--covers", defaultValue = "USD", description = "Margin currency that it covers (default: USD).")
+            @Option(
+                            names = "--covers",
+                            paramLabel = "CODE",
+                            defaultValue = "USD",
+                            description = "Margin currency that it covers (default: USD).")
                     Currency covers,
-            @Option(names = "--haircut", required = true, paramLabel = "PERCENT", description = "Haircut deducted from its value.")
+            @Option(
+                            names = "--haircut",
+                            required = true,
+                            paramLabel = "PERCENT",
+                            description = "Haircut deducted from its value.")
                     BigDecimal haircut,
             @Option(
                             names = "--share",
                             defaultValue = "100",
                             paramLabel = "PERCENT",
-                            description = "Concentration limit: the max share of an account's margin cover (default: 100).")
+                            description =
+                                    "Concentration limit: the max share of an account's margin cover (default: 100).")
                     BigDecimal share,
             @Option(
                             names = "--price-hours",
@@ -116,7 +130,8 @@ final class CollateralCommand implements Runnable {
     @Command(name = "exclude", description = "Exclude a collateral type for accounts that trade a product.")
     int exclude(
             @ArgGroup(exclusive = true) VenueOptions given,
-            @Option(names = "--kind", required = true, paramLabel = "NAME", description = "The collateral type.") String name,
+            @Option(names = "--kind", required = true, paramLabel = "NAME", description = "The collateral type.")
+                    String name,
             @Option(names = "--product", required = true, paramLabel = "CODE", description = "The product.")
                     String product,
             @Option(names = "--lift", description = "Remove the exclusion.") boolean lift,
@@ -130,7 +145,8 @@ final class CollateralCommand implements Runnable {
     @Command(name = "price", description = "Set the price of a collateral type, per unit of face amount.")
     int price(
             @ArgGroup(exclusive = true) VenueOptions given,
-            @Option(names = "--kind", required = true, paramLabel = "NAME", description = "The collateral type.") String name,
+            @Option(names = "--kind", required = true, paramLabel = "NAME", description = "The collateral type.")
+                    String name,
             @Option(
                             names = "--price",
                             required = true,
@@ -143,11 +159,14 @@ final class CollateralCommand implements Runnable {
                 .setCollateralPrice(kind(operator, name), micros));
     }
 
-    @Command(name = "deposit", description = "Book collateral that the custodian has received, or pledge an account's cash.")
+    @Command(
+            name = "deposit",
+            description = "Book collateral that the custodian has received, or pledge an account's cash.")
     int deposit(
             @ArgGroup(exclusive = true) VenueOptions given,
             @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int account,
-            @Option(names = "--kind", required = true, paramLabel = "NAME", description = "The collateral type.") String name,
+            @Option(names = "--kind", required = true, paramLabel = "NAME", description = "The collateral type.")
+                    String name,
             @Option(names = "--amount", required = true, paramLabel = "FACE", description = "Face amount.")
                     BigDecimal amount,
             @Option(names = "--json", description = "Print a JSON object.") boolean json) {
@@ -161,7 +180,8 @@ final class CollateralCommand implements Runnable {
     int withdraw(
             @ArgGroup(exclusive = true) VenueOptions given,
             @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int account,
-            @Option(names = "--kind", required = true, paramLabel = "NAME", description = "The collateral type.") String name,
+            @Option(names = "--kind", required = true, paramLabel = "NAME", description = "The collateral type.")
+                    String name,
             @Option(names = "--amount", required = true, paramLabel = "FACE", description = "Face amount.")
                     BigDecimal amount,
             @Option(names = "--json", description = "Print a JSON object.") boolean json) {

@@ -30,8 +30,12 @@ final class DayEndCommand {
     @Command(name = "waive", description = "Waive an unfinished step so that the market's business date can advance.")
     int waive(
             @Mixin ClearingOptions venue,
-            @Option(names = "--market", required = true, paramLabel = "CODE", description = "The account.") String code,
-            @Option(names = "--step", required = true, paramLabel = "STEP", description = "The step: ${COMPLETION-CANDIDATES}.")
+            @Option(names = "--market", required = true, paramLabel = "CODE", description = "The market.") String code,
+            @Option(
+                            names = "--step",
+                            required = true,
+                            paramLabel = "STEP",
+                            description = "The step: ${COMPLETION-CANDIDATES}.")
                     DayEndStep step) {
         return venue.send(code, "steps waived", operator -> {
             MarketView market = operator.venue()

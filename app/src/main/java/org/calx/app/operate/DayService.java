@@ -80,7 +80,7 @@ final class DayService implements Service, DayListener {
 
     @Override
     public void onRefused(DayStep step, RejectReason reason) {
-        System.err.println("calx: " + step.name() + " is refused and will be tried again: " + reason.text());
+        System.err.println("calx: " + step.name() + " was rejected and will be retried: " + reason.text());
     }
 
     @Override

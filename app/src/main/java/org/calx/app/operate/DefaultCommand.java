@@ -34,7 +34,10 @@ final class DefaultCommand implements Runnable {
         @ArgGroup(exclusive = false)
         private Contribution one;
 
-        @Option(names = "--from", paramLabel = "FILE", description = "File with the complete output of calx fund for this exchange.")
+        @Option(
+                names = "--from",
+                paramLabel = "FILE",
+                description = "File with the complete output of calx fund for this exchange.")
         private Path file;
     }
 
@@ -43,7 +46,11 @@ final class DefaultCommand implements Runnable {
         @Option(names = "--account", required = true, paramLabel = "N", description = "The account.")
         private int account;
 
-        @Option(names = "--amount", required = true, paramLabel = "AMOUNT", description = "The account's new total contribution.")
+        @Option(
+                names = "--amount",
+                required = true,
+                paramLabel = "AMOUNT",
+                description = "The account's new total contribution.")
         private BigDecimal amount;
     }
 
@@ -51,7 +58,11 @@ final class DefaultCommand implements Runnable {
     int contribution(
             @ArgGroup(exclusive = true) VenueOptions given,
             @ArgGroup(exclusive = true, multiplicity = "1") Contributions contributions,
-            @Option(names = "--currency", defaultValue = "USD", description = "USD, EUR or CNY (default: USD).")
+            @Option(
+                            names = "--currency",
+                            paramLabel = "CODE",
+                            defaultValue = "USD",
+                            description = "USD, EUR or CNY (default: USD).")
                     Currency currency,
             @Option(names = "--json", description = "Print a JSON object.") boolean json) {
         Map<Integer, Long> micros = contributions.file != null
@@ -72,7 +83,11 @@ final class DefaultCommand implements Runnable {
             @ArgGroup(exclusive = true) VenueOptions given,
             @Option(names = "--amount", required = true, paramLabel = "AMOUNT", description = "The new total capital.")
                     BigDecimal amount,
-            @Option(names = "--currency", defaultValue = "USD", description = "USD, EUR or CNY (default: USD).")
+            @Option(
+                            names = "--currency",
+                            paramLabel = "CODE",
+                            defaultValue = "USD",
+                            description = "USD, EUR or CNY (default: USD).")
                     Currency currency,
             @Option(names = "--json", description = "Print a JSON object.") boolean json) {
         long micros = OptionNumbers.micros("--amount", amount);
@@ -88,9 +103,14 @@ final class DefaultCommand implements Runnable {
             @Option(
                             names = "--reserve",
                             paramLabel = "AMOUNT",
-                            description = "Reserve price: the lowest acceptable bid. A negative value is the max payment to the bidder.")
+                            description =
+                                    "Reserve price: the lowest acceptable bid. A negative value is the max payment to the bidder.")
                     BigDecimal reserve,
-            @Option(names = "--currency", defaultValue = "USD", description = "USD, EUR or CNY (default: USD).")
+            @Option(
+                            names = "--currency",
+                            paramLabel = "CODE",
+                            defaultValue = "USD",
+                            description = "USD, EUR or CNY (default: USD).")
                     Currency currency,
             @Option(
                             names = "--minutes",
@@ -98,7 +118,9 @@ final class DefaultCommand implements Runnable {
                             paramLabel = "N",
                             description = "Length of the bidding period (default: 60).")
                     int minutes,
-            @Option(names = "--open", description = "Also accept bids from accounts without a default fund contribution.")
+            @Option(
+                            names = "--open",
+                            description = "Also accept bids from accounts without a default fund contribution.")
                     boolean open,
             @Option(names = "--cancel", description = "Cancel the running auction without a sale.") boolean cancel,
             @Option(names = "--json", description = "Print a JSON object.") boolean json) {
@@ -128,7 +150,11 @@ final class DefaultCommand implements Runnable {
     int close(
             @ArgGroup(exclusive = true) VenueOptions given,
             @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int account,
-            @Option(names = "--currency", defaultValue = "USD", description = "USD, EUR or CNY (default: USD).")
+            @Option(
+                            names = "--currency",
+                            paramLabel = "CODE",
+                            defaultValue = "USD",
+                            description = "USD, EUR or CNY (default: USD).")
                     Currency currency,
             @Option(
                             names = "--assess",

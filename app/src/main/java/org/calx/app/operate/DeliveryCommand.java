@@ -19,7 +19,11 @@ final class DeliveryCommand {
     @Command(name = "forward", description = "List a forward that is delivered in the month of a future.")
     int forward(
             @Mixin ClearingOptions venue,
-            @Option(names = "--future", required = true, paramLabel = "NAME", description = "The month future that sets the delivery month.")
+            @Option(
+                            names = "--future",
+                            required = true,
+                            paramLabel = "NAME",
+                            description = "The month future that sets the delivery month.")
                     String future,
             @Option(
                             names = "--last-trading",
@@ -47,7 +51,10 @@ final class DeliveryCommand {
                             paramLabel = "N",
                             description = "Cure period: the hours allowed to make up a shortfall (default: 4).")
                     int cureHours,
-            @Option(names = "--payment-days", paramLabel = "N", description = "Payment term, T+N (default: the product's term).")
+            @Option(
+                            names = "--payment-days",
+                            paramLabel = "N",
+                            description = "Payment term, T+N (default: the product's term).")
                     Integer paymentDays) {
         int bondBps = OptionNumbers.bps("--bond", bond, 0);
         int penaltyBps = OptionNumbers.bps("--penalty", penalty, 0);
@@ -68,9 +75,17 @@ final class DeliveryCommand {
     int certify(
             @Mixin ClearingOptions venue,
             @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int account,
-            @Option(names = "--product", required = true, paramLabel = "CODE", description = "The product of the GPU model.")
+            @Option(
+                            names = "--product",
+                            required = true,
+                            paramLabel = "CODE",
+                            description = "The product of the GPU model.")
                     String product,
-            @Option(names = "--gpus", required = true, paramLabel = "N", description = "Total number of certified GPUs; 0 for none.")
+            @Option(
+                            names = "--gpus",
+                            required = true,
+                            paramLabel = "N",
+                            description = "Total number of certified GPUs; 0 for none.")
                     long gpus) {
         return venue.send("account " + account, "capacities certified", operator -> operator.client()
                 .certifyCapacity(
@@ -80,10 +95,19 @@ final class DeliveryCommand {
     @Command(name = "meter", description = "Book the meter reading for a delivery's next hour.")
     int meter(
             @Mixin ClearingOptions venue,
-            @Option(names = "--delivery", required = true, paramLabel = "N", description = "The account.") long delivery,
-            @Option(names = "--hour", required = true, paramLabel = "N", description = "The hour to meter, which equals the number of hours already metered.")
+            @Option(names = "--delivery", required = true, paramLabel = "N", description = "The delivery number.")
+                    long delivery,
+            @Option(
+                            names = "--hour",
+                            required = true,
+                            paramLabel = "N",
+                            description = "The hour to meter, which equals the number of hours already metered.")
                     int hour,
-            @Option(names = "--gpu-hours", required = true, paramLabel = "N", description = "GPU-hours delivered in that hour.")
+            @Option(
+                            names = "--gpu-hours",
+                            required = true,
+                            paramLabel = "N",
+                            description = "GPU-hours delivered in that hour.")
                     long gpuHours) {
         return venue.send("delivery " + delivery, "hours metered", operator -> operator.client()
                 .meterDelivery(delivery, hour, gpuHours));
@@ -92,8 +116,13 @@ final class DeliveryCommand {
     @Command(name = "end", description = "Terminate a delivery early.")
     int end(
             @Mixin ClearingOptions venue,
-            @Option(names = "--delivery", required = true, paramLabel = "N", description = "The account.") long delivery,
-            @Option(names = "--account", required = true, paramLabel = "N", description = "The account that failed to perform.")
+            @Option(names = "--delivery", required = true, paramLabel = "N", description = "The delivery number.")
+                    long delivery,
+            @Option(
+                            names = "--account",
+                            required = true,
+                            paramLabel = "N",
+                            description = "The account that failed to perform.")
                     int account) {
         return venue.send("delivery " + delivery, "deliveries ended", operator -> operator.client()
                 .endDelivery(delivery, account));

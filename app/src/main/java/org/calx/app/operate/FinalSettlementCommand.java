@@ -18,7 +18,11 @@ final class FinalSettlementCommand implements Callable<Integer> {
     @Mixin
     private ClearingOptions venue;
 
-    @Option(names = "--instrument", required = true, paramLabel = "NAME", description = "The month future that sets the delivery month.")
+    @Option(
+            names = "--instrument",
+            required = true,
+            paramLabel = "NAME",
+            description = "The month future that sets the delivery month.")
     private String instrument;
 
     @Option(

@@ -36,7 +36,10 @@ final class FixingCommand implements Callable<Integer> {
     @Option(names = "--price", required = true, paramLabel = "PRICE", description = "Price per GPU-hour or MWh.")
     private BigDecimal price;
 
-    @Option(names = "--date", paramLabel = "DATE", description = "Date of the fixing (default: the market's business date).")
+    @Option(
+            names = "--date",
+            paramLabel = "DATE",
+            description = "Date of the fixing (default: the market's business date).")
     private LocalDate date;
 
     @Option(

@@ -23,7 +23,11 @@ final class InterestCommand implements Callable<Integer> {
     @ArgGroup(exclusive = true)
     private VenueOptions given;
 
-    @Option(names = "--currency", defaultValue = "USD", description = "USD, EUR or CNY (default: USD).")
+    @Option(
+            names = "--currency",
+            paramLabel = "CODE",
+            defaultValue = "USD",
+            description = "USD, EUR or CNY (default: USD).")
     private Currency currency;
 
     /** One of the two. */
@@ -31,7 +35,8 @@ final class InterestCommand implements Callable<Integer> {
         @Option(
                 names = "--rate",
                 paramLabel = "PERCENT",
-                description = "Annual rate on a 360-day year, from -100 to 100. At a negative rate, accounts pay interest.")
+                description =
+                        "Annual rate on a 360-day year, from -100 to 100. At a negative rate, accounts pay interest.")
         private BigDecimal percent;
 
         @ArgGroup(exclusive = false)

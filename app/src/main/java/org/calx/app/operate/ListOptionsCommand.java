@@ -16,16 +16,28 @@ final class ListOptionsCommand implements Callable<Integer> {
     @Mixin
     private ClearingOptions venue;
 
-    @Option(names = "--future", required = true, paramLabel = "NAME", description = "The month future that sets the delivery month.")
+    @Option(
+            names = "--future",
+            required = true,
+            paramLabel = "NAME",
+            description = "The month future that sets the delivery month.")
     private String future;
 
-    @Option(names = "--last-trading", required = true, paramLabel = "DATE", description = "Last trading day, before the delivery month begins.")
+    @Option(
+            names = "--last-trading",
+            required = true,
+            paramLabel = "DATE",
+            description = "Last trading day, before the future's month begins.")
     private LocalDate lastTrading;
 
     @Option(names = "--strike", required = true, paramLabel = "PRICE", description = "Strike price. May be repeated.")
     private List<BigDecimal> strike;
 
-    @Option(names = "--style", required = true, paramLabel = "STYLE", description = "Exercise style: EUROPEAN or AMERICAN.")
+    @Option(
+            names = "--style",
+            required = true,
+            paramLabel = "STYLE",
+            description = "Exercise style: EUROPEAN or AMERICAN.")
     private ExerciseStyle style;
 
     @Override

@@ -24,7 +24,9 @@ final class MatchingCommand implements Callable<Integer> {
     @ArgGroup(exclusive = true)
     private VenueOptions given;
 
-    @Parameters(paramLabel = "price-time|pro-rata", description = "Fill the oldest order first, or all orders in proportion to their size.")
+    @Parameters(
+            paramLabel = "price-time|pro-rata",
+            description = "Fill the oldest order first, or all orders in proportion to their size.")
     private String algorithm;
 
     @Option(names = "--product", required = true, paramLabel = "CODE", description = "The product.")

@@ -11,7 +11,9 @@ import picocli.CommandLine.Option;
 @Command(name = "member", description = "Assign accounts to clearing members.")
 final class MemberCommand {
 
-    @Command(name = "assign", description = "Assign an account to a clearing member, or port a client to another clearing member.")
+    @Command(
+            name = "assign",
+            description = "Assign an account to a clearing member, or port a client to another clearing member.")
     int assign(
             @Mixin ClearingOptions venue,
             @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int account,

@@ -73,7 +73,11 @@ public final class OperateCommand implements Runnable {
     int halt(
             @ArgGroup(exclusive = true) VenueOptions given,
             @ArgGroup(exclusive = true) HaltOptions what,
-            @Option(names = "--reason", paramLabel = "TEXT", description = "Reason for the halt, shown to all participants.") String reason,
+            @Option(
+                            names = "--reason",
+                            paramLabel = "TEXT",
+                            description = "Reason for the halt, shown to all participants.")
+                    String reason,
             @Option(names = "--json", description = "Print a JSON object.") boolean json) {
         HaltOptions halted = HaltOptions.orAll(what);
         return order(
@@ -87,8 +91,8 @@ public final class OperateCommand implements Runnable {
 
     @Command(
             name = "resume",
-            description =
-                    "Lift the halt of all markets, one market, a product or an instrument. Trading resumes" + " in its previous phase.")
+            description = "Lift the halt of all markets, one market, a product or an instrument. Trading resumes"
+                    + " in its previous phase.")
     int resume(
             @ArgGroup(exclusive = true) VenueOptions given,
             @ArgGroup(exclusive = true) HaltOptions what,
@@ -106,8 +110,7 @@ public final class OperateCommand implements Runnable {
     @Command(name = "approve", description = "Approve a pending four-eyes proposal.")
     int approve(
             @ArgGroup(exclusive = true) VenueOptions given,
-            @Parameters(paramLabel = "N", description = "The proposal number, as shown by status.")
-                    long proposal,
+            @Parameters(paramLabel = "N", description = "The proposal number, as shown by status.") long proposal,
             @Option(names = "--json", description = "Print a JSON object.") boolean json) {
         return order(given, null, new OrderOutput("proposals approved", json), (operator, markets) -> Approval.of(
                         operator, proposal)
@@ -133,7 +136,10 @@ public final class OperateCommand implements Runnable {
                             description = "The phase: auction collects orders, and closing is the settlement window.")
                     MarketPhase phase,
             @Option(names = "--market", paramLabel = "CODE", description = "Only this market.") String market,
-            @Option(names = "--date", paramLabel = "DATE", description = "Business date (default: the current date of the market).")
+            @Option(
+                            names = "--date",
+                            paramLabel = "DATE",
+                            description = "Business date (default: the current date of the market).")
                     LocalDate date,
             @Option(names = "--json", description = "Print a JSON object.") boolean json) {
         if (phase == MarketPhase.HALTED) {
@@ -166,7 +172,9 @@ public final class OperateCommand implements Runnable {
                 .fund(markets, symbol));
     }
 
-    @Command(name = "expire", description = "Run the final settlement of a closed market's instruments whose last trading day is over.")
+    @Command(
+            name = "expire",
+            description = "Run the final settlement of a closed market's instruments whose last trading day is over.")
     int expire(
             @ArgGroup(exclusive = true) VenueOptions given,
             @Option(names = "--market", paramLabel = "CODE", description = "Only this market.") String market,
@@ -177,7 +185,9 @@ public final class OperateCommand implements Runnable {
                 .expire(markets, symbol));
     }
 
-    @Command(name = "kill-switch", description = "Cancel an account's orders and block new ones until the kill switch is lifted.")
+    @Command(
+            name = "kill-switch",
+            description = "Cancel an account's orders and block new ones until the kill switch is lifted.")
     int killSwitch(
             @ArgGroup(exclusive = true) VenueOptions given,
             @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int account,
@@ -190,9 +200,7 @@ public final class OperateCommand implements Runnable {
         });
     }
 
-    @Command(
-            name = "liquidate",
-            description = "Run one liquidation step on an under-margined account.")
+    @Command(name = "liquidate", description = "Run one liquidation step on an under-margined account.")
     int liquidate(
             @ArgGroup(exclusive = true) VenueOptions given,
             @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int account,

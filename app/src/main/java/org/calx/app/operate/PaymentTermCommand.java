@@ -8,12 +8,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code calx operate payment-term}. */
-@Command(name = "payment-term", description = "Set the number of days before a product's settlement gains can be withdrawn.")
+@Command(
+        name = "payment-term",
+        description = "Set the number of days before a product's settlement gains can be withdrawn.")
 final class PaymentTermCommand implements Callable<Integer> {
     @Mixin
     private ClearingOptions venue;
 
-    @Option(names = "--product", required = true, paramLabel = "CODE", description = "The account.")
+    @Option(names = "--product", required = true, paramLabel = "CODE", description = "The product.")
     private String product;
 
     @Option(names = "--days", required = true, paramLabel = "N", description = "T+N, 0 to 30 calendar days.")

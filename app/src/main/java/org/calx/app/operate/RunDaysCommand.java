@@ -40,14 +40,15 @@ final class RunDaysCommand implements Callable<Integer> {
     @Option(
             names = "--day-end",
             paramLabel = "FILE",
-            description = "Configuration of the steps after variation margin: calls, collateral, default fund," + " statements and reconciliation.")
+            description = "Configuration of the steps after variation margin: calls, collateral, default fund,"
+                    + " statements and reconciliation.")
     private Path dayEndFile;
 
     @Option(
             names = "--liquidate-after",
             paramLabel = "MINUTES",
-            description =
-                    "Liquidate accounts that have been under-margined for this long, or have missed a margin" + " call (default: never).")
+            description = "Liquidate accounts that have been under-margined for this long, or have missed a margin"
+                    + " call (default: never).")
     private Integer liquidateAfterMinutes;
 
     @Override

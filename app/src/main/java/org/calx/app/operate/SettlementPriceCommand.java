@@ -13,7 +13,7 @@ final class SettlementPriceCommand implements Callable<Integer> {
     @Mixin
     private ClearingOptions venue;
 
-    @Option(names = "--instrument", required = true, paramLabel = "NAME", description = "The account.")
+    @Option(names = "--instrument", required = true, paramLabel = "NAME", description = "The instrument.")
     private String instrument;
 
     @Option(names = "--price", required = true, paramLabel = "PRICE", description = "Price per unit.")

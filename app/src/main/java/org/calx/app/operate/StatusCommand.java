@@ -22,7 +22,10 @@ final class StatusCommand implements Callable<Integer> {
     @ArgGroup(exclusive = true)
     private VenueOptions given;
 
-    @Option(names = "--calendar", paramLabel = "FILE", description = "The venue's calendar, needed to show the next steps.")
+    @Option(
+            names = "--calendar",
+            paramLabel = "FILE",
+            description = "The venue's calendar, needed to show the next steps.")
     private Path calendar;
 
     @Option(names = "--json", description = "Print a JSON object.")

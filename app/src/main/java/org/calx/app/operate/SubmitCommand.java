@@ -16,10 +16,18 @@ final class SubmitCommand implements Callable<Integer> {
     @Mixin
     private OperatorOptions venue;
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "COMMAND", description = "The command. Without it, all commands are listed.")
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "COMMAND",
+            description = "The command. Without it, all commands are listed.")
     private String name;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "JSON", description = "The command's values. Without them, its fields are listed.")
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "JSON",
+            description = "The command's values. Without them, its fields are listed.")
     private String values;
 
     @Override

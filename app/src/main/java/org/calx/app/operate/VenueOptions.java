@@ -12,7 +12,10 @@ import picocli.CommandLine.Option;
 
 /** Where the exchange is that is to be run by hand: a group of options of which one is given, or none. */
 public final class VenueOptions {
-    @Option(names = "--config", paramLabel = "FILE", description = "Configuration file with the keys `members`, `host`, `sender` and `key`.")
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "Configuration file with the keys `members`, `host`, `sender` and `key`.")
     private Path file;
 
     @Option(names = "--dir", paramLabel = "FOLDER", description = "Folder of a venue, or of a demo on this machine.")

@@ -39,9 +39,15 @@ public final class ParametersCommand implements Runnable {
         throw new ParameterException(spec.commandLine(), "check, preview, stage, approve, list or withdraw is missing");
     }
 
-    @Command(name = "check", description = "Validate a parameter file, and with --dir check it against a stopped exchange.")
+    @Command(
+            name = "check",
+            description = "Validate a parameter file, and with --dir check it against a stopped exchange.")
     int check(
-            @Option(names = "--parameters", required = true, paramLabel = "FILE", description = "JSON file of margin parameters.")
+            @Option(
+                            names = "--parameters",
+                            required = true,
+                            paramLabel = "FILE",
+                            description = "JSON file of margin parameters.")
                     Path file,
             @Option(names = "--dir", paramLabel = "FOLDER", description = "Data folder.") Path folder) {
         ParameterFile read = read(file);
@@ -60,7 +66,11 @@ public final class ParametersCommand implements Runnable {
 
     @Command(name = "preview", description = "Show a parameter file's effect on every account of a stopped exchange.")
     int preview(
-            @Option(names = "--parameters", required = true, paramLabel = "FILE", description = "JSON file of margin parameters.")
+            @Option(
+                            names = "--parameters",
+                            required = true,
+                            paramLabel = "FILE",
+                            description = "JSON file of margin parameters.")
                     Path file,
             @Option(names = "--dir", required = true, paramLabel = "FOLDER", description = "Data folder.")
                     Path folder) {
@@ -84,7 +94,11 @@ public final class ParametersCommand implements Runnable {
             name = "stage",
             description = "Stage a parameter file on a running exchange, and propose its activation (four-eyes).")
     int stage(
-            @Option(names = "--parameters", required = true, paramLabel = "FILE", description = "JSON file of margin parameters.")
+            @Option(
+                            names = "--parameters",
+                            required = true,
+                            paramLabel = "FILE",
+                            description = "JSON file of margin parameters.")
                     Path file,
             @Option(
                             names = "--config",
@@ -102,7 +116,11 @@ public final class ParametersCommand implements Runnable {
 
     @Command(name = "approve", description = "Approve the activation of a parameter file as the second operator.")
     int approve(
-            @Option(names = "--parameters", required = true, paramLabel = "FILE", description = "JSON file of margin parameters.")
+            @Option(
+                            names = "--parameters",
+                            required = true,
+                            paramLabel = "FILE",
+                            description = "JSON file of margin parameters.")
                     Path file,
             @Option(
                             names = "--config",
@@ -136,7 +154,9 @@ public final class ParametersCommand implements Runnable {
         }
     }
 
-    @Command(name = "list", description = "List a running exchange's staged parameter sets, and the set in force in each market.")
+    @Command(
+            name = "list",
+            description = "List a running exchange's staged parameter sets, and the set in force in each market.")
     int list(
             @Option(
                             names = "--config",
@@ -152,7 +172,11 @@ public final class ParametersCommand implements Runnable {
 
     @Command(name = "withdraw", description = "Withdraw a staged parameter set from a running exchange.")
     int withdraw(
-            @Option(names = "--version", required = true, paramLabel = "N", description = "Version of the parameter set.")
+            @Option(
+                            names = "--version",
+                            required = true,
+                            paramLabel = "N",
+                            description = "Version of the parameter set.")
                     long version,
             @Option(
                             names = "--config",
@@ -194,7 +218,7 @@ public final class ParametersCommand implements Runnable {
 
     private static void require(RejectReason reason) {
         if (reason != RejectReason.NONE) {
-            throw new UserError(ExitCode.FAILED, "refused: " + reason.text());
+            throw new UserError(ExitCode.FAILED, "rejected: " + reason.text());
         }
     }
 

@@ -36,10 +36,17 @@ public final class SurfaceCommand implements Runnable {
     /** {@code calx surface fit}. */
     @Command(name = "fit", description = "Fit an arbitrage-free surface to the quotes of a chain.")
     static final class Fit implements Callable<Integer> {
-        @Option(names = "--chain", required = true, paramLabel = "FILE", description = "Option chain: CSV or gzipped CSV (.gz).")
+        @Option(
+                names = "--chain",
+                required = true,
+                paramLabel = "FILE",
+                description = "Option chain: CSV or gzipped CSV (.gz).")
         private Path chain;
 
-        @Option(names = "--underlying", paramLabel = "NAME", description = "The underlying to fit, if the chain has several.")
+        @Option(
+                names = "--underlying",
+                paramLabel = "NAME",
+                description = "The underlying to fit, if the chain has several.")
         private String underlying;
 
         @Option(
@@ -48,7 +55,11 @@ public final class SurfaceCommand implements Runnable {
                 description = "One of: mixture, svi, ssvi, essvi (default: mixture).")
         private String model = "mixture";
 
-        @Option(names = "--out", required = true, paramLabel = "FILE", description = "JSON file to write the surface to.")
+        @Option(
+                names = "--out",
+                required = true,
+                paramLabel = "FILE",
+                description = "JSON file to write the surface to.")
         private Path out;
 
         @Override

@@ -20,7 +20,11 @@ import picocli.CommandLine.Option;
 final class SurfaceGreeksCommand implements Callable<Integer> {
     private static final List<String> COLUMNS = List.of("forward", "strike", "expiryYears", "rate", "type");
 
-    @Option(names = "--surface", required = true, paramLabel = "FILE", description = "JSON file written by 'surface fit'.")
+    @Option(
+            names = "--surface",
+            required = true,
+            paramLabel = "FILE",
+            description = "JSON file written by 'surface fit'.")
     private Path surfaceFile;
 
     @Option(names = "--input", required = true, paramLabel = "FILE", description = "CSV file of options.")

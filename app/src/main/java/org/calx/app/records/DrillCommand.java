@@ -29,11 +29,7 @@ public final class DrillCommand implements Callable<Integer> {
     private static final int PPM_OF_PERCENT_DIGITS = 4;
     private static final int MICRO_DIGITS = 6;
 
-    @Option(
-            names = "--dir",
-            required = true,
-            paramLabel = "FOLDER",
-            description = "Data folder. It is not modified.")
+    @Option(names = "--dir", required = true, paramLabel = "FOLDER", description = "Data folder. It is not modified.")
     private Path folder;
 
     @Option(names = "--member", required = true, paramLabel = "ACCOUNT", description = "The account's number or name.")
@@ -46,7 +42,11 @@ public final class DrillCommand implements Callable<Integer> {
             description = "Shock to all prices, such as -40 or 25.")
     private String shock;
 
-    @Option(names = "--currency", defaultValue = "USD", description = "USD, EUR or CNY (default: USD).")
+    @Option(
+            names = "--currency",
+            paramLabel = "CODE",
+            defaultValue = "USD",
+            description = "USD, EUR or CNY (default: USD).")
     private Currency currency;
 
     @Option(

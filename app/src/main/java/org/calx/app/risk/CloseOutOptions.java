@@ -13,7 +13,8 @@ final class CloseOutOptions {
     @Option(
             names = "--depth",
             paramLabel = "FILE",
-            description = "CSV file of market depth, which adds close-out costs:" + " factor,halfSpread,dailyVolatility,dailyVolume,scanRange.")
+            description = "CSV file of market depth, which adds close-out costs:"
+                    + " factor,halfSpread,dailyVolatility,dailyVolume,scanRange.")
     private Path depth;
 
     @Option(names = "--impact", description = "Coefficient of the square-root law (default: ${DEFAULT-VALUE}).")

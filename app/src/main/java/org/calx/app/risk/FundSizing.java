@@ -23,7 +23,9 @@ public final class FundSizing {
     @Mixin
     StressInputs inputs = new StressInputs();
 
-    @Option(names = "--buffer", description = "Buffer on top of the largest loss, in thousandths (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--buffer",
+            description = "Buffer on top of the largest loss, in thousandths (default: ${DEFAULT-VALUE}).")
     private int bufferPermille = 100;
 
     @Option(names = "--minimum", description = "Min contribution per group, in money (default: ${DEFAULT-VALUE}).")

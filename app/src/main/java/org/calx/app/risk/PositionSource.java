@@ -17,13 +17,17 @@ final class PositionSource {
     @Option(names = "--positions", paramLabel = "FILE", description = "CSV file of positions with their groups.")
     private Path positions;
 
-    @Option(names = "--dir", paramLabel = "FOLDER", description = "Read positions from the data folder of a stopped exchange.")
+    @Option(
+            names = "--dir",
+            paramLabel = "FOLDER",
+            description = "Read positions from the data folder of a stopped exchange.")
     private Path folder;
 
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "Read positions from a running exchange. The configuration file is the same as for calx operate.")
+            description =
+                    "Read positions from a running exchange. The configuration file is the same as for calx operate.")
     private Path config;
 
     private VenueMirror known;

@@ -13,7 +13,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code calx publisher}: one of the two processes that publish marks and risk arrays, until it is told to end. */
-@Command(name = "publisher", description = "Publish marks and risk arrays as the market moves, or run as the standby publisher.")
+@Command(
+        name = "publisher",
+        description = "Publish marks and risk arrays as the market moves, or run as the standby publisher.")
 public final class PublisherCommand implements Callable<Integer> {
     @Option(names = "--config", required = true, paramLabel = "FILE", description = "Configuration file.")
     private Path file;

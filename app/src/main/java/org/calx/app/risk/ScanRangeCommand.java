@@ -28,7 +28,9 @@ public final class ScanRangeCommand implements Callable<Integer> {
     @Option(names = "--days", description = "Close-out period in days (default: ${DEFAULT-VALUE}).")
     private double days = 1;
 
-    @Option(names = "--decay", description = "Decay factor: the weight of the previous variance (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--decay",
+            description = "Decay factor: the weight of the previous variance (default: ${DEFAULT-VALUE}).")
     private double decay = 0.94;
 
     @Option(

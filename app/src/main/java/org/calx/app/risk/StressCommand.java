@@ -17,7 +17,9 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code calx stress}. */
-@Command(name = "stress", description = "Compute groups' stress losses beyond margin, and run a reverse stress test of the default fund.")
+@Command(
+        name = "stress",
+        description = "Compute groups' stress losses beyond margin, and run a reverse stress test of the default fund.")
 public final class StressCommand implements Callable<Integer> {
     private static final int MAX_TOP = 100_000;
 
@@ -30,7 +32,9 @@ public final class StressCommand implements Callable<Integer> {
     @Option(names = "--resources", description = "Prefunded resources beyond margin, for the reverse stress test.")
     private Double resources;
 
-    @Option(names = "--largest-multiple", description = "Max scenario multiple in the reverse stress test (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--largest-multiple",
+            description = "Max scenario multiple in the reverse stress test (default: ${DEFAULT-VALUE}).")
     private double largestMultiple = 10;
 
     @Option(names = "--top", description = "Number of scenarios to print, worst first (default: ${DEFAULT-VALUE}).")

@@ -32,13 +32,24 @@ final class StressInputs {
     private static final List<String> SCENARIO_COLUMNS = List.of("scenario", "factor", "shift");
     private static final List<String> MARGIN_COLUMNS = List.of("group", "margin");
 
-    @Option(names = "--currency", defaultValue = "USD", description = "Currency of the exchange accounts to test (default: USD).")
+    @Option(
+            names = "--currency",
+            paramLabel = "CODE",
+            defaultValue = "USD",
+            description = "Currency of the exchange accounts to test (default: USD).")
     private Currency currency;
 
-    @Option(names = "--history", required = true, paramLabel = "FILE", description = "CSV file of historical factor levels.")
+    @Option(
+            names = "--history",
+            required = true,
+            paramLabel = "FILE",
+            description = "CSV file of historical factor levels.")
     private Path history;
 
-    @Option(names = "--margins", paramLabel = "FILE", description = "CSV file of margins: group,margin (default: 0 for each group).")
+    @Option(
+            names = "--margins",
+            paramLabel = "FILE",
+            description = "CSV file of margins: group,margin (default: 0 for each group).")
     private Path margins;
 
     @Option(
@@ -47,10 +58,15 @@ final class StressInputs {
             description = "CSV file that replaces the built-in hypothetical scenarios: scenario,factor,shift[,kind].")
     private Path scenarioFile;
 
-    @Option(names = "--shifts", description = "Type of historical shifts: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--shifts",
+            description = "Type of historical shifts: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     private ShiftKind shifts = ShiftKind.RELATIVE;
 
-    @Option(names = "--horizon", paramLabel = "DAYS", description = "Length of a historical scenario in days (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--horizon",
+            paramLabel = "DAYS",
+            description = "Length of a historical scenario in days (default: ${DEFAULT-VALUE}).")
     private int horizon = 2;
 
     @Option(names = "--cover", description = "Number of groups that default together (default: ${DEFAULT-VALUE}).")
@@ -182,7 +198,7 @@ final class StressInputs {
                 throw table.refuseRow(row, "no position has the group \"" + group + "\"");
             }
             if (paid.put(group, margin) != null) {
-                throw table.refuseRow(row, "group \"" + group + "\" stands twice");
+                throw table.refuseRow(row, "group \"" + group + "\" appears twice");
             }
         }
         return paid;

@@ -31,7 +31,11 @@ public final class VarCommand implements Callable<Integer> {
     @Option(names = "--positions", required = true, paramLabel = "FILE", description = "CSV file of positions.")
     private Path positions;
 
-    @Option(names = "--history", required = true, paramLabel = "FILE", description = "CSV file of historical factor levels.")
+    @Option(
+            names = "--history",
+            required = true,
+            paramLabel = "FILE",
+            description = "CSV file of historical factor levels.")
     private Path history;
 
     @Option(
@@ -45,13 +49,17 @@ public final class VarCommand implements Callable<Integer> {
     @Option(names = "--confidence", description = "Confidence level, between 0 and 1 (default: ${DEFAULT-VALUE}).")
     private double confidence = 0.99;
 
-    @Option(names = "--shifts", description = "Type of historical shifts: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--shifts",
+            description = "Type of historical shifts: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     private ShiftKind shifts = ShiftKind.RELATIVE;
 
     @Option(names = "--decay", description = "Decay factor of the volatility filter (default: ${DEFAULT-VALUE}).")
     private double decay = 0.94;
 
-    @Option(names = "--lowest-scale", description = "Floor of the filter's scaling (default: ${DEFAULT-VALUE}, no floor).")
+    @Option(
+            names = "--lowest-scale",
+            description = "Floor of the filter's scaling (default: ${DEFAULT-VALUE}, no floor).")
     private double lowestScale;
 
     @Option(names = "--scenarios", description = "Number of monte-carlo scenarios (default: ${DEFAULT-VALUE}).")
@@ -63,10 +71,15 @@ public final class VarCommand implements Callable<Integer> {
     @Option(names = "--seed", description = "Seed of monte-carlo (default: ${DEFAULT-VALUE}).")
     private long seed = 1;
 
-    @Option(names = "--threads", description = "Number of threads; does not change the result (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--threads",
+            description = "Number of threads; does not change the result (default: ${DEFAULT-VALUE}).")
     private int threads = 1;
 
-    @Option(names = "--backtest", paramLabel = "DAYS", description = "Also run a backtest, with an estimation window of this many days.")
+    @Option(
+            names = "--backtest",
+            paramLabel = "DAYS",
+            description = "Also run a backtest, with an estimation window of this many days.")
     private Integer window;
 
     @Override

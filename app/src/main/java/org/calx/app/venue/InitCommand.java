@@ -46,7 +46,10 @@ public final class InitCommand implements Callable<Integer> {
                     "Trade around the clock, or at these hours from Monday to Friday (default: ${DEFAULT-VALUE}).")
     private String hours = "08:00-21:00";
 
-    @Option(names = "--time-zone", paramLabel = "ZONE", description = "Time zone of the trading hours (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--time-zone",
+            paramLabel = "ZONE",
+            description = "Time zone of the trading hours (default: ${DEFAULT-VALUE}).")
     private String timeZone = "UTC";
 
     @Option(

@@ -25,7 +25,7 @@ class ProtocolCommandTest {
             HostPort nobody = new HostPort("localhost", 1);
             assertThatThrownBy(() -> ProtocolCommand.knownByAll(List.of(door(young), nobody)))
                     .isInstanceOf(UserError.class)
-                    .hasMessageContaining("localhost:1 does not tell");
+                    .hasMessageContaining("localhost:1 did not report");
         }
     }
 

@@ -219,9 +219,9 @@ class IndexCommandsTest {
         assertThat(curve.error().lines().map(line -> line.replace(folder + "/", "")))
                 .containsExactlyInAnyOrder(
                         "calx: quotes.csv: takes no part: column note",
-                        "calx: quotes.csv: line 1 is left out: it stands above the header",
+                        "calx: quotes.csv: line 1 is left out: it is above the header",
                         "calx: 1 quotes of other days than 2026-04-20 take no part",
-                        "calx: fixings.csv: line 1 is left out: it stands above the header",
+                        "calx: fixings.csv: line 1 is left out: it is above the header",
                         "calx: fixings.csv: line 4 is left out: it begins with # and has one cell");
         assertThat(run("index products --quotes @quotes.csv --orders @orders.csv --out @products")
                         .error())

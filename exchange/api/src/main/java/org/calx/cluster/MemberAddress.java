@@ -13,8 +13,7 @@ public record MemberAddress(String host, int basePort) {
     /** @throws IllegalArgumentException if the ports are not all from 1 to 65535 */
     public MemberAddress {
         if (basePort < 1 || basePort + PORTS - 1 > 65_535) {
-            throw new IllegalArgumentException(
-                    "base port of a member: from 1 to " + (65_536 - PORTS) + ": " + basePort);
+            throw new IllegalArgumentException("base port of a node: from 1 to " + (65_536 - PORTS) + ": " + basePort);
         }
     }
 

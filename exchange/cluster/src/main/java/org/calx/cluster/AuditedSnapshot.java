@@ -18,7 +18,8 @@ final class AuditedSnapshot {
             exchange.audit();
         } catch (IllegalStateException broken) {
             throw new IllegalStateException(
-                    "snapshot: the state in it is broken, so this member does not take part: " + broken.getMessage(),
+                    "snapshot: the state in it is broken, so this node does not join the cluster: "
+                            + broken.getMessage(),
                     broken);
         }
         return lastSequence;

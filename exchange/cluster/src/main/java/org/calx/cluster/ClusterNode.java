@@ -170,7 +170,7 @@ public final class ClusterNode implements AutoCloseable {
      */
     public synchronized PruneReport prune(Retention retention) {
         if (!started || closing.get() || failure.get() != null) {
-            throw new IllegalStateException("a member that starts or stops is not pruned");
+            throw new IllegalStateException("a node cannot be pruned while it starts or stops");
         }
         long retainedAfter = state().retainedAfter();
         try (AeronArchive archive = LocalArchive.connect(folder)) {

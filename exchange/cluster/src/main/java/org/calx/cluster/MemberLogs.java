@@ -45,9 +45,7 @@ final class MemberLogs implements Pruning.OtherLogs {
             return recordingId[0] == AeronArchive.NULL_POSITION ? 0 : archive.getMaxRecordedPosition(recordingId[0]);
         } catch (RuntimeException e) {
             throw new IllegalStateException(
-                    "member " + member
-                            + " does not tell how much of it it has; start it, or take it out of the members",
-                    e);
+                    "member " + member + " did not report its log position; start it, or remove it from members", e);
         }
     }
 }

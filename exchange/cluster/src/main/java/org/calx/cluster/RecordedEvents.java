@@ -244,7 +244,7 @@ final class RecordedEvents implements EventOutput {
     private void waitFor(String what, long deadlineNs) {
         if (System.nanoTime() - deadlineNs > 0) {
             throw new IllegalStateException("waited " + TimeUnit.NANOSECONDS.toMillis(maxBackPressureNs) + " ms for "
-                    + what + ": the member stops rather than lose events");
+                    + what + ": the node stops rather than lose events");
         }
         idle();
     }

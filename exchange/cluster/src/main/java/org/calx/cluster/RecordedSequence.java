@@ -61,7 +61,7 @@ public final class RecordedSequence {
         if (lastSequence != 0 && sequence != lastSequence + 1) {
             throw new IllegalStateException("the recorded stream ends with event " + lastSequence
                     + " and the log goes on with event " + sequence
-                    + ": the recording has lost events; restore the node's folder from another member or a copy");
+                    + ": the recording has lost events; restore the node's folder from another node or a copy");
         }
     }
 }

@@ -12,8 +12,8 @@ import java.io.File;
 final class RecoveryCheck {
     private static final System.Logger LOGGER = System.getLogger("org.calx.cluster");
     private static final String REMEDY =
-            "; if there are other members, move this folder away and start with an empty one or"
-                    + " a copy of another member's, else restore a copy (docs/operating/runbook.md, Damaged files)";
+            "; if there are other nodes, move this folder away and start with an empty one or"
+                    + " a copy of another node's, else restore a copy (docs/operating/runbook.md, Damaged files)";
 
     private final AeronArchive archive;
     private final File clusterFolder;

@@ -68,7 +68,7 @@ public final class SnapshotInput implements SnapshotReader {
                 return rest >>> 1 ^ -(rest & 1);
             }
         }
-        throw new IllegalStateException("snapshot: what stands before byte " + position + " is no number");
+        throw new IllegalStateException("snapshot: the value before byte " + position + " is no number");
     }
 
     @Override

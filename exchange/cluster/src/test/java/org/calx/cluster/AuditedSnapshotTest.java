@@ -27,7 +27,7 @@ class AuditedSnapshotTest {
         String broken = funded.replace("\n15\n700\n", "\n15\n699\n");
         assertThatThrownBy(() -> AuditedSnapshot.read(new TextSnapshotReader(broken), exchange()))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("snapshot: the state in it is broken, so this member does not take part:"
+                .hasMessage("snapshot: the state in it is broken, so this node does not join the cluster:"
                         + " ledger balances in USD sum to -1");
     }
 

@@ -103,7 +103,7 @@ class StalledArchiveTest {
         EventEncoder encoder = new EventEncoder(events, EventDecoder.MAX_BATCH_LENGTH);
         assertThatThrownBy(() -> tell(encoder))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("waited 200 ms for the recorder to keep up: the member stops rather than lose events");
+                .hasMessage("waited 200 ms for the recorder to keep up: the node stops rather than lose events");
         stands = false;
         long taken = encoder.sequence() - 1;
         assertThat(taken).isBetween(100L, EVENTS - 1L);

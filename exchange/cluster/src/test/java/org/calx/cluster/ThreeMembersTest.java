@@ -86,7 +86,7 @@ class ThreeMembersTest {
                     members.node(members.leader()).state());
             members.node(follower).closeNow();
             assertThat(members.node(members.leader()).prune(new Retention(1, 0)).kept())
-                    .anyMatch(line -> line.contains("member " + follower + " does not tell"));
+                    .anyMatch(line -> line.contains("member " + follower + " did not report"));
             Path damaged = folder.resolve("member-" + follower);
             StoredLog log = StoredLog.read(damaged.resolve("cluster").toFile());
             DamagedFilesTest.flip(

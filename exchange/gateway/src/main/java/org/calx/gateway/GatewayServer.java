@@ -188,7 +188,7 @@ public final class GatewayServer implements AutoCloseable {
             return "its event loop has ended";
         }
         if (!loop.isWorking()) {
-            return "its event loop stands still";
+            return "its event loop is stalled";
         }
         if (isReplaced.getAsBoolean()) {
             return "another process sends as its sender; each gateway and tool needs a sender of its own";
@@ -234,7 +234,7 @@ public final class GatewayServer implements AutoCloseable {
             self.connect(new InetSocketAddress(address, server.port()), CONNECT_MS);
             return true;
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.ERROR, "the gateway lets nobody in", e);
+            LOG.log(System.Logger.Level.ERROR, "the gateway cannot accept connections", e);
             return false;
         }
     }

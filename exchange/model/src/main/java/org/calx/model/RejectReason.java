@@ -52,7 +52,8 @@ public enum RejectReason {
     /** The instrument has expired. */
     INSTRUMENT_EXPIRED("The instrument has expired."),
     /** The instrument is past its last trading day, has not started trading, or is uncrossing its auction. */
-    INSTRUMENT_NOT_TRADING("The instrument is past its last trading day, has not started trading, or is uncrossing its auction."),
+    INSTRUMENT_NOT_TRADING(
+            "The instrument is past its last trading day, has not started trading, or is uncrossing its auction."),
     /** The market is closed. */
     MARKET_CLOSED("The market is closed."),
     /** The market is halted. */
@@ -96,7 +97,8 @@ public enum RejectReason {
     /** The signature does not match the command and the sender's key. */
     SIGNATURE_INVALID("The signature does not match the command and the sender's key."),
     /** This operator has already proposed the command. Four-eyes approval requires a different operator. */
-    SECOND_OPERATOR_NEEDED("This operator has already proposed the command. Four-eyes approval requires a different operator."),
+    SECOND_OPERATOR_NEEDED(
+            "This operator has already proposed the command. Four-eyes approval requires a different operator."),
     /** The limit of pending four-eyes proposals has been reached. */
     TOO_MANY_PROPOSALS("The limit of pending four-eyes proposals has been reached."),
     /** The limit of open sessions has been reached. */
@@ -129,7 +131,8 @@ public enum RejectReason {
      * Only two unlinked limit orders that can rest, with the buy below the sell, can be linked. A linked order
      * cannot be repriced.
      */
-    NOT_LINKABLE("Only two unlinked limit orders that can rest, with the buy below the sell, can be linked. A linked" + " order cannot be repriced."),
+    NOT_LINKABLE("Only two unlinked limit orders that can rest, with the buy below the sell, can be linked. A linked"
+            + " order cannot be repriced."),
     /** The order is reduce-only, and the account has no opposite position. */
     NOTHING_TO_REDUCE("The order is reduce-only, and the account has no opposite position."),
     /** The order's good-till time has already passed in venue time. */
@@ -154,7 +157,8 @@ public enum RejectReason {
      * No such block trade is pending for the account. It was confirmed, withdrawn, has expired, or is the account's
      * own.
      */
-    UNKNOWN_BLOCK("No such block trade is pending for the account. It was confirmed, withdrawn, has expired, or is the" + " account's own."),
+    UNKNOWN_BLOCK("No such block trade is pending for the account. It was confirmed, withdrawn, has expired, or is the"
+            + " account's own."),
     /** The terms or the nonce differ from those that the counterparty entered. */
     BLOCK_DIFFERS("The terms or the nonce differ from those that the counterparty entered."),
     /** The block trade would exceed the counterparty's limits or margin. */
@@ -194,17 +198,20 @@ public enum RejectReason {
     /** No such portfolio auction is running. */
     UNKNOWN_AUCTION("No such portfolio auction is running."),
     /** Only default fund contributors may bid in this auction, and an account cannot bid for its own portfolio. */
-    NOT_INVITED("Only default fund contributors may bid in this auction, and an account cannot bid for its own portfolio."),
+    NOT_INVITED(
+            "Only default fund contributors may bid in this auction, and an account cannot bid for its own portfolio."),
     /** The venue has not declared this collateral type. */
     UNKNOWN_COLLATERAL("The venue has not declared this collateral type."),
     /** The account holds too little of this collateral, or needs it to cover its margin requirement. */
-    INSUFFICIENT_COLLATERAL("The account holds too little of this collateral, or needs it to cover its margin requirement."),
+    INSUFFICIENT_COLLATERAL(
+            "The account holds too little of this collateral, or needs it to cover its margin requirement."),
     /** The accounts belong to different clearing members, or this account may not transfer their funds. */
     NOT_SAME_MEMBER("The accounts belong to different clearing members, or this account may not transfer their funds."),
     /**
      * Client money can move to the clearing member only as agreed fees, or to repay margin and settlement advances.
      */
-    CLIENT_MONEY("Client money can move to the clearing member only as agreed fees, or to repay margin and settlement" + " advances."),
+    CLIENT_MONEY("Client money can move to the clearing member only as agreed fees, or to repay margin and settlement"
+            + " advances."),
     /** The instrument is not an option that can be exercised now. */
     NOT_EXERCISABLE("The instrument is not an option that can be exercised now."),
     /** No such give-up is pending for this account on this business date. */
@@ -222,7 +229,8 @@ public enum RejectReason {
     /** The hour has not ended in venue time. */
     HOUR_NOT_OVER("The hour has not ended in venue time."),
     /** Too few days of the contract month have a final fixing, so its final settlement needs four-eyes approval. */
-    FIXINGS_INCOMPLETE("Too few days of the contract month have a final fixing, so its final settlement needs four-eyes approval.");
+    FIXINGS_INCOMPLETE(
+            "Too few days of the contract month have a final fixing, so its final settlement needs four-eyes approval.");
 
     private static final RejectReason[] VALUES = values();
 

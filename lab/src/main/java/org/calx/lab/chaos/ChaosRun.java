@@ -135,7 +135,7 @@ public final class ChaosRun {
     }
 
     private void judge() {
-        progress.accept("all is quiet: the judge reads what members have recorded");
+        progress.accept("faults are over: checking the nodes' recorded events");
         NodeState state = quietState();
         events = state.lastEventSequence();
         Map<String, StreamRecord> records = new LinkedHashMap<>();
@@ -153,7 +153,7 @@ public final class ChaosRun {
             checker.checkPositions(trader.accountId(), trader.positions(), log);
         }
         cluster.stop();
-        progress.accept("the members are stopped: the judge replays their logs");
+        progress.accept("the nodes are stopped: replaying their logs");
         for (Member member : cluster.members()) {
             checker.compareWithLog(
                     member.process().name(), records.get(member.process().name()), member.data());
@@ -181,10 +181,10 @@ public final class ChaosRun {
                 },
                 () -> least(last));
         if (!quiet) {
-            throw new IllegalStateException("the members do not come to the same event: " + last);
+            throw new IllegalStateException("the nodes did not reach the same event: " + last);
         }
         if (last.stream().mapToLong(NodeState::stateDigest).distinct().count() != 1) {
-            checker.find("the members' states differ: " + last);
+            checker.find("the nodes' states differ: " + last);
         }
         return last.getFirst();
     }

@@ -28,7 +28,7 @@ public final class HistoryChecker {
             record.faults().forEach(fault -> find(name + ": " + fault));
             long different = record.firstDifference(first);
             if (different != 0) {
-                find(name + " has recorded another event " + different + " than the first member");
+                find(name + " has recorded another event " + different + " than the first node");
             }
         });
     }
@@ -61,7 +61,7 @@ public final class HistoryChecker {
                 }
                 case REFUSED -> {
                     if (!accepted.isEmpty() && !note.uncertain()) {
-                        find(note.clientOrderId() + " was refused; the log has " + accepted);
+                        find(note.clientOrderId() + " was rejected; the log has " + accepted);
                     }
                 }
             }
@@ -71,7 +71,7 @@ public final class HistoryChecker {
     /** What a gateway tells of an account is what the log says. */
     void checkPositions(int accountId, Map<String, Long> told, StreamRecord log) {
         if (!new TreeMap<>(told).equals(log.positions(accountId))) {
-            find("account " + accountId + " is told " + new TreeMap<>(told) + "; the log has "
+            find("account " + accountId + " was shown " + new TreeMap<>(told) + "; the log has "
                     + log.positions(accountId));
         }
     }

@@ -108,7 +108,7 @@ final class Nemesis {
 
     private void cutOff(Member victim) {
         if (!(cluster.network() instanceof Namespaces network)) {
-            throw new IllegalStateException("the cluster has no network in which members can be cut off");
+            throw new IllegalStateException("the cluster has no network in which nodes can be partitioned");
         }
         network.connect(victim.id(), false);
         LockSupport.parkNanos(PAUSE_NS);

@@ -30,7 +30,7 @@ final class Supervisor {
     /** The leader of the whole cluster. */
     Member leader() {
         mend();
-        return cluster.leader().orElseThrow(() -> new IllegalStateException("nobody leads"));
+        return cluster.leader().orElseThrow(() -> new IllegalStateException("the cluster has no leader"));
     }
 
     /** All members but the leader. */

@@ -88,7 +88,7 @@ final class StepRunner {
     private void check(String name, CommandOutcome outcome) {
         statistics.onOperatorOutcome(outcome.reason());
         if (!current.alreadyDone().contains(outcome.reason())) {
-            throw new IllegalStateException("step \"" + current.name() + "\": " + name + " was refused: "
+            throw new IllegalStateException("step \"" + current.name() + "\": " + name + " was rejected: "
                     + outcome.reason() + " (" + outcome.reason().text() + ")");
         }
     }

@@ -193,7 +193,7 @@ final class VenueConductor implements DayListener {
     public void onRefused(DayStep step, RejectReason reason) {
         statistics.onOperatorOutcome(reason);
         if (reason != RejectReason.CAPACITY_REACHED) {
-            notices.accept(step.name() + " is refused and will be tried again: " + reason.text());
+            notices.accept(step.name() + " was rejected and will be retried: " + reason.text());
         }
     }
 }

@@ -49,7 +49,8 @@ final class ReplayProtection {
     /** What a look sees. @param live what it saw then, which is all there is of a recording without limits */
     Protection at(long timeNs, Protection live) {
         if (!isKnown && !changes.isEmpty()) {
-            throw new WrongParameter(changes.keySet().iterator().next(), "needs a recording that tells its protection");
+            throw new WrongParameter(
+                    changes.keySet().iterator().next(), "needs a recording that includes its MMP settings");
         }
         mirror.setTime(timeNs);
         return isKnown ? mirror.state() : live;

@@ -68,14 +68,14 @@ final class ClusterDemo implements DemoVenue {
             throw new LabException(
                     LabException.Kind.CONFLICT,
                     "--dir: " + cluster.folder().directory() + " is a cluster of "
-                            + cluster.members().size() + " members; pass --nodes "
+                            + cluster.members().size() + " nodes; pass --nodes "
                             + cluster.members().size() + " or another folder");
         }
         cluster.start();
         if (!LocalCluster.await(START_PATIENCE, () -> cluster.leader().isPresent())) {
             throw new LabException(
                     LabException.Kind.FAILED,
-                    "no member leads after " + START_PATIENCE.toSeconds() + " s; see "
+                    "the cluster has no leader after " + START_PATIENCE.toSeconds() + " s; see "
                             + cluster.folder().directory() + "/log");
         }
     }
@@ -152,7 +152,7 @@ final class ClusterDemo implements DemoVenue {
             return furthest[0] != null;
         });
         if (furthest[0] == null) {
-            throw new IllegalStateException("no member tells its state");
+            throw new IllegalStateException("no node reported its state");
         }
         return furthest[0];
     }

@@ -48,7 +48,7 @@ class HistoryCheckerTest {
     void findsARefusedOrderThatIsInTheLog() {
         accept(11, "a");
         check(new OrderNote(ACCOUNT, "a", Fate.REFUSED, 0, false));
-        assertThat(checker.findings()).singleElement().asString().contains("a was refused");
+        assertThat(checker.findings()).singleElement().asString().contains("a was rejected");
     }
 
     @Test

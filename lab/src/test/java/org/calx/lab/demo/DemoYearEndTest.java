@@ -49,7 +49,7 @@ class DemoYearEndTest {
     @AfterEach
     void close() {
         market.close();
-        assertThat(notices).noneMatch(notice -> notice.contains("refused"));
+        assertThat(notices).noneMatch(notice -> notice.contains("rejected"));
     }
 
     @Test

@@ -59,7 +59,7 @@ class StepRunnerTest {
 
         assertThatIllegalStateException()
                 .isThrownBy(steps::doWork)
-                .withMessageStartingWith("step \"settle 2026-07-31\": H100-31JUL26 was refused: FIXING_MISSING");
+                .withMessageStartingWith("step \"settle 2026-07-31\": H100-31JUL26 was rejected: FIXING_MISSING");
     }
 
     private static CommandOutcome outcome(RejectReason reason) {

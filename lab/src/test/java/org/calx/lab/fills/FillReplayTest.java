@@ -73,7 +73,7 @@ class FillReplayTest {
                 .isEqualTo(11);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> replay(RECORDING, tight, 0))
-                .withMessageContaining("protection.lots needs a recording that tells");
+                .withMessageContaining("protection.lots needs a recording that includes");
     }
 
     @Test

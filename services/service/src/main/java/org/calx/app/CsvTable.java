@@ -91,8 +91,8 @@ public final class CsvTable {
 
     private void add(Row row) {
         if (size() == MAX_ROWS || rows.characters() > MAX_CHARACTERS) {
-            throw row.fault("is beyond the most that this command reads, " + MAX_ROWS + " rows or " + MAX_CHARACTERS
-                    + " characters");
+            throw row.fault(
+                    "exceeds this command's limit of " + MAX_ROWS + " rows or " + MAX_CHARACTERS + " characters");
         }
         String[] cells = row.cells();
         for (int at = 0; at < cells.length; at++) {
@@ -123,7 +123,7 @@ public final class CsvTable {
             int place = place(name);
             if (place < 0) {
                 throw headerFault(
-                        "column " + name + " must stand there once; the columns are " + String.join(",", names));
+                        "column " + name + " must appear exactly once; the columns are " + String.join(",", names));
             }
             others.remove(header().get(place));
         }

@@ -21,9 +21,7 @@ final class BuildsBench implements Callable<Integer> {
     @Option(names = "--other", required = true, description = "A checkout in which ./calx bench has been run.")
     private Path other;
 
-    @Option(
-            names = "--workload",
-            description = "Order stream for the book alone, FILE.bin.xz. May be repeated.")
+    @Option(names = "--workload", description = "Order stream for the book alone, FILE.bin.xz. May be repeated.")
     private List<Path> workloads = List.of();
 
     @Option(names = "--commands", description = "Commands per round (default: ${DEFAULT-VALUE}).")

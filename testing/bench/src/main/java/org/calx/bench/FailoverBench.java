@@ -22,7 +22,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "failover",
         mixinStandardHelpOptions = true,
-        description = "Time from a leader kill to the next acknowledged order, versus an echo service with the" + " same timeouts.")
+        description = "Time from a leader kill to the next acknowledged order, versus an echo service with the"
+                + " same timeouts.")
 final class FailoverBench implements Callable<Integer> {
     private static final double NS_PER_US = 1_000.0;
     private static final int WARMUP_SECONDS = 3;

@@ -26,8 +26,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "gateway",
         mixinStandardHelpOptions = true,
-        description =
-                "A trader's latency while a misbehaving client shares the gateway, and the gateway's capacity.")
+        description = "A trader's latency while a misbehaving client shares the gateway, and the gateway's capacity.")
 final class GatewayBench implements Callable<Integer> {
     private static final double NS_PER_MS = 1_000_000.0;
     private static final int BEFOREHAND_SECONDS = 3;

@@ -25,7 +25,8 @@ final class MakerReplayBench implements Callable<Integer> {
 
     @Option(
             names = "--rows",
-            description = "Rows of other traders' orders in the simulated day, 53 bytes each on disk (default:" + " ${DEFAULT-VALUE}).")
+            description = "Rows of other traders' orders in the simulated day, 53 bytes each on disk (default:"
+                    + " ${DEFAULT-VALUE}).")
     private long rows = 100_000_000;
 
     @Option(names = "--seed", description = "Seed of the simulated day (default: ${DEFAULT-VALUE}).")
@@ -33,7 +34,8 @@ final class MakerReplayBench implements Callable<Integer> {
 
     @Option(
             names = "--file",
-            description = "A recording with order flow. If the file does not exist, the simulated day is written to it.")
+            description =
+                    "A recording with order flow. If the file does not exist, the simulated day is written to it.")
     private Path file;
 
     @Option(

@@ -24,8 +24,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "maker-week",
         mixinStandardHelpOptions = true,
-        description =
-                "The market maker's P&L over a week of the demo market, versus fixed-width quotes.")
+        description = "The market maker's P&L over a week of the demo market, versus fixed-width quotes.")
 final class MakerWeekBench implements Callable<Integer> {
     private static final double NS = 1e9;
     private static final double HOUR = 3_600;
@@ -61,7 +60,9 @@ final class MakerWeekBench implements Callable<Integer> {
             description = "Distance of the fixed quotes from the value (default: ${DEFAULT-VALUE}).")
     private int halfTicks = 3;
 
-    @Option(names = "--least-half-ticks", description = "The market maker's min half-spread (default: its usual setting).")
+    @Option(
+            names = "--least-half-ticks",
+            description = "The market maker's min half-spread (default: its usual setting).")
     private Integer leastHalfTicks;
 
     @Option(names = "--hedge-cost", description = "The market maker's min half-spread (default: its usual setting).")
@@ -70,9 +71,7 @@ final class MakerWeekBench implements Callable<Integer> {
     @Option(names = "--duty-ticks", description = "Max spread of the quoting obligation (default: the demo's).")
     private int dutyTicks;
 
-    @Option(
-            names = "--answer",
-            description = "Seconds allowed to answer an RFQ (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--answer", description = "Seconds allowed to answer an RFQ (default: ${DEFAULT-VALUE}).")
     private double answerSeconds = 0.1;
 
     @Option(names = "--shown", description = "Seconds that an RFQ response must rest (default: ${DEFAULT-VALUE}).")

@@ -37,13 +37,18 @@ final class MarginBench implements Callable<Integer> {
     @Option(names = "--iterations", description = "Timed orders and computations (default: ${DEFAULT-VALUE}).")
     private int iterations = 1_000_000;
 
-    @Option(names = "--accounts", description = "Accounts that hold the instrument with the new risk array (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--accounts",
+            description = "Accounts that hold the instrument with the new risk array (default: ${DEFAULT-VALUE}).")
     private int accounts = 10_000;
 
     @Option(names = "--seed", description = "Seed of parameters and positions (default: ${DEFAULT-VALUE}).")
     private long seed = 1;
 
-    @Option(names = "--only", paramLabel = "CASE", description = "Run only the cases whose names start with this prefix.")
+    @Option(
+            names = "--only",
+            paramLabel = "CASE",
+            description = "Run only the cases whose names start with this prefix.")
     private String only = "";
 
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();

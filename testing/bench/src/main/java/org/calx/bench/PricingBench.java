@@ -51,7 +51,10 @@ final class PricingBench implements Callable<Integer> {
     @Option(names = "--no-peer", description = "Run without Strata and QuantLib.")
     private boolean alone;
 
-    @Option(names = "--only", paramLabel = "CASE", description = "Run only the cases whose names start with this prefix.")
+    @Option(
+            names = "--only",
+            paramLabel = "CASE",
+            description = "Run only the cases whose names start with this prefix.")
     private String only = "";
 
     @Option(

@@ -21,7 +21,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "roundtrip",
         mixinStandardHelpOptions = true,
-        description = "Time from order to acknowledgement through the embedded cluster, versus an echo on the" + " same cluster.")
+        description = "Time from order to acknowledgement through the embedded cluster, versus an echo on the"
+                + " same cluster.")
 final class RoundtripBench implements Callable<Integer> {
     private static final double NS_PER_US = 1_000.0;
     private static final int SETTLING_SECONDS = 1;
@@ -35,13 +36,17 @@ final class RoundtripBench implements Callable<Integer> {
     @Option(
             names = "--warmup",
             defaultValue = "4",
-            description = "Warm-up seconds per round, at the highest rate. The JIT compiler needs many seconds at" + " low rates.")
+            description = "Warm-up seconds per round, at the highest rate. The JIT compiler needs many seconds at"
+                    + " low rates.")
     private int warmupSeconds;
 
     @Option(names = "--seconds", defaultValue = "5", description = "Timed seconds per rate and round.")
     private int seconds;
 
-    @Option(names = "--idle", defaultValue = "YIELD", description = "Idle strategy of the threads: ${COMPLETION-CANDIDATES}.")
+    @Option(
+            names = "--idle",
+            defaultValue = "YIELD",
+            description = "Idle strategy of the threads: ${COMPLETION-CANDIDATES}.")
     private IdleMode idle;
 
     @Option(names = "--file-sync", defaultValue = "0", description = "File sync level, 0 to 2.")

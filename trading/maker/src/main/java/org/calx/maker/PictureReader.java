@@ -113,7 +113,7 @@ final class PictureReader {
             int id = line.id();
             Month month = months.get(id);
             if (month == null) {
-                throw new IllegalArgumentException("month " + id + " was never told");
+                throw new IllegalArgumentException("month " + id + " is not defined in the recording");
             }
             seen.add(month.with(List.copyOf(options(id).values())));
         }

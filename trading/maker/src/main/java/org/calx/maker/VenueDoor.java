@@ -21,11 +21,11 @@ public interface VenueDoor {
     default void refuseUntold(MakerSettings settings, List<Rule> rules) {
         for (Limit.Kind kind : untold()) {
             if (settings.limits().stream().anyMatch(limit -> limit.kind() == kind)) {
-                throw new WrongParameter("limits." + kind.word(), "is not told by this kind of venue");
+                throw new WrongParameter("limits." + kind.word(), "is not reported by this kind of venue");
             }
             String figure = kind.word().replace('-', '_');
             if (rules.stream().anyMatch(rule -> rule.condition().matches(".*\\b" + figure + "\\b.*"))) {
-                throw new WrongParameter("rules", "name " + figure + ", which is not told by this kind of venue");
+                throw new WrongParameter("rules", "name " + figure + ", which is not reported by this kind of venue");
             }
         }
     }

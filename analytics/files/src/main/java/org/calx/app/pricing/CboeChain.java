@@ -94,7 +94,7 @@ final class CboeChain {
         }
         if (fitted == 0) {
             throw table.headerFault("is a chain of CBOE in which no maturity has " + FEWEST_STRIKES
-                    + " strikes with quotes of call and put, which tell its forward; other chains have the columns "
+                    + " strikes with both call and put quotes, which are needed to imply its forward; other chains have the columns "
                     + String.join(",", OptionChain.COLUMNS));
         }
         return book.expiries();

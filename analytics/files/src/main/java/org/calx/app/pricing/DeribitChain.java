@@ -57,7 +57,7 @@ final class DeribitChain {
         int name = name(table);
         int time = table.place("timestamp") >= 0 ? table.place("timestamp") : table.place("creation_timestamp");
         if (time < 0) {
-            throw table.headerFault("needs a column timestamp or creation_timestamp: when the quotes stood");
+            throw table.headerFault("needs a column timestamp or creation_timestamp: the time of the quotes");
         }
         Map<String, Integer> last = new LinkedHashMap<>();
         Instant asOf = Instant.EPOCH;

@@ -64,7 +64,7 @@ public record FuturesHistory(List<FuturesDate> dates, LocalDate lastDate, int pr
             return table;
         }
         boolean isReversed = order == RowOrder.NEWEST_FIRST;
-        table.tell("its rows stand " + (isReversed ? "newest first" : "in no order of time") + "; they are sorted");
+        table.tell("its rows are " + (isReversed ? "newest first" : "not in time order") + "; they are sorted");
         return table.reordered(RowOrder.MIXED.oldestFirst(days));
     }
 

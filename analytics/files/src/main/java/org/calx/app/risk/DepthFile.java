@@ -46,7 +46,7 @@ public final class DepthFile {
                     table.notNegative(row, "dailyVolatility"),
                     table.positive(row, "dailyVolume"));
             if (depths.byFactor.put(factor, new Entry(depth, table.notNegative(row, "scanRange"))) != null) {
-                throw table.refuseRow(row, "factor \"" + name + "\" stands twice");
+                throw table.refuseRow(row, "factor \"" + name + "\" appears twice");
             }
         }
         return depths;

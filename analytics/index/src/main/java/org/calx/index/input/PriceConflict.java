@@ -35,7 +35,7 @@ public final class PriceConflict extends IllegalArgumentException {
             String advice =
                     SeriesKeys.differing(table.header(), first, second, isValue).isEmpty()
                             ? "Delete one; if the clock went back at this time, give --time-zone"
-                            : "If that tells series apart, name it with --series-column";
+                            : "If that identifies a series, name it with --series-column";
             return table.fault(getMessage() + ", here and in row " + firstRow + "; "
                     + SeriesKeys.difference(table.header(), first, second, isValue) + ". " + advice);
         });

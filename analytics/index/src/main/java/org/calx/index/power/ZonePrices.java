@@ -133,7 +133,7 @@ public final class ZonePrices {
         int doubled = size - kept.length;
         if (doubled > 0) {
             notices.accept(name + ": " + doubled + (doubled == 1 ? " row has" : " rows have")
-                    + " the time of another, whose price stands");
+                    + " the same time as another row, whose price is used");
         }
     }
 

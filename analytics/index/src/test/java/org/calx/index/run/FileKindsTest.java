@@ -73,7 +73,7 @@ class FileKindsTest {
         assertThat(notices)
                 .containsExactlyInAnyOrder(
                         file + ": takes no part: column comment",
-                        file + ": line 1 is left out: it stands above the header",
+                        file + ": line 1 is left out: it is above the header",
                         file + ": line 4 is left out: it begins with # and has one cell",
                         file + ": line 5 is left out: it begins with #",
                         file + ": line 7 is left out: duplicate: the same offer as row 2",

@@ -87,7 +87,7 @@ public final class AeronExchangeClient {
     /** Asks one member after the other until the answer is there. */
     private static long ask(AeronEndpoint endpoint, Duration patience, Question question) {
         long deadlineNs = System.nanoTime() + patience.toNanos();
-        RuntimeException reason = new IllegalStateException("no member was asked");
+        RuntimeException reason = new IllegalStateException("no node was contacted");
         try (AeronLink link = new AeronLink(endpoint)) {
             while (System.nanoTime() - deadlineNs < 0) {
                 for (String address : endpoint.archives()) {
@@ -102,7 +102,7 @@ public final class AeronExchangeClient {
                 }
             }
         }
-        throw new IllegalStateException("no member of the cluster answers at " + endpoint.archives(), reason);
+        throw new IllegalStateException("no cluster node answers at " + endpoint.archives(), reason);
     }
 
     private static long lastRecordedEvent(AeronLink link, String address) {

@@ -73,7 +73,7 @@ public final class SteadyClock implements EpochClock {
         System.getLogger("org.calx.api.client")
                 .log(
                         System.Logger.Level.WARNING,
-                        "this machine''s clock was set {0} by {1} s, or the machine stood still; time follows by one"
+                        "this machine''s clock was set {0} by {1} s, or the machine was paused; time follows by one"
                                 + " second in {2}",
                         stepNs > 0 ? "forward" : "back",
                         Math.round(Math.abs(stepNs) / 1e9),

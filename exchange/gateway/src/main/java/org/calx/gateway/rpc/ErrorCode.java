@@ -37,7 +37,10 @@ public enum ErrorCode {
     NOT_OPEN_ORDER(11_044, "not_open_order", "The order is filled or cancelled."),
     ORDER_NOT_FOUND(10_004, "order_not_found", "The account has no such order."),
     TOO_MANY_SUBSCRIPTIONS(20_102, "too_many_subscriptions", "The connection has as many channels as it is allowed."),
-    UNKNOWN_REFUSAL(20_103, "unknown_refusal", "The exchange refused, for a reason that is newer than the gateway."),
+    UNKNOWN_REFUSAL(
+            20_103,
+            "unknown_refusal",
+            "The exchange rejected the command with a reason that this gateway does not know yet."),
     SERVICE_UNAVAILABLE(
             ApiError.SERVICE_UNAVAILABLE.code(),
             ApiError.SERVICE_UNAVAILABLE.message(),

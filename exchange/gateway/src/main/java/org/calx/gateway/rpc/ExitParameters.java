@@ -38,7 +38,7 @@ final class ExitParameters {
                             + " one_triggers_other or one_triggers_one_cancels_other");
         }
         if (!params.flag("reduce_only", false)) {
-            throw RpcException.invalid("reduce_only", "must be true with a stop beside the limit");
+            throw RpcException.invalid("reduce_only", "must be true when the limit order has a stop");
         }
         Params stop = others.getFirst();
         refuseOthers(stop, KNOWN);
@@ -71,7 +71,7 @@ final class ExitParameters {
 
     static void checkLots(Params listed, OrderRequest order) {
         if (listed.has("amount") && OrderNumbers.lots(listed, "amount") != order.quantityLots()) {
-            throw RpcException.invalid("amount", "must be the same in " + CONFIG + " as beside it");
+            throw RpcException.invalid("amount", "must be the same in " + CONFIG + " as in the entry order");
         }
     }
 }

@@ -82,7 +82,7 @@ final class BusinessDays {
                             ? "the first is " + text(after)
                             : after == null
                                     ? "the last is " + text(before)
-                                    : "those beside it are " + text(before) + " and " + text(after)));
+                                    : "the nearest are " + text(before) + " and " + text(after)));
         }
     }
 

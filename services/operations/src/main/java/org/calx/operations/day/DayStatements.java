@@ -99,7 +99,8 @@ public final class DayStatements implements DayStep.Gate {
                 heardNs = System.nanoTime();
             } else if (System.nanoTime() - heardNs > PATIENCE.toNanos()) {
                 throw new OperatorError(
-                        OperatorError.Kind.FAILED, "the recording has told nothing for " + PATIENCE.toSeconds() + " s");
+                        OperatorError.Kind.FAILED,
+                        "the recording has delivered no event for " + PATIENCE.toSeconds() + " s");
             } else {
                 LockSupport.parkNanos(IDLE_NS);
             }

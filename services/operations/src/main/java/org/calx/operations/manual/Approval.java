@@ -19,7 +19,8 @@ public record Approval(OperatorClient operator, long proposalId, OperatorCommand
                 .map(ProposalTerms::command)
                 .orElseThrow(() -> new OperatorError(
                         OperatorError.Kind.INCOMPLETE,
-                        "the venue does not tell what proposal " + proposalId + " orders: order the same yourself"));
+                        "the venue does not show the command of proposal " + proposalId
+                                + "; approve it by running the same command"));
         return new Approval(operator, proposalId, command);
     }
 

@@ -61,7 +61,7 @@ public final class Halts {
         }
         if (!refused.isEmpty()) {
             throw new OperatorError(
-                    OperatorError.Kind.FAILED, done + " done, " + refused.size() + " refused: " + refused.getFirst());
+                    OperatorError.Kind.FAILED, done + " done, " + refused.size() + " rejected: " + refused.getFirst());
         }
         return done;
     }

@@ -109,7 +109,7 @@ public final class OperatorClient {
         if (!problems.isEmpty()) {
             throw new OperatorError(
                     OperatorError.Kind.FAILED,
-                    carried.done() + " done, " + problems.size() + " refused: " + problems.getFirst());
+                    carried.done() + " done, " + problems.size() + " rejected: " + problems.getFirst());
         }
         return carried;
     }
@@ -135,7 +135,7 @@ public final class OperatorClient {
             if (outcome.reason() != RejectReason.NONE) {
                 throw new OperatorError(
                         OperatorError.Kind.FAILED,
-                        "refused: " + outcome.reason().text());
+                        "rejected: " + outcome.reason().text());
             }
         }
     }
@@ -164,7 +164,8 @@ public final class OperatorClient {
             if (System.nanoTime() - deadlineNs > 0) {
                 throw new OperatorError(
                         OperatorError.Kind.FAILED,
-                        "no answer within " + PATIENCE.toSeconds() + " s: is a majority of the members up?");
+                        "no answer within " + PATIENCE.toSeconds()
+                                + " s: check that a majority of the nodes is running");
             }
         }
         return command.join();

@@ -89,7 +89,7 @@ class ByHandTest {
 
         assertThatExceptionOfType(OperatorError.class)
                 .isThrownBy(() -> day.settle(day.markets(null), "H100-29JAN27"))
-                .withMessage("0 done, 1 refused: COMPUTE 2026-12-31 settle H100-29JAN27: "
+                .withMessage("0 done, 1 rejected: COMPUTE 2026-12-31 settle H100-29JAN27: "
                         + "The market's phase does not allow this step.");
         assertThatExceptionOfType(OperatorError.class)
                 .isThrownBy(() -> day.markets("POWER"))

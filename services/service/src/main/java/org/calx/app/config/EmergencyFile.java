@@ -40,7 +40,7 @@ public record EmergencyFile(List<MemberAddress> members, String host, int sender
         EmergencyFile read = read(file);
         if (read.doors.size() != read.members.size()) {
             throw ConfigFile.read(file, KEYS)
-                    .wrong("doors", "must be a list of host:port, the operators' door of each member");
+                    .wrong("doors", "must be a list of host:port, the admin endpoint of each node");
         }
         return read;
     }

@@ -7,6 +7,7 @@ import org.calx.acceptance.simulator.book.Pieces;
 import org.calx.acceptance.simulator.book.SimulateBook;
 import org.calx.acceptance.simulator.member.Assembly;
 import org.calx.app.ExitCode;
+import org.calx.app.Progress;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -31,10 +32,17 @@ public final class Simulate implements Callable<Integer> {
             description = "Number of seeds (default: ${DEFAULT-VALUE}).")
     private long seeds;
 
-    @Option(names = "--seed", paramLabel = "S", defaultValue = "1", description = "The first seed (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--seed",
+            paramLabel = "S",
+            defaultValue = "1",
+            description = "The first seed (default: ${DEFAULT-VALUE}).")
     private long firstSeed;
 
-    @Option(names = "--minutes", paramLabel = "M", description = "Start new seeds for this many minutes, instead of running --seeds.")
+    @Option(
+            names = "--minutes",
+            paramLabel = "M",
+            description = "Start new seeds for this many minutes, instead of running --seeds.")
     private Long minutes;
 
     @Option(
@@ -88,14 +96,17 @@ public final class Simulate implements Callable<Integer> {
         require(threads, "--threads", MOST_THREADS);
         SimulationReport report = new SimulationReport(firstSeed);
         long beginNs = System.nanoTime();
-        try (SeedRuns runs = new SeedRuns(
-                threads, firstSeed, commands, assembly, seed -> goesOn(seed, System.nanoTime() - beginNs))) {
+        try (Progress progress = Progress.start("simulate");
+                SeedRuns runs = new SeedRuns(
+                        threads, firstSeed, commands, assembly, seed -> goesOn(seed, System.nanoTime() - beginNs))) {
             for (SeedRuns.Outcome outcome = runs.take(); outcome != null; outcome = runs.take()) {
                 if (outcome.broken() != null) {
                     tell(outcome.seed(), outcome.broken());
                     return ExitCode.FAILED;
                 }
                 report.add(outcome.digest(), outcome.tally(), outcome.cpuNs());
+                progress.update(
+                        (outcome.seed() - firstSeed + 1) + (minutes == null ? " of " + seeds : "") + " seeds passed");
             }
         }
         System.out.println(report.json(System.nanoTime() - beginNs));

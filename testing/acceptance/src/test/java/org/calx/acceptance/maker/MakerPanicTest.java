@@ -97,7 +97,7 @@ class MakerPanicTest {
             assertThat(errors)
                     .containsExactly(
                             "positions are not compared: this venue is not asked for them",
-                            "fills are not compared: TradeCaptureReportRequest (AD) was refused: Unsupported Message Type");
+                            "fills are not compared: TradeCaptureReportRequest (AD) was rejected: Unsupported Message Type");
             until(null, () -> !exchange.isConnected());
             try (Venue next = begun(MakerFile.read(file))) {
                 assertThat(call(next).holding().lots()).isEqualTo(3);
@@ -117,7 +117,7 @@ class MakerPanicTest {
 
                 assertThat(panic(file(one.replace("venue", "venues.deaf") + two.replace("venue", "venues.good"))))
                         .isFalse();
-                assertThat(errors).anyMatch(line -> line.matches("deaf: orders may still be there: .* tells of 2 .*"));
+                assertThat(errors).anyMatch(line -> line.matches("deaf: orders may still be there: .* reports 2 .*"));
                 assertThat(told).hasSize(2).endsWith("good: 0 differences between no recording and the venue");
             }
         }

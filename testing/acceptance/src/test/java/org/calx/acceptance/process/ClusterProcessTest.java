@@ -81,7 +81,7 @@ class ClusterProcessTest {
         }
         try (Running refused = Launcher.start("protocol", "--config", config.toString(), "--to", "" + (newest + 1))) {
             assertThat(refused.exitCode()).isEqualTo(1);
-            assertThat(refused.errors()).anyMatch(line -> line.contains("install the new build on all members first"));
+            assertThat(refused.errors()).anyMatch(line -> line.contains("install the new build on all nodes first"));
         }
     }
 

@@ -178,8 +178,7 @@ public record MakerFile(
 
     private static Optional<Path> lock(ConfigFile config, boolean isHere) {
         if (isHere && config.has("lock")) {
-            throw config.wrong(
-                    "lock", "is for venues elsewhere alone: this exchange itself refuses the earlier of two");
+            throw config.wrong("lock", "applies only to external venues: Calx itself rejects the older of two makers");
         }
         if (!isHere && config.yes("standby", false) && !config.has("lock")) {
             throw config.wrong("standby", "at a venue elsewhere needs lock, a file that both processes share");

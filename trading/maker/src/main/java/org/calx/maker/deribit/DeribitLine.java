@@ -44,7 +44,7 @@ final class DeribitLine implements EmergencyLine {
         ask("private/cancel_all", Map.of());
         int left = ask("private/get_open_orders", Map.of()).size();
         if (left > 0) {
-            throw new VenueRefusal("it still tells of " + left + " after private/cancel_all", null);
+            throw new VenueRefusal("it still reports " + left + " after private/cancel_all", null);
         }
     }
 
@@ -115,7 +115,7 @@ final class DeribitLine implements EmergencyLine {
                 return;
             }
             if (fromMs <= beganMs) {
-                throw new VenueRefusal("one millisecond has more than it tells at once", null);
+                throw new VenueRefusal("one millisecond has more records than fit in one response", null);
             }
         }
     }

@@ -64,7 +64,7 @@ final class FixLine implements EmergencyLine {
             left = resting(askForOrders());
         }
         if (!left.isEmpty()) {
-            throw new VenueRefusal("it still tells of " + left.size() + " after each was cancelled", null);
+            throw new VenueRefusal("it still reports " + left.size() + " after each was cancelled", null);
         }
     }
 
@@ -200,7 +200,7 @@ final class FixLine implements EmergencyLine {
                 .answers();
         Fields last = answers.getLast();
         if (!kind.good().contains(last.text(kind.result()))) {
-            throw new VenueRefusal(name + " was refused: " + kind.result() + " is " + last.text(kind.result()), null);
+            throw new VenueRefusal(name + " was rejected: " + kind.result() + " is " + last.text(kind.result()), null);
         }
         return kind.among(answers);
     }

@@ -253,7 +253,7 @@ final class Inquiry {
 
     /** The maker can work without positions and orders, but its operator has to know. */
     private void onRejected(Fields reject) {
-        String rejected = step.request + " was refused: " + Rejects.reason(reject);
+        String rejected = step.request + " was rejected: " + Rejects.reason(reject);
         switch (step) {
             case LISTINGS -> listener.onRefused(rejected);
             case POSITIONS -> {

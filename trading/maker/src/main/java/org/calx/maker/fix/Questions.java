@@ -48,7 +48,7 @@ final class Questions implements AutoCloseable {
         private boolean hear(Fields message) {
             boolean isReject = message.is(Tag.MSG_TYPE, "3") || message.is(Tag.MSG_TYPE, "j");
             if (isReject && message.is(Tag.REF_SEQ_NUM, Long.toString(number))) {
-                refusal = name + " was refused" + (message.has(Tag.TEXT) ? ": " + message.text(Tag.TEXT) : "");
+                refusal = name + " was rejected" + (message.has(Tag.TEXT) ? ": " + message.text(Tag.TEXT) : "");
                 return true;
             }
             heardNs = message.is(idTag, id) ? System.nanoTime() : heardNs;

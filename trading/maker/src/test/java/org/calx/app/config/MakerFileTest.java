@@ -135,7 +135,7 @@ class MakerFileTest {
         Files.writeString(path, common + venue + "limits.self-trades { most = 1, action = stop }");
         assertThatExceptionOfType(UserError.class)
                 .isThrownBy(() -> MakerFile.read(path))
-                .withMessageContaining("limits.self-trades is not told by this kind of venue");
+                .withMessageContaining("limits.self-trades is not reported by this kind of venue");
         Files.writeString(path, common + venue.replace("ws:", "http:"));
         assertThatExceptionOfType(UserError.class)
                 .isThrownBy(() -> MakerFile.read(path))
@@ -282,7 +282,7 @@ class MakerFileTest {
                                 0,
                                 0)));
 
-        refuses("products = [H100]\nlock = turn", "lock is for venues elsewhere alone");
+        refuses("products = [H100]\nlock = turn", "lock applies only to external venues");
         Map.of(
                         "standby = true", "maker.conf:5: standby at a venue elsewhere needs lock",
                         "venue.wire.size = 10k", "venue.wire.size must be 1m at least",

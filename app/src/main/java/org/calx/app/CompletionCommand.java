@@ -1,0 +1,25 @@
+package org.calx.app;
+
+import picocli.AutoComplete;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Prints the script that completes commands, options and their values in a shell. */
+@Command(
+        name = "completion",
+        description = "Print a tab completion script. Load it with: eval \"$(calx completion bash)\"")
+final class CompletionCommand implements Runnable {
+    /** The supported shells. Both get picocli's script, which loads bashcompinit when it runs in zsh. */
+    enum Shell {
+        BASH,
+        ZSH
+    }
+
+    @Parameters(paramLabel = "SHELL", description = "The shell: bash or zsh.")
+    private Shell shell;
+
+    @Override
+    public void run() {
+        System.out.print(AutoComplete.bash("calx", Main.allCommands()));
+    }
+}

@@ -1,0 +1,88 @@
+package org.calx.acceptance.reference;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.calx.app.Main;
+import org.calx.model.RejectReason;
+import org.calx.testkit.process.Launcher;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** The reference pages are current and their sources use standard terms. {@code -Dgolden.regenerate=true} rewrites the pages. */
+class ReferenceTest {
+    private static final Path PAGES = Launcher.root().resolve("docs/reference");
+    private static final Path CATALOGUE = Launcher.root().resolve("exchange/catalogue/calx.xml");
+
+    /** Words for which the glossary has a standard term. Identifiers in backticks are exempt. */
+    private static final Pattern NONSTANDARD =
+            Pattern.compile("(?i)(?<!`)\\b(doors?|tells?|told|refus(e[sd]?|als?)|bears?|borne"
+                    + "|patience|somebody|nobody|everybody|he|him|his|two people|anew|mend|beside)\\b(?!`)");
+
+    @Test
+    void commandPageIsCurrent() throws IOException {
+        assertCurrent("commands.md", CommandPage.render());
+    }
+
+    @Test
+    void cataloguePageIsCurrent() throws IOException {
+        assertCurrent("messages.md", new CataloguePage(CATALOGUE).render());
+    }
+
+    @Test
+    void rejectsPageIsCurrent() throws IOException {
+        assertCurrent("rejects.md", RejectsPage.refresh(Files.readString(PAGES.resolve("rejects.md"))));
+    }
+
+    @Test
+    void helpUsesStandardTerms() throws IOException {
+        assertStandardTerms(
+                CommandPage.tree(Main.allCommands().getCommandSpec()).flatMap(ReferenceTest::helpTexts));
+        assertStandardTerms(Files.readAllLines(Launcher.root().resolve("packaging/commands.txt")).stream());
+    }
+
+    @Test
+    void rejectReasonsAndTheCatalogueUseStandardTerms() throws IOException {
+        assertStandardTerms(Arrays.stream(RejectReason.values()).map(RejectReason::text));
+        assertStandardTerms(new CataloguePage(CATALOGUE)
+                .elements("*").stream().map(element -> element.getAttribute("description")));
+    }
+
+    @Test
+    void theWordCheckFindsWholeWordsOutsideBackticks() {
+        assertThat(Stream.of("Have others bear it.", "The key `doors`.", "The history."))
+                .filteredOn(NONSTANDARD.asPredicate())
+                .containsExactly("Have others bear it.");
+    }
+
+    private static Stream<String> helpTexts(CommandSpec command) {
+        Stream<String[]> arguments = CommandPage.arguments(command).stream().map(ArgSpec::description);
+        return Stream.concat(Stream.<String[]>of(command.usageMessage().description()), arguments)
+                .flatMap(Arrays::stream);
+    }
+
+    private static void assertStandardTerms(Stream<String> texts) {
+        List<String> all = texts.toList();
+        assertThat(all).hasSizeGreaterThan(40);
+        assertThat(all.stream().filter(NONSTANDARD.asPredicate()))
+                .as("texts that need the terms of docs/concepts/glossary.md")
+                .isEmpty();
+    }
+
+    private static void assertCurrent(String name, String expected) throws IOException {
+        Path page = PAGES.resolve(name);
+        if (Boolean.getBoolean("golden.regenerate")) {
+            Files.writeString(page, expected);
+        }
+        assertThat(page)
+                .as("%s is stale; run ReferenceTest with -Dgolden.regenerate=true", name)
+                .hasContent(expected);
+    }
+}
