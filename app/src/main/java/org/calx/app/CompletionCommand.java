@@ -20,6 +20,10 @@ final class CompletionCommand implements Runnable {
 
     @Override
     public void run() {
+        if (shell == Shell.ZSH) {
+            // zsh has no compopt. The script's alias for it comes too late under eval, which parses everything first.
+            System.out.println("function compopt { :; }");
+        }
         System.out.print(AutoComplete.bash("calx", Main.allCommands()));
     }
 }
