@@ -38,10 +38,7 @@ final class ClusterCommand implements Runnable {
             name = "start",
             description = "Create the cluster if needed, and start the processes that are not running.")
     int start(
-            @Parameters(
-                            arity = "0..1",
-                            paramLabel = "NAME",
-                            description = "Only this process: a node number, or a name shown by status.")
+            @Parameters(arity = "0..1", paramLabel = "NAME", description = "Only this process, by number or name.")
                     String name,
             @Option(names = "--dir", required = true, paramLabel = "FOLDER", description = "The cluster's folder.")
                     Path dir,
@@ -61,8 +58,7 @@ final class ClusterCommand implements Runnable {
                             names = "--http",
                             paramLabel = "PORT",
                             defaultValue = "8080",
-                            description =
-                                    "Port of the first gateway; the others use the next ports. 0 picks free ports (default: 8080).")
+                            description = "First of the gateways' ports; 0 picks free ports (default: 8080).")
                     int port,
             @Option(names = "--no-market", description = "Do not run the demo market.") boolean noMarket) {
         if (name != null) {

@@ -57,10 +57,7 @@ final class CollateralCommand implements Runnable {
                             defaultValue = "USD",
                             description = "Currency of its face amount (default: USD).")
                     Currency asset,
-            @Option(
-                            names = "--cash",
-                            description = "The collateral is the accounts' cash in that currency, not a security.")
-                    boolean isCash,
+            @Option(names = "--cash", description = "The collateral is account cash, not a security.") boolean isCash,
             @Option(
                             names = "--covers",
                             paramLabel = "CODE",
