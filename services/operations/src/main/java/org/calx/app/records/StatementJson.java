@@ -20,6 +20,7 @@ public final class StatementJson {
 
     private StatementJson() {}
 
+    /** The statement as one JSON document. */
     public static String text(Statement statement) {
         ObjectNode json = JSON.createObjectNode()
                 .put("date", Words.date(statement.day()))

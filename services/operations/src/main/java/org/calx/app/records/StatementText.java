@@ -20,6 +20,7 @@ public final class StatementText {
 
     private StatementText() {}
 
+    /** Emits the statement as plain text, line by line. */
     public static void lines(Statement statement, Consumer<String> out) {
         out.accept("Account %d %s, business date %s%s"
                 .formatted(
