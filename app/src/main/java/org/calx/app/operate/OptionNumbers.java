@@ -18,10 +18,10 @@ public final class OptionNumbers {
     /** An amount in micros. @throws UserError if it is finer, or too large */
     static long micros(String option, BigDecimal amount) {
         try {
-            return amount.movePointRight(MICRO_DIGITS).longValueExact();
+            return amount.scaleByPowerOfTen(MICRO_DIGITS).longValueExact();
         } catch (ArithmeticException e) {
             throw new UserError(
-                    ExitCode.USAGE, option + ": at most six digits after the point, and no more than exists");
+                    ExitCode.USAGE, option + " must have at most 6 decimals and be at most 9,223,372,036,854 in size, not " + amount);
         }
     }
 

@@ -169,16 +169,16 @@ public final class InitCommand implements Callable<Integer> {
                 "Created " + path.resolve(VenueFolder.CONFIG) + " with " + String.join(", ", products) + ".");
         System.out.println("Back up " + path.resolve("keys") + ": without it, this venue cannot be operated.");
         if (hosts.isEmpty()) {
-            System.out.println("Start it:  calx up " + path);
+            System.out.println("Start it:  calx up " + VenueFolder.quoted(path));
         } else {
             for (String host : hosts) {
                 System.out.println("Copy " + VenueCreation.machineFolder(new VenueFolder(path), host) + " to " + host
                         + " and run there:  calx up FOLDER");
             }
-            System.out.println("Then open the venue from here:  calx operate apply --dir " + path);
+            System.out.println("Then open the venue from here:  calx operate apply --dir " + VenueFolder.quoted(path));
         }
         System.out.println("The venue has one operator. A second one turns on four-eyes approval:"
-                + "  calx operate operator add --dir " + path + " --name NAME");
+                + "  calx operate operator add --dir " + VenueFolder.quoted(path) + " --name NAME");
     }
 
     private static UserError wrong(String message) {

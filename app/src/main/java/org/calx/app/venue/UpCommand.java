@@ -77,11 +77,11 @@ public final class UpCommand implements Callable<Integer> {
             List<String> unlisted = listing.withoutPrice();
             if (!unlisted.isEmpty()) {
                 notice("listed after their first price: " + String.join(", ", unlisted)
-                        + "; publish one with: calx operate fixing --dir " + path + " --product "
+                        + "; publish one with: calx operate fixing --dir " + VenueFolder.quoted(path) + " --product "
                         + unlisted.getFirst() + " --price PRICE");
             }
             if (!new VenueUpdate(folder, definition, operator).differences().isEmpty()) {
-                notice("venue.conf has changes that are not in force; see: calx operate apply --dry-run --dir " + path);
+                notice("venue.conf has changes that are not in force; see: calx operate apply --dry-run --dir " + VenueFolder.quoted(path));
             }
         } catch (UserError | OperatorError e) {
             notice(e.getMessage());

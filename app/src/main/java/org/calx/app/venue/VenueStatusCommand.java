@@ -30,7 +30,7 @@ public final class VenueStatusCommand implements Callable<Integer> {
         } else if (health.running()) {
             health.lines().forEach(System.out::println);
         } else {
-            System.out.println("The venue is not running; start it with: calx up " + path);
+            System.out.println("The venue is not running; start it with: calx up " + VenueFolder.quoted(path));
         }
         return health.healthy() ? ExitCode.OK : ExitCode.FAILED;
     }

@@ -62,10 +62,10 @@ public final class ProcessFiles {
                 venue.products().stream()
                         .map(product -> "  " + quoteString(product.code()) + " = " + product.scanPermille() + "\n")
                         .collect(Collectors.joining("", "product-scan-permille {\n", "}\n")));
-        if (!venue.services().isEmpty() || Files.exists(folder.runConfig(SERVICES))) {
-            files.put(
-                    SERVICES,
-                    venue.services().stream().map(ProcessFiles::ruleLine).collect(Collectors.joining()));
+        String services = venue.services().stream().map(ProcessFiles::ruleLine).collect(Collectors.joining())
+                + venue.maker().map(ProcessFiles::ruleLine).orElse("");
+        if (!services.isEmpty() || Files.exists(folder.runConfig(SERVICES))) {
+            files.put(SERVICES, services);
         }
         files.put("day-end", venue.dayEndText());
         files.put(CALENDAR, venue.calendarText());
@@ -76,11 +76,18 @@ public final class ProcessFiles {
         return service.name() + " = " + service.sender().id() + "\n";
     }
 
+    private static String ruleLine(VenueDefinition.Maker maker) {
+        return "maker = " + maker.accountId() + "\n";
+    }
+
     /** A service runs only once its sender has been applied: until then it could not start, and the venue would never be ready. */
+    private boolean isApplied(String ruleLine) {
+        return ("\n" + inForce(SERVICES)).contains("\n" + ruleLine);
+    }
+
     private List<RegisteredService> appliedServices() {
-        String applied = "\n" + inForce(SERVICES);
         return venue.services().stream()
-                .filter(service -> applied.contains("\n" + ruleLine(service)))
+                .filter(service -> isApplied(ruleLine(service)))
                 .toList();
     }
 
@@ -105,7 +112,7 @@ public final class ProcessFiles {
         IntStream.range(0, deployment.serviceCopies()).forEach(this::publisher);
         IntStream.range(0, deployment.serviceCopies()).forEach(this::dayRunner);
         venue.index().ifPresent(this::index);
-        venue.maker().ifPresent(this::maker);
+        venue.maker().filter(maker -> isApplied(ruleLine(maker))).ifPresent(this::maker);
         appliedServices().forEach(this::service);
         List<VenueProcess> before = VenueProcess.all(folder);
         VenueProcess.save(folder, processes);

@@ -1,6 +1,8 @@
 package org.calx.venue;
 
+import java.nio.file.Files;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -8,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.service.supervisor.AdminClient;
@@ -33,7 +36,7 @@ public final class RunningVenue implements AutoCloseable {
      * Takes the folder and writes the processes' configuration. Nothing runs yet.
      *
      * @param mainClass of the {@code calx} command
-     * @throws UserError if the venue runs already, has no node on this machine, or its port is taken
+     * @throws UserError if the venue runs already, has no node on this machine, has lost its log, or one of its ports is taken
      */
     public RunningVenue(VenueFolder folder, VenueDefinition venue, String mainClass, Consumer<String> notices) {
         this.folder = folder;
@@ -50,9 +53,10 @@ public final class RunningVenue implements AutoCloseable {
         supervisor = Supervisor.acquire(folder.run(), folder.logs())
                 .orElseThrow(() -> new UserError(
                         ExitCode.CONFLICT,
-                        "the venue in " + folder.path() + " is already running; see calx status " + folder.path()));
+                        "the venue in " + folder.path() + " is already running; see calx status " + VenueFolder.quoted(folder.path())));
         try {
-            localNodes.forEach(this::requireFreePort);
+            localNodes.forEach(this::requireFreePorts);
+            requireLog();
             deployment.save(folder);
             ProcessFiles files = new ProcessFiles(folder, venue, deployment);
             if (!folder.hasOperatorKey()) {
@@ -65,12 +69,32 @@ public final class RunningVenue implements AutoCloseable {
         }
     }
 
-    private void requireFreePort(int node) {
-        int port = deployment.http(node).port();
+    /** Another venue's processes at the admin ports would be taken for this one's. */
+    private void requireFreePorts(int node) {
+        requireFree(deployment.http(node).port(), "http");
+        if ("127.0.0.1".equals(deployment.nodes().get(node).host())) {
+            int last = deployment.admin(Deployment.Admin.MAKER, node).port();
+            IntStream.rangeClosed(deployment.nodes().get(node).basePort(), last)
+                    .forEach(port -> requireFree(port, "nodes"));
+        }
+    }
+
+    private void requireFree(int port, String key) {
         if (port != 0 && !FreePorts.areFree(port, 1)) {
             throw new UserError(
                     ExitCode.CONFLICT,
-                    "port " + port + " is taken; stop what listens there, or change http in " + folder.config());
+                    "port " + port + " is taken; stop what listens there, or change " + key + " in " + folder.config());
+        }
+    }
+
+    /** A node without data catches up from the others. If none has any, an empty venue would start in place of the real one. */
+    private void requireLog() {
+        boolean wasOpened = folder.hasOperatorKey() && ProcessFiles.hasRules(folder);
+        if (wasOpened && localNodes.size() == deployment.nodes().size() && !Files.exists(folder.firstNodeData())) {
+            throw new UserError(
+                    ExitCode.NOT_FOUND,
+                    folder.firstNodeData() + " is missing, and with it the log of this venue; restore it from a backup,"
+                            + " or create a new venue with calx init");
         }
     }
 
@@ -121,13 +145,17 @@ public final class RunningVenue implements AutoCloseable {
         return true;
     }
 
-    /** The URL of each gateway on this machine; they must be ready. */
+    /** The URL of each gateway on this machine. It waits for one that is too busy to answer, unless stopped. */
     public List<String> urls() {
-        return processes().stream()
-                .filter(process -> process.kind() == Deployment.Admin.GATEWAY)
-                .flatMap(gateway -> AdminClient.status(gateway.admin()).stream())
-                .map(status -> status.path("url").asString())
-                .toList();
+        List<String> urls = new ArrayList<>();
+        for (VenueProcess process : processes()) {
+            if (process.kind() == Deployment.Admin.GATEWAY) {
+                superviseUntil(() -> AdminClient.status(process.admin())
+                        .map(status -> urls.add(status.path("url").asString()))
+                        .isPresent());
+            }
+        }
+        return urls;
     }
 
     /** Restarts crashed and reconfigured processes until {@link #stop} is called. */

@@ -57,7 +57,7 @@ public final class VenueCreation {
 
     private static void requireEmpty(Path path) throws IOException {
         if (VenueFolder.isVenue(path)) {
-            throw new UserError(ExitCode.CONFLICT, path + " already holds a venue; start it with: calx up " + path);
+            throw new UserError(ExitCode.CONFLICT, path + " already holds a venue; start it with: calx up " + VenueFolder.quoted(path));
         }
         if (Files.exists(path) && !Files.isDirectory(path)) {
             throw new UserError(ExitCode.CONFLICT, path + " is a file; name a new or empty folder");
@@ -102,9 +102,9 @@ public final class VenueCreation {
             }
             return definition;
         } catch (IOException | RuntimeException e) {
-            IoUtil.delete(folder.path().toFile(), true);
-            if (existed) {
-                Files.createDirectories(folder.path());
+            // A folder that existed stays: it may be a mount point or the shell's working directory.
+            try (Stream<Path> created = existed ? Files.list(folder.path()) : Stream.of(folder.path())) {
+                created.forEach(path -> IoUtil.delete(path.toFile(), true));
             }
             throw e;
         }

@@ -12,7 +12,7 @@ import org.calx.app.UserError;
 /**
  * The layout of a venue's folder.
  *
- * @param path absolute
+ * @param path absolute; without symbolic links if the folder exists, so that all its names give the same process arguments
  */
 public record VenueFolder(Path path) {
     /** Name of the file that the operator edits. */
@@ -21,7 +21,17 @@ public record VenueFolder(Path path) {
     private static final int MAX_NODES = 5;
 
     public VenueFolder {
-        path = path.toAbsolutePath().normalize();
+        try {
+            path = path.toRealPath();
+        } catch (IOException _) {
+            path = path.toAbsolutePath().normalize();
+        }
+    }
+
+    /** A path as one word of a shell command that a message suggests. */
+    public static String quoted(Path path) {
+        String text = path.toString();
+        return text.matches("[\\p{L}\\p{N}_./-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 
     /** Whether {@code calx init} has created a venue in this folder. */
@@ -33,7 +43,7 @@ public record VenueFolder(Path path) {
     public static VenueFolder of(Path path) {
         if (!isVenue(path)) {
             throw new UserError(
-                    ExitCode.NOT_FOUND, path + " has no " + CONFIG + "; create a venue with: calx init " + path);
+                    ExitCode.NOT_FOUND, path + " has no " + CONFIG + "; create a venue with: calx init " + quoted(path));
         }
         return new VenueFolder(path);
     }

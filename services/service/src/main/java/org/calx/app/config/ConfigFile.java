@@ -64,7 +64,7 @@ public final class ConfigFile {
                     .resolve();
             return new ConfigFile(file, config);
         } catch (ConfigException e) {
-            throw new UserError(ExitCode.USAGE, "--config: " + e.getMessage(), e);
+            throw new UserError(ExitCode.USAGE, e.getMessage(), e);
         }
     }
 

@@ -8,7 +8,10 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
 
-/** The id of a process, with its start time: the operating system reuses ids. */
+/**
+ * The id of a process, with its start time, because the operating system reuses ids, and with the inode of the file's folder, because a copy
+ * of the folder must not claim the original's processes.
+ */
 public record PidFile(Path path) {
     /** Start times are derived from the boot time, which moves when the clock is adjusted. */
     private static final long START_TOLERANCE_MS = 2_000;
@@ -16,7 +19,7 @@ public record PidFile(Path path) {
     /** Records a process. */
     public void write(ProcessHandle process) {
         try {
-            Files.writeString(path, process.pid() + " " + startMs(process) + "\n");
+            Files.writeString(path, process.pid() + " " + startMs(process) + " " + folderInode() + "\n");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -26,7 +29,7 @@ public record PidFile(Path path) {
     public Optional<ProcessHandle> running() {
         try {
             String[] fields = Files.readString(path).strip().split(" ");
-            if (fields.length != 2) {
+            if (fields.length != 3 || !fields[2].equals(folderInode())) {
                 return Optional.empty();
             }
             long recordedMs = Long.parseLong(fields[1]);
@@ -39,6 +42,10 @@ public record PidFile(Path path) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private String folderInode() throws IOException {
+        return Files.getAttribute(path.toAbsolutePath().getParent(), "unix:ino").toString();
     }
 
     private static long startMs(ProcessHandle process) {

@@ -73,13 +73,35 @@ class SupervisorTest {
         Process stranger = new ProcessBuilder(FOREVER).start();
         try {
             Supervisor.pidFile(folder, "orphan").write(orphan.toHandle());
-            Files.writeString(Supervisor.pidFile(folder, "old").path(), stranger.pid() + " 1000\n");
+            PidFile old = Supervisor.pidFile(folder, "old");
+            old.write(stranger.toHandle());
+            Files.writeString(old.path(), Files.readString(old.path()).replaceFirst(" \\d+", " 1000"));
 
             acquire().close();
             assertThat(orphan.waitFor()).isEqualTo(128 + 15);
             assertThat(stranger.isAlive()).isTrue();
         } finally {
             stranger.destroyForcibly();
+        }
+    }
+
+    @Test
+    void aMovedFolderKeepsItsProcessesAndACopyHasNone() throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(FOREVER).start();
+        try {
+            Path original = Files.createDirectory(folder.resolve("original"));
+            Supervisor.pidFile(original, "node").write(process.toHandle());
+            Path copy = Files.createDirectory(folder.resolve("copy"));
+            Files.copy(original.resolve("node.pid"), copy.resolve("node.pid"));
+
+            Supervisor.acquire(copy, copy).orElseThrow().close();
+            assertThat(process.isAlive()).isTrue();
+
+            Path moved = Files.move(original, folder.resolve("moved"));
+            Supervisor.acquire(moved, moved).orElseThrow().close();
+            assertThat(process.waitFor()).isEqualTo(128 + 15);
+        } finally {
+            process.destroyForcibly();
         }
     }
 
