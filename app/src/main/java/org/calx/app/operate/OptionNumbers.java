@@ -21,7 +21,8 @@ public final class OptionNumbers {
             return amount.scaleByPowerOfTen(MICRO_DIGITS).longValueExact();
         } catch (ArithmeticException e) {
             throw new UserError(
-                    ExitCode.USAGE, option + " must have at most 6 decimals and be at most 9,223,372,036,854 in size, not " + amount);
+                    ExitCode.USAGE,
+                    option + " must have at most 6 decimals and be at most 9,223,372,036,854 in size, not " + amount);
         }
     }
 

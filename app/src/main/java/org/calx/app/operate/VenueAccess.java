@@ -46,7 +46,8 @@ public record VenueAccess(List<MemberAddress> members, String host, Path folder,
         Deployment deployment = Deployment.inForce(venue);
         if (!deployment.isRunning()) {
             throw new UserError(
-                    ExitCode.UNAVAILABLE, "the venue is not running; start it with: calx up " + VenueFolder.quoted(venue.path()));
+                    ExitCode.UNAVAILABLE,
+                    "the venue is not running; start it with: calx up " + VenueFolder.quoted(venue.path()));
         }
         return new VenueAccess(
                 deployment.nodes(), deployment.clientHost(), venue.path(), sender.id(), sender.key(venue));

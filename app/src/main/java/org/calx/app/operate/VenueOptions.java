@@ -74,6 +74,7 @@ public final class VenueOptions {
 
     /** What lifts a halt there, to be typed by an operator. */
     public String resumeCommand() {
-        return "./calx operate resume " + (file == null ? "--dir " + VenueFolder.quoted(folder) : "--config FILE with an operator's key");
+        return "./calx operate resume "
+                + (file == null ? "--dir " + VenueFolder.quoted(folder) : "--config FILE with an operator's key");
     }
 }

@@ -81,7 +81,8 @@ public final class UpCommand implements Callable<Integer> {
                         + unlisted.getFirst() + " --price PRICE");
             }
             if (!new VenueUpdate(folder, definition, operator).differences().isEmpty()) {
-                notice("venue.conf has changes that are not in force; see: calx operate apply --dry-run --dir " + VenueFolder.quoted(path));
+                notice("venue.conf has changes that are not in force; see: calx operate apply --dry-run --dir "
+                        + VenueFolder.quoted(path));
             }
         } catch (UserError | OperatorError e) {
             notice(e.getMessage());

@@ -53,7 +53,8 @@ public final class RunningVenue implements AutoCloseable {
         supervisor = Supervisor.acquire(folder.run(), folder.logs())
                 .orElseThrow(() -> new UserError(
                         ExitCode.CONFLICT,
-                        "the venue in " + folder.path() + " is already running; see calx status " + VenueFolder.quoted(folder.path())));
+                        "the venue in " + folder.path() + " is already running; see calx status "
+                                + VenueFolder.quoted(folder.path())));
         try {
             localNodes.forEach(this::requireFreePorts);
             requireLog();

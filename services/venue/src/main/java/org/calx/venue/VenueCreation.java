@@ -57,7 +57,9 @@ public final class VenueCreation {
 
     private static void requireEmpty(Path path) throws IOException {
         if (VenueFolder.isVenue(path)) {
-            throw new UserError(ExitCode.CONFLICT, path + " already holds a venue; start it with: calx up " + VenueFolder.quoted(path));
+            throw new UserError(
+                    ExitCode.CONFLICT,
+                    path + " already holds a venue; start it with: calx up " + VenueFolder.quoted(path));
         }
         if (Files.exists(path) && !Files.isDirectory(path)) {
             throw new UserError(ExitCode.CONFLICT, path + " is a file; name a new or empty folder");

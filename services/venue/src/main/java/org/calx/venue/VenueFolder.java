@@ -43,7 +43,8 @@ public record VenueFolder(Path path) {
     public static VenueFolder of(Path path) {
         if (!isVenue(path)) {
             throw new UserError(
-                    ExitCode.NOT_FOUND, path + " has no " + CONFIG + "; create a venue with: calx init " + quoted(path));
+                    ExitCode.NOT_FOUND,
+                    path + " has no " + CONFIG + "; create a venue with: calx init " + quoted(path));
         }
         return new VenueFolder(path);
     }

@@ -33,7 +33,8 @@ class RunningVenueTest {
 
     @Test
     void namesATakenAdminPort() throws IOException {
-        int port = Deployment.inForce(venue.folder).admin(Deployment.Admin.NODE, 0).port();
+        int port =
+                Deployment.inForce(venue.folder).admin(Deployment.Admin.NODE, 0).port();
         try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
             assertThatThrownBy(() -> prepare(venue.folder)).hasMessageContaining("port " + port + " is taken");
         }
