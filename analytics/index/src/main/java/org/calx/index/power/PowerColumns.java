@@ -39,7 +39,8 @@ record PowerColumns(
     private static final Pattern DAY = Pattern.compile(
             "date.*|datum.*|(delivery|settlement|operating|trading)[ _]?(date|day).*" + "|day|fecha|data|日期");
     private static final Pattern END = Pattern.compile("end[ _](utc|date|time)|delivery end.*|datum bis|end"
-            + "|(hour|interval|period|time|datetime|timestamp)[ _]?end.*");
+            + "|(hour|interval|period|time|datetime|timestamp)[ _]?end.*"
+            + "|(date[ /]?)?time(?!.*(start|begin)).*[ _(-](end|ending|he)([ _)].*)?");
     /** The most exact place first: a file of nodes also names the zone of each. */
     private static final List<Pattern> ZONES = List.of(
             Pattern.compile("settlement ?point( ?name)?|pnode_name|node|location( name)?"),

@@ -25,7 +25,8 @@ import org.calx.table.Truth;
 public final class RowTimes {
     private static final Pattern START =
             Pattern.compile("timefrom|from|anfang|von|start(time|hour)?|hour(beginning|starting|start)|hb");
-    private static final Pattern END = Pattern.compile("(hour|hr|interval|time|period)(ending|end).*|he|endhour");
+    private static final Pattern END = Pattern.compile("(hour|hr|interval|time|period)(ending|end).*|he|endhour"
+            + "|(hours?|time)\\((hour|interval|period)?(ending|end|he)\\)");
     private static final Pattern HOUR = Pattern.compile(
             "(hours?|time|mtu|uhrzeit|stunde|hora|ora|heure|uur|hodina|godzina)(\\(.*)?|hr|deliveryhour|oprhr|小时|时刻|时间");
     private static final Pattern PERIOD =

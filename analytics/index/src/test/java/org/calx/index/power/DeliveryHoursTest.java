@@ -137,6 +137,8 @@ class DeliveryHoursTest {
                         60,
                         p -> p.from("uuuu-MM-dd,") + "HE" + (p.start.getHour() + 1) + ",$"),
                 new Export("interval_end,price", BERLIN, 30, p -> p.end.toInstant() + ",$"),
+                new Export("Timestamp (Hour Ending),Price", BERLIN, 60, p -> p.end.toInstant() + ",$"),
+                new Export("datetime_hour_ending_utc,price", BERLIN, 60, p -> p.end.toInstant() + ",$"),
                 new Export(
                         "timestamp,price",
                         ZoneId.of("Asia/Shanghai"),
@@ -167,6 +169,13 @@ class DeliveryHoursTest {
                         .isEqualTo(expected);
             }
         }
+    }
+
+    @Test
+    void anEndNamedInParenthesesIsNoStart() throws IOException {
+        assertThat(read("Date,Hour (ending),Price\n2025-01-15,01:00,5\n2025-01-15,02:00,6", BERLIN))
+                .extracting(price -> price.start().toString())
+                .containsExactly("2025-01-14T23:00:00Z", "2025-01-15T00:00:00Z");
     }
 
     @Test

@@ -48,9 +48,22 @@ final class CamtEntry {
             long part = isSplit ? bookedMicros(own.getFirst()).orElseThrow() : micros;
             String key = EntryKeys.of(account, reference() + (isSplit ? "." + (i + 1) : ""), day, part, texts, entries);
             boolean isReversal = isReversal(entry) || own.stream().anyMatch(CamtEntry::isReversal);
-            entries.add(
-                    new BankEntry("line " + entry.line, day, part, key, texts, isReversal, identifiers(own), doubt));
+            String ownDoubt = doubt.isEmpty() ? remittanceDoubt(own) : doubt;
+            entries.add(new BankEntry(
+                    "line " + entry.line, day, part, micros, key, texts, isReversal, identifiers(own), ownDoubt));
         }
+    }
+
+    /** One transfer can pay several creditor references, so its amount is not all for one of them. */
+    private static String remittanceDoubt(List<XmlNode> own) {
+        long references = own.stream()
+                .flatMap(transaction -> transaction.all("RmtInf"))
+                .flatMap(remittance -> remittance.all("Strd"))
+                .map(structured -> References.letters(structured.text("CdtrRefInf", "Ref")))
+                .filter(reference -> !reference.isEmpty())
+                .distinct()
+                .count();
+        return references > 1 ? "pays " + references + " creditor references with one amount" : "";
     }
 
     /** The bank's own; NtryRef counts within the statement alone. */

@@ -20,8 +20,9 @@ import org.calx.view.Payments;
  */
 final class Reversals {
     private static final Pattern WORDS = Pattern.compile(
-            "(?iuU)\\b(reversal|reversed|returned|chargeback|storno|stornierung|retoure|rückbuchung|rücküberweisung"
-                    + "|rücklastschrift|rückgabe)\\b|^(ach |wire |sepa )?return\\b|冲正|退汇|退回");
+            "(?iuU)\\b(reversal|reversed|returned|chargeback|storno(buchung)?|stornierung|retoure|wiedergutschrift"
+                    + "|r(ü|ue?)ck(buchung|(ü|ue?)berweisung|lastschrift|gabe|leitung)"
+                    + "|terugboeking|stornering|extourne|contre-?passation|estorno|devoluci[oó]n)\\b|^(ach |wire |sepa )?return\\b|冲正|退汇|退回");
 
     private final Payments payments;
     private final Currency currency;
@@ -105,7 +106,12 @@ final class Reversals {
         } else if (reversal.entry.isReversal() || reversal.isCredit()) {
             List<Payment> suspects = exact.isEmpty() ? related : exact;
             if (suspects.isEmpty() && reversal.references.isEmpty() && !reversal.isCredit()) {
-                suspects = ofSameAmount(reversal, earlier);
+                // A batch can be reversed as a whole, without its transactions.
+                long originalMicros = -reversal.entry.amountMicros();
+                suspects = earlier.stream()
+                        .filter(other -> other.entry.amountMicros() == originalMicros
+                                || other.entry.wholeMicros() == originalMicros)
+                        .toList();
             }
             suspects.forEach(suspect -> hold(suspect, "may be what " + reversal.entry.place() + " reverses"));
             hold(reversal, "is a reversal or return of " + reversal.references + "; the original is not certain");

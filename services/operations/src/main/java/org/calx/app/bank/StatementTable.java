@@ -199,7 +199,8 @@ public final class StatementTable {
             String key = EntryKeys.of(account, own, day, micros, texts, entries);
             boolean isReversal = isMarkedReversal(row) || texts.stream().anyMatch(Reversals::isNamedIn);
             Set<String> identifiers = EntryKeys.isReference(own) ? Set.of(own) : Set.of();
-            entries.add(new BankEntry("row " + (row + 1), day, micros, key, texts, isReversal, identifiers, ""));
+            entries.add(
+                    new BankEntry("row " + (row + 1), day, micros, micros, key, texts, isReversal, identifiers, ""));
         }
         return List.copyOf(entries.subList(first, entries.size()));
     }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class ReferencesTest {
     private static Set<Integer> accounts(String... texts) {
-        return References.of(new BankEntry("line 1", 0, 1, "key", List.of(texts), false, Set.of(), ""))
+        return References.of(new BankEntry("line 1", 0, 1, 1, "key", List.of(texts), false, Set.of(), ""))
                 .accounts();
     }
 

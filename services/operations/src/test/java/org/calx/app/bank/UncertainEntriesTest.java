@@ -96,13 +96,34 @@ class UncertainEntriesTest {
                 "<RvslInd>1</RvslInd>",
                 "<BkTxCd><Domn><Cd>PMNT</Cd><Fmly><Cd>ICDT</Cd><SubFmlyCd>RRTN</SubFmlyCd></Fmly></Domn></BkTxCd>",
                 "<BkTxCd><Prtry><Cd>NRTI+159+00931</Cd></Prtry></BkTxCd>",
-                "<AddtlNtryInf>RÜCKÜBERWEISUNG</AddtlNtryInf>"
+                "<AddtlNtryInf>RÜCKÜBERWEISUNG</AddtlNtryInf>",
+                "<AddtlNtryInf>RUECKUEBERWEISUNG</AddtlNtryInf>",
+                "<AddtlNtryInf>Terugboeking</AddtlNtryInf>"
             })
     void aReturnedPaymentIsNoDeposit(String mark) throws IOException {
         assertThat(reconcile(entry("5.00", mark + details(ONE))))
                 .singleElement()
                 .asString()
                 .contains("is a reversal or return");
+    }
+
+    @Test
+    void aBatchThatIsReversedWithoutDetailsIsCreditedToNobody() throws IOException {
+        assertThat(reconcile(
+                        entry("15.00", details(amount("10.00") + ONE, amount("5.00") + TWO)),
+                        entry("7.00", details(ONE)),
+                        entry("-15.00", REVERSAL)))
+                .startsWith("10.00 may be what line 4 reverses", "5.00 may be what line 4 reverses", "7.00 DEPOSIT 1");
+    }
+
+    @Test
+    void aTransferForSeveralCreditorReferencesIsCreditedToNobody() throws IOException {
+        String own = "<Strd><CdtrRefInf><Ref>RF46CALX00001</Ref></CdtrRefInf></Strd>";
+        String foreign = own.replace("RF46CALX00001", "RF18539007547034");
+        assertThat(reconcile(
+                        entry("15.00", details("<RmtInf>" + own + foreign + "</RmtInf>")),
+                        entry("8.00", details("<RmtInf>" + own + own + "</RmtInf>"))))
+                .containsExactly("15.00 pays 2 creditor references with one amount", "8.00 DEPOSIT 1");
     }
 
     @Test
