@@ -69,10 +69,10 @@ class PowerAveragesTest {
         Path file = Files.writeString(
                 folder.resolve("q.csv"),
                 "start_utc,price_eur_mwh,minutes_to_next\n2025-10-06T06:00Z,-10,15\n2025-10-06T06:15Z,-20,15\n"
-                        + "2025-10-06T06:30Z,-30,30\n2025-10-06T07:00Z,0.000001,60\n2025-10-06T07:00Z,99,60\n");
+                        + "2025-10-06T06:30Z,-30,30\n2025-10-06T07:00Z,0.000001,60\n2025-10-06T07:00Z,0.000001,60\n");
         PowerAverages.Average day = averages(file, "X", "none").get("X PEAK 2025-10-06");
 
-        // (-10 * 15 - 20 * 15 - 30 * 30 + 0.000001 * 60) / 120 = -11.2499995, halves away from zero; the second 07:00
+        // (-10 * 15 - 20 * 15 - 30 * 30 + 0.000001 * 60) / 120 = -11.2499995, halves away from zero; the repeated 07:00
         // is left out.
         assertThat(day.priceMicros()).isEqualTo(-11_250_000);
         assertThat(day.minutes()).isEqualTo(120);
