@@ -34,13 +34,18 @@ final class ClockCommand implements Callable<Integer> {
             if (wanted == null) {
                 return reply(now);
             }
+            long logNowNs = operator.venue().logNowNs();
+            if (operator.venue().venue().venueTimeNs(logNowNs) == logNowNs) {
+                throw new UserError(
+                        ExitCode.CONFLICT,
+                        "this venue runs on real time; --set is for a rehearsal, made with 'calx init --start'");
+            }
             if (!wanted.isAfter(now)) {
                 throw new UserError(ExitCode.CONFLICT, "--set must be after the venue's time, which is " + now);
             }
             return OperatorOptions.submit(
                     operator,
-                    new OperatorCommand.SetVenueClock(
-                            VenueTime.epochNs(wanted), operator.venue().logNowNs(), 1, 1),
+                    new OperatorCommand.SetVenueClock(VenueTime.epochNs(wanted), logNowNs, 1, 1),
                     reply(wanted));
         });
     }

@@ -190,8 +190,8 @@ public final class RunningVenue implements AutoCloseable {
         if (isStarting && isConfiguration) {
             throw new UserError(exit.code(), exit.name() + " cannot start: " + cause);
         }
-        notices.accept("%s exited with code %d and restarts in %d ms; see %s"
-                .formatted(exit.name(), exit.code(), exit.restartIn().toMillis(), exit.log()));
+        notices.accept("%s exited with code %d and restarts in %d ms; last message: %s; see %s"
+                .formatted(exit.name(), exit.code(), exit.restartIn().toMillis(), cause, exit.log()));
     }
 
     private List<VenueProcess> processes() {

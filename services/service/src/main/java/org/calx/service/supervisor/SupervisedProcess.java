@@ -19,6 +19,9 @@ final class SupervisedProcess {
     /** A process that has run this long starts again with the first backoff. */
     private static final Duration STABLE_AFTER = Duration.ofMinutes(1);
 
+    /** A shell's exit code for a command that it cannot execute. */
+    private static final int NOT_STARTED = 126;
+
     private static final long MAX_LOG_BYTES = 64L << 20;
     private static final int TAIL_BYTES = 4_096;
 
@@ -41,37 +44,45 @@ final class SupervisedProcess {
     /** Starts the process when that is due. @return its exit, once for each */
     Optional<Supervisor.Exit> check(long nowNs) {
         if (process == null) {
-            if (nowNs - restartNs >= 0) {
-                start(nowNs);
-            }
-            return Optional.empty();
+            return nowNs - restartNs >= 0 ? tryStart(nowNs) : Optional.empty();
         }
         if (process.isAlive()) {
             return Optional.empty();
         }
+        return Optional.of(exited(nowNs, process.exitValue(), lastLogLine()));
+    }
+
+    /** A failed start, as on a full disk, counts as an exit, so that the other processes keep running. */
+    private Optional<Supervisor.Exit> tryStart(long nowNs) {
+        startedNs = nowNs;
+        try {
+            start();
+            return Optional.empty();
+        } catch (IOException | UncheckedIOException e) {
+            // Without its pid file, the next supervisor would not find it.
+            handle().ifPresent(ProcessHandle::destroyForcibly);
+            return Optional.of(exited(nowNs, NOT_STARTED, e.getMessage()));
+        }
+    }
+
+    private Supervisor.Exit exited(long nowNs, int code, String lastLine) {
         Duration delay = nowNs - startedNs >= STABLE_AFTER.toNanos() ? FIRST_BACKOFF : backoff;
         backoff = delay.multipliedBy(2).compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : delay.multipliedBy(2);
         restartNs = nowNs + delay.toNanos();
-        int code = process.exitValue();
         process = null;
-        return Optional.of(new Supervisor.Exit(spec.name(), code, lastLogLine(), log, delay));
+        return new Supervisor.Exit(spec.name(), code, lastLine, log, delay);
     }
 
-    private void start(long nowNs) {
-        try {
-            if (Files.exists(log) && Files.size(log) > MAX_LOG_BYTES) {
-                Files.move(log, log.resolveSibling(log.getFileName() + ".1"), StandardCopyOption.REPLACE_EXISTING);
-            }
-            logStartBytes = Files.exists(log) ? Files.size(log) : 0;
-            process = new ProcessBuilder(spec.command())
-                    .redirectErrorStream(true)
-                    .redirectInput(new File("/dev/null"))
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-                    .start();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot start " + spec.name(), e);
+    private void start() throws IOException {
+        if (Files.exists(log) && Files.size(log) > MAX_LOG_BYTES) {
+            Files.move(log, log.resolveSibling(log.getFileName() + ".1"), StandardCopyOption.REPLACE_EXISTING);
         }
-        startedNs = nowNs;
+        logStartBytes = Files.exists(log) ? Files.size(log) : 0;
+        process = new ProcessBuilder(spec.command())
+                .redirectErrorStream(true)
+                .redirectInput(new File("/dev/null"))
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
+                .start();
         pid.write(process.toHandle());
     }
 

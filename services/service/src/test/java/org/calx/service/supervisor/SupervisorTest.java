@@ -60,6 +60,22 @@ class SupervisorTest {
     }
 
     @Test
+    void aPidFileThatCannotBeWrittenStopsOnlyItsProcess() throws IOException {
+        List<ProcessSpec> both = List.of(new ProcessSpec("kept", FOREVER, ""), new ProcessSpec("late", FOREVER, ""));
+        try (Supervisor supervisor = acquire()) {
+            Path obstacle = Files.createDirectory(folder.resolve("late.pid"));
+            Supervisor.Exit exit = supervisor.run(both, 0).getFirst();
+            assertThat(exit.lastLine()).contains("late.pid");
+            ProcessHandle kept = running("kept");
+
+            Files.delete(obstacle);
+            assertThat(supervisor.run(both, exit.restartIn().toNanos())).isEmpty();
+            assertThat(running("late").isAlive()).isTrue();
+            assertThat(running("kept")).isEqualTo(kept);
+        }
+    }
+
+    @Test
     void aFolderHasOneSupervisor() {
         try (Supervisor _ = acquire()) {
             assertThat(Supervisor.acquire(folder, folder)).isEmpty();

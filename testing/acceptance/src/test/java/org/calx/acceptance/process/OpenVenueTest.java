@@ -65,6 +65,7 @@ class OpenVenueTest {
 
             Map.of(page.get(0), 4, page.get(1), 4, page.get(3), 4, page.get(5), 4, page.get(2), 0)
                     .forEach((repeated, code) -> assertOneLine(repeated, code));
+            assertOneLine("calx operate clock --dir myvenue --set 2200-01-01T00:00:00Z", 4);
             assertThat(cash(alice)).as("100,000 less ten taker fees").isEqualByComparingTo("99985");
 
             process("myvenue", "gateway-0").destroyForcibly();
