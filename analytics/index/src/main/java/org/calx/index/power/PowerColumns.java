@@ -22,7 +22,7 @@ import org.calx.table.TimeForm;
  * @param hour hour or period of the day, beside a column of days
  * @param length minutes that a price lasts
  * @param zone name of the zone
- * @param keys further columns that tell series apart, such as country and auction
+ * @param keys further columns that tell series apart, such as country, auction and currency
  * @param prices columns of prices
  */
 record PowerColumns(
@@ -50,6 +50,7 @@ record PowerColumns(
 
     private static final Pattern PRICE = Pattern.compile(
             ".*(price|preis|prix|precio|prezzo|/mwh|auktion|auction|total_lmp).*|[a-z]{2}[0-9]? \\(eur\\)|value|lmp|spp");
+    private static final Pattern CURRENCY = Pattern.compile("currency([ _]?(code|unit))?|ccy|währung|devise|moneda");
     private static final Pattern OTHER = Pattern.compile(
             ".*(intraday|volume|volumen|currency(?!/mwh)|month|monat|/kwh|congestion|loss|system_energy).*|price[ _]?(area|type|unit)");
 
@@ -83,6 +84,7 @@ record PowerColumns(
         List<Integer> keys = IntStream.range(0, names.size())
                 .filter(at -> at != zone && prices.stream().noneMatch(price -> price.column == at))
                 .filter(at -> named.contains(at)
+                        || CURRENCY.matcher(names.get(at)).matches()
                         || SeriesKeys.namesMarket(names.get(at))
                                 && !names.get(at).equals("index"))
                 .boxed()

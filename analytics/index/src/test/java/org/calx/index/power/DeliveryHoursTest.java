@@ -204,6 +204,7 @@ class DeliveryHoursTest {
         assertThat(series("Area,Country", "DE-LU,Germany,1", "DE-LU,Luxembourg,1"))
                 .containsExactly("DE-LU 1");
         assertThat(series("Area,Country", "SEM,Ireland,1", "SEM,UK,2")).containsExactly("SEM Ireland 1", "SEM UK 2");
+        assertThat(series("Zone,Currency", "GB,EUR,1", "GB,GBP,2")).containsExactly("GB EUR 1", "GB GBP 2");
         assertThat(series("Zone,Price DKK", "DK1,7,1")).containsExactly("DK1 7", "DK1 Price 1");
     }
 
