@@ -7,7 +7,7 @@ import java.util.Optional;
 public final class FitWarnings {
     private static final double MIN_SHARE_INSIDE_SPREAD = 0.05;
     /** Counts only where most quotes are missed: far wings with wide spreads give a good fit a larger error. */
-    private static final double MAX_ERROR_VOL_POINTS = 5;
+    private static final double MAX_ERROR_VOL_POINTS = 10;
 
     private static final double MAX_LOG_PRICE_ERROR = 0.1;
     private static final int RECENT_STEPS = 60;
