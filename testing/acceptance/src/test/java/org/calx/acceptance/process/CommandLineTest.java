@@ -77,7 +77,8 @@ class CommandLineTest {
     @Test
     void saysWhatIsWrongInAPriceFile() throws Exception {
         Path prices = Files.writeString(folder.resolve("prices.csv"), "this is no price file\n");
-        try (Running command = Launcher.start("demo", "--prices", prices.toString(), "--dir", folder.toString())) {
+        try (Running command =
+                Launcher.start("demo", "--http", "0", "--prices", prices.toString(), "--dir", folder.toString())) {
             assertThat(command.exitCode()).isEqualTo(2);
             assertThat(command.errors()).singleElement().asString().contains("prices.csv");
         }

@@ -54,7 +54,7 @@ class OpenVenueTest {
     @Test
     void sixCommandsLetTwoCustomersTrade() throws IOException {
         List<String> page = commands("myvenue");
-        succeed(page.get(0));
+        succeed(page.get(0) + " --http 0");
         Running up = up(page.get(1));
         String url = up.awaitLine("listening ");
         succeed(page.get(2));
@@ -98,7 +98,7 @@ class OpenVenueTest {
         List<String> onboarding = commands("myvenue").subList(3, 6).stream()
                 .map(line -> line.replace("myvenue", "rehearsal"))
                 .toList();
-        succeed(page.get(0) + " --maker 1000000");
+        succeed(page.get(0) + " --http 0 --maker 1000000");
         String url = up(page.get(1)).awaitLine("listening ");
         try (Api alice = customer(url, onboarding, 1);
                 Api bob = customer(url, onboarding, 2)) {
@@ -139,7 +139,7 @@ class OpenVenueTest {
     @Tag("long")
     void threeMachinesGoOnWithoutTheFirst() throws IOException {
         List<String> page = commands("myvenue");
-        succeed(page.get(0) + " --nodes 3 --hosts 127.0.0.1,127.0.0.2,127.0.0.3");
+        succeed(page.get(0) + " --http 0 --nodes 3 --hosts 127.0.0.1,127.0.0.2,127.0.0.3");
         List<Running> machines = Stream.of(1, 2, 3)
                 .map(host -> up("calx up myvenue/machines/127.0.0." + host))
                 .toList();
@@ -166,7 +166,7 @@ class OpenVenueTest {
     }
 
     private static BigDecimal indexPrice(Api api) {
-        return api.result("public/get_index_price?index_name=h100_usd")
+        return api.result("public/get_index_price?index_name=H100")
                 .path("index_price")
                 .decimalValue();
     }
