@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.calx.service.supervisor.FreePorts;
 import org.calx.service.supervisor.PidFile;
 import org.calx.testkit.client.Api;
 import org.calx.testkit.process.Launcher;
@@ -34,6 +35,9 @@ class OpenVenueTest {
     @TempDir
     Path folder;
 
+    /** Other tests, which may run at the same time, expect the default port to be free. */
+    private final String http = " --http " + FreePorts.find(3);
+
     private Path calx;
     private final List<Running> supervisors = new ArrayList<>();
 
@@ -54,7 +58,7 @@ class OpenVenueTest {
     @Test
     void sixCommandsLetTwoCustomersTrade() throws IOException {
         List<String> page = commands("myvenue");
-        succeed(page.get(0) + " --http 0");
+        succeed(page.get(0) + http);
         Running up = up(page.get(1));
         String url = up.awaitLine("listening ");
         succeed(page.get(2));
@@ -98,7 +102,7 @@ class OpenVenueTest {
         List<String> onboarding = commands("myvenue").subList(3, 6).stream()
                 .map(line -> line.replace("myvenue", "rehearsal"))
                 .toList();
-        succeed(page.get(0) + " --http 0 --maker 1000000");
+        succeed(page.get(0) + http + " --maker 1000000");
         String url = up(page.get(1)).awaitLine("listening ");
         try (Api alice = customer(url, onboarding, 1);
                 Api bob = customer(url, onboarding, 2)) {
@@ -139,7 +143,7 @@ class OpenVenueTest {
     @Tag("long")
     void threeMachinesGoOnWithoutTheFirst() throws IOException {
         List<String> page = commands("myvenue");
-        succeed(page.get(0) + " --http 0 --nodes 3 --hosts 127.0.0.1,127.0.0.2,127.0.0.3");
+        succeed(page.get(0) + http + " --nodes 3 --hosts 127.0.0.1,127.0.0.2,127.0.0.3");
         List<Running> machines = Stream.of(1, 2, 3)
                 .map(host -> up("calx up myvenue/machines/127.0.0." + host))
                 .toList();
