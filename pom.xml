@@ -16,6 +16,7 @@
   </licenses>
 
   <modules>
+    <module>sdk/java</module>
     <module>exchange/model</module>
     <module>analytics/table</module>
     <module>exchange/margin</module>
@@ -92,6 +93,7 @@
     <dependencies>
       <dependency><groupId>org.calx</groupId><artifactId>model</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>table</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.calx</groupId><artifactId>sdk</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>margin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>api</artifactId><version>${project.version}</version></dependency>

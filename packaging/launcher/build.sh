@@ -58,7 +58,7 @@ mark_stale_modules() {
     tests=$root/$module/$status/testCompile/default-testCompile
     mark_if_older "$tests" "$main"
     for name in $(sed -n '/<parent>/!s:.*<groupId>org.calx</groupId><artifactId>\([^<]*\)<.*:\1:p' "$root/$module/pom.xml"); do
-      for used in "$root/$name/$status" "$root"/*/"$name/$status"; do
+      for used in "$root/$name/$status" "$root"/*/"$name/$status" "$root/$name/java/$status"; do
         mark_if_older "$main" "$used/compile/default-compile"
         mark_if_older "$tests" "$used/compile/default-compile"
       done

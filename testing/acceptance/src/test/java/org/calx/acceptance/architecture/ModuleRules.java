@@ -23,6 +23,7 @@ final class ModuleRules {
     private static final Map<String, List<String>> MODULES = new TreeMap<>(Map.ofEntries(
             entry("model", List.of()),
             entry("table", List.of()),
+            entry("sdk", List.of()),
             entry("margin", List.of("model")),
             entry("core", List.of("model", "margin")),
             entry("api", List.of("model")),
@@ -38,7 +39,8 @@ final class ModuleRules {
             entry("venue", List.of("model", "table", "api", "view", "service", "risk", "index", "files", "operations")),
             entry("operations", List.of("model", "table", "api", "view", "service"))));
 
-    private static final Pattern BUILT_IN = Pattern.compile("/(\\w+)/target/classes/|/(\\w+)-\\d[^/]*\\.jar!");
+    private static final Pattern BUILT_IN =
+            Pattern.compile("/(\\w+)(?:/java)?/target/classes/|/(\\w+)-\\d[^/]*\\.jar!");
 
     private final String root;
 

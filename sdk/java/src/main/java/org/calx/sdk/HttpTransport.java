@@ -1,0 +1,99 @@
+package org.calx.sdk;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.Set;
+import javax.net.ssl.SSLHandshakeException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+
+/** Signed JSON-RPC requests over HTTP, with retries that never execute a request twice. */
+final class HttpTransport {
+    /** The venue has not executed the request, so any request may be sent again. */
+    static final Set<String> NOT_EXECUTED = Set.of(
+            "too_many_requests", "matching_engine_queue_full", "retry", "system_maintenance", "service_unavailable");
+
+    private static final Set<String> UNANSWERED = Set.of("timed_out", "internal_server_error");
+    private static final String PATH = "/api/v2";
+    /** The gateway answers within ten seconds, if only with {@code timed_out}. */
+    static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(15);
+
+    private final HttpClient http;
+    private final URI endpoint;
+    private final Credentials credentials;
+    private final Duration retryFor;
+
+    HttpTransport(HttpClient http, URI gateway, Credentials credentials, Duration retryFor) {
+        this.http = http;
+        this.endpoint = gateway.resolve(PATH);
+        this.credentials = credentials;
+        this.retryFor = retryFor;
+    }
+
+    JsonNode call(String method, JsonNode params, boolean idempotent) {
+        long deadlineNs = System.nanoTime() + retryFor.toNanos();
+        Backoff backoff = new Backoff();
+        Exception lost = null;
+        try {
+            while (true) {
+                CalxException notExecuted = null;
+                try {
+                    return post(Json.request(1, method, params));
+                } catch (RejectedException e) {
+                    if (UNANSWERED.contains(e.name())) {
+                        lost = e;
+                    } else if (NOT_EXECUTED.contains(e.name())) {
+                        notExecuted = e;
+                    } else {
+                        throw e;
+                    }
+                } catch (SSLHandshakeException e) {
+                    notExecuted = new CalxException("cannot reach " + endpoint + ": " + e.getMessage(), e);
+                    deadlineNs = System.nanoTime();
+                } catch (ConnectException | HttpConnectTimeoutException e) {
+                    notExecuted = new CalxException("cannot reach " + endpoint, e);
+                } catch (IOException e) {
+                    lost = e;
+                }
+                long delayMs = backoff.nextMs();
+                if (lost != null && !idempotent || System.nanoTime() + delayMs * 1_000_000 - deadlineNs > 0) {
+                    throw lost == null ? notExecuted : new OutcomeUnknownException(method, params, lost);
+                }
+                Thread.sleep(delayMs);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new OutcomeUnknownException(method, params, e);
+        }
+    }
+
+    private JsonNode post(String body) throws IOException, InterruptedException {
+        HttpRequest.Builder request = HttpRequest.newBuilder(endpoint)
+                .timeout(ANSWER_TIMEOUT)
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(body));
+        if (credentials != null) {
+            request.header("Authorization", credentials.header(PATH, body));
+        }
+        HttpResponse<byte[]> response = http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
+        JsonNode answer;
+        try {
+            answer = Json.MAPPER.readTree(response.body());
+        } catch (JacksonException e) {
+            answer = Json.MAPPER.missingNode();
+        }
+        if (answer.has("result")) {
+            return answer.get("result");
+        }
+        if (answer.path("error").has("code")) {
+            throw new RejectedException(answer.get("error"));
+        }
+        throw new IOException("HTTP " + response.statusCode() + " without a JSON-RPC answer");
+    }
+}
