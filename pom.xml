@@ -34,6 +34,7 @@
     <module>exchange/gateway</module>
     <module>services/operations</module>
     <module>services/venue</module>
+    <module>services/grid</module>
     <module>testing/testkit-gateway</module>
     <module>lab</module>
     <module>app</module>
@@ -108,6 +109,7 @@
       <dependency><groupId>org.calx</groupId><artifactId>gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>operations</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>venue</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.calx</groupId><artifactId>grid</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>lab</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>app</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>testkit</artifactId><version>${project.version}</version></dependency>

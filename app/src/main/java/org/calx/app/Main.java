@@ -1,6 +1,7 @@
 package org.calx.app;
 
 import java.util.List;
+import org.calx.app.compute.ComputeCommand;
 import org.calx.app.emergency.EmergencyCommand;
 import org.calx.app.emergency.ProtocolCommand;
 import org.calx.app.export.ExportCommand;
@@ -88,6 +89,7 @@ public final class Main implements Runnable {
             CurveCommand.class,
             PerpetualMarkCommand.class,
             IndexCommand.class,
+            ComputeCommand.class,
             ForecastCommand.class);
 
     @Option(names = "--debug", scope = ScopeType.INHERIT, description = "Print the stack trace of a failure.")

@@ -32,6 +32,7 @@ final class ModuleRules {
             entry("service", List.of("model", "table", "api", "view")),
             entry("gateway", List.of("model", "margin", "api", "view", "service")),
             entry("index", List.of("model", "table", "api", "view", "service")),
+            entry("grid", List.of("model", "table", "api", "view", "service", "fleet")),
             entry("pricing", List.of("model")),
             entry("risk", List.of("model", "margin", "pricing", "api", "view", "service")),
             entry("files", List.of("model", "table", "margin", "api", "view", "service", "pricing", "risk", "index")),

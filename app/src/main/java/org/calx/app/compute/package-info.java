@@ -1,0 +1,2 @@
+/** {@code calx compute}: the commands of buyers of compute. */
+package org.calx.app.compute;

@@ -1,0 +1,89 @@
+package org.calx.grid.client;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Map;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.service.method.ApiJson;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+
+/** JSON-RPC over HTTP POST to a gateway. Thread-safe. */
+public final class HttpRpc implements Rpc, AutoCloseable {
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+    private final HttpClient http = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(TIMEOUT)
+            .build();
+    private final String url;
+    private final String authorization;
+
+    /** For public methods. @param url the gateway, such as {@code http://127.0.0.1:8080} @throws UserError if that is no such URL */
+    public HttpRpc(String url) {
+        this(url, null, null);
+    }
+
+    /** For the methods of an API key; with a null {@code clientId}, for public ones. */
+    public HttpRpc(String url, String clientId, String clientSecret) {
+        if (!url.matches("https?://[\\w.:\\[\\]-]+(/[\\w./~-]*)?")) {
+            throw new UserError(ExitCode.USAGE, "the venue's URL must look like http://127.0.0.1:8080, not " + url);
+        }
+        this.url = url.replaceFirst("/+$", "");
+        authorization = clientId == null
+                ? null
+                : "Basic "
+                        + Base64.getEncoder()
+                                .encodeToString((clientId + ":" + clientSecret).getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public JsonNode call(String method, JsonNode params) {
+        byte[] body =
+                ApiJson.MAPPER.writeValueAsBytes(Map.of("jsonrpc", "2.0", "id", 1, "method", method, "params", params));
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + "/api/v2/" + method))
+                .timeout(TIMEOUT)
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofByteArray(body));
+        if (authorization != null) {
+            request.header("Authorization", authorization);
+        }
+        try {
+            return result(ApiJson.MAPPER.readTree(http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray())
+                    .body()));
+        } catch (IOException | JacksonException e) {
+            throw noAnswer();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw noAnswer();
+        }
+    }
+
+    private JsonNode result(JsonNode reply) {
+        if (reply.has("result")) {
+            return reply.get("result");
+        }
+        if (!reply.has("error")) {
+            throw noAnswer();
+        }
+        String error = reply.at("/error/message").asString("");
+        String reason = reply.at("/error/data/reason").asString(error);
+        throw new RpcException(error, (reply.at("/error/data/param").asString("") + " " + reason).strip());
+    }
+
+    private RpcException noAnswer() {
+        return new RpcException(RpcException.NO_ANSWER, "no Calx gateway answers at " + url);
+    }
+
+    @Override
+    public void close() {
+        http.shutdownNow();
+    }
+}
