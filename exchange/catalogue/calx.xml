@@ -172,6 +172,8 @@
             <validValue name="HOUR_NOT_NEXT" description="Delivery hours must be metered in order, once each.">100</validValue>
             <validValue name="HOUR_NOT_OVER" description="The hour has not ended in venue time.">101</validValue>
             <validValue name="FIXINGS_INCOMPLETE" description="Too few days of the contract month have a final fixing, so its final settlement needs four-eyes approval.">102</validValue>
+            <validValue name="ALLOWANCE_EXCEEDED" description="The account has not allowed this service to hold that much.">103</validValue>
+            <validValue name="HOLD_EXCEEDED" description="The service holds less of the account's cash than that.">104</validValue>
         </enum>
         <enum name="CancelReason" encodingType="uint8" description="Why an order left the book unfilled, whole or in part.">
             <validValue name="REQUESTED" description="Its owner cancelled it.">0</validValue>
@@ -423,6 +425,8 @@
             <validValue name="ESCROW" description="A bond or a prepayment for a delivery, or what comes back of it.">20</validValue>
             <validValue name="DELIVERY_PAYMENT" description="The price of delivered hours.">21</validValue>
             <validValue name="DELIVERY_DAMAGES" description="Difference to the index and penalty for hours that were not delivered or not taken.">22</validValue>
+            <validValue name="HOLD" description="Cash that a service holds for an account, or releases.">23</validValue>
+            <validValue name="HOLD_PAYMENT" description="Held cash that a service pays to another account.">24</validValue>
         </enum>
         <enum name="MarginCallStatus" encodingType="uint8" description="What became of a margin call.">
             <validValue name="ISSUED" description="The account has to pay in, or to trade, until the deadline.">0</validValue>
@@ -2335,5 +2339,43 @@
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="instrumentId" id="2" type="int32"/>
         <field name="fixings" id="3" type="int32" description="How many final fixings its period had then."/>
+    </sbe:message>
+    <sbe:message name="SetAllowance" id="309" sinceVersion="12" description="Sets how much more of an account's cash a service may hold; 0 revokes." calx:protocol="OPEN_VENUE" calx:desk="accountDesk">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="accountId" id="2" type="int32"/>
+        <field name="agentSenderId" id="3" type="int32" description="The service's sender id."/>
+        <field name="amountMicros" id="4" type="int64"/>
+        <field name="currency" id="5" type="Currency"/>
+    </sbe:message>
+    <sbe:message name="HoldFunds" id="310" sinceVersion="12" description="Moves an account's withdrawable cash into the sender's hold, within the allowance." calx:protocol="OPEN_VENUE" calx:desk="accountDesk">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="accountId" id="2" type="int32"/>
+        <field name="amountMicros" id="3" type="int64"/>
+        <field name="currency" id="4" type="Currency"/>
+        <field name="reference" id="5" type="int64" description="The service's own number for the purpose, such as a lease."/>
+    </sbe:message>
+    <sbe:message name="ReleaseFunds" id="311" sinceVersion="12" description="Returns cash that the sender holds to its account." calx:protocol="OPEN_VENUE" calx:desk="accountDesk">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="accountId" id="2" type="int32"/>
+        <field name="amountMicros" id="3" type="int64"/>
+        <field name="currency" id="4" type="Currency"/>
+        <field name="reference" id="5" type="int64" description="The service's own number for the purpose, such as a lease."/>
+    </sbe:message>
+    <sbe:message name="PayFunds" id="312" sinceVersion="12" description="Pays cash that the sender holds for one account to another." calx:protocol="OPEN_VENUE" calx:desk="accountDesk">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="accountId" id="2" type="int32"/>
+        <field name="toAccountId" id="3" type="int32"/>
+        <field name="amountMicros" id="4" type="int64"/>
+        <field name="currency" id="5" type="Currency"/>
+        <field name="reference" id="6" type="int64" description="The service's own number for the purpose, such as a lease."/>
+    </sbe:message>
+    <sbe:message name="HoldChanged" id="313" sinceVersion="12" description="What a service holds of an account's cash, and may still hold.">
+        <field name="envelope" id="1" type="eventEnvelope"/>
+        <field name="accountId" id="2" type="int32"/>
+        <field name="agentSenderId" id="3" type="int32" description="The service's sender id."/>
+        <field name="currency" id="4" type="Currency"/>
+        <field name="allowanceMicros" id="5" type="int64"/>
+        <field name="heldMicros" id="6" type="int64"/>
+        <field name="reference" id="7" type="int64" description="As in the command; 0 for an allowance and in state images."/>
     </sbe:message>
 </sbe:messageSchema>

@@ -63,7 +63,11 @@ public enum JournalKind {
     /** The price of delivered hours. */
     DELIVERY_PAYMENT,
     /** Difference to the index and penalty for hours that were not delivered or not taken. */
-    DELIVERY_DAMAGES;
+    DELIVERY_DAMAGES,
+    /** Cash that a service holds for an account, or releases. */
+    HOLD,
+    /** Held cash that a service pays to another account. */
+    HOLD_PAYMENT;
 
     private static final JournalKind[] VALUES = values();
 

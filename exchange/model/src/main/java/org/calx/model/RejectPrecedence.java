@@ -97,6 +97,8 @@ public final class RejectPrecedence {
             RejectReason.NO_RISK_ARRAY,
             RejectReason.INSUFFICIENT_MARGIN,
             RejectReason.TOO_MANY_SESSIONS,
+            RejectReason.ALLOWANCE_EXCEEDED,
+            RejectReason.HOLD_EXCEEDED,
             RejectReason.INSUFFICIENT_CASH,
             RejectReason.INSUFFICIENT_COLLATERAL,
             RejectReason.ACCOUNT_ORDER_LIMIT,

@@ -230,7 +230,11 @@ public enum RejectReason {
     HOUR_NOT_OVER("The hour has not ended in venue time."),
     /** Too few days of the contract month have a final fixing, so its final settlement needs four-eyes approval. */
     FIXINGS_INCOMPLETE(
-            "Too few days of the contract month have a final fixing, so its final settlement needs four-eyes approval.");
+            "Too few days of the contract month have a final fixing, so its final settlement needs four-eyes approval."),
+    /** The account has not allowed this service to hold that much. */
+    ALLOWANCE_EXCEEDED("The account has not allowed this service to hold that much."),
+    /** The service holds less of the account's cash than that. */
+    HOLD_EXCEEDED("The service holds less of the account's cash than that.");
 
     private static final RejectReason[] VALUES = values();
 

@@ -15,6 +15,8 @@ import org.calx.api.event.ExchangeEvent.DeliveryChanged;
 import org.calx.api.event.ExchangeEvent.ExerciseInstructed;
 import org.calx.api.event.ExchangeEvent.GiveUpChanged;
 import org.calx.api.event.ExchangeEvent.HedgerSet;
+import org.calx.api.event.ExchangeEvent.HoldChanged;
+import org.calx.model.Currency;
 import org.calx.model.DeliveryStatus;
 
 /** What binds accounts to each other beside their positions, each as the event that told it last. */
@@ -31,6 +33,7 @@ public final class Obligations {
     private final NavigableMap<Long, BackstopSet> backstops = new TreeMap<>();
     private final NavigableMap<Long, CapacityCertified> capacities = new TreeMap<>();
     private final NavigableMap<Long, HedgerSet> hedgers = new TreeMap<>();
+    private final NavigableMap<Long, HoldChanged> holds = new TreeMap<>();
 
     Obligations(Listings listings) {
         this.listings = listings;
@@ -45,6 +48,14 @@ public final class Obligations {
             case BackstopSet e -> set(backstops, key(e.accountId(), e.productId()), e, e.quantityLots() > 0);
             case CapacityCertified e -> set(capacities, key(e.accountId(), e.productId()), e, e.gpus() > 0);
             case HedgerSet e -> set(hedgers, key(e.accountId(), e.productId()), e, e.hedger());
+            case HoldChanged e -> {
+                long key = key(
+                        e.accountId(),
+                        e.agentSenderId() * Currency.count() + e.currency().ordinal());
+                HoldChanged state = new HoldChanged(
+                        e.accountId(), e.agentSenderId(), e.currency(), e.allowanceMicros(), e.heldMicros(), 0);
+                set(holds, key, state, e.allowanceMicros() > 0 || e.heldMicros() > 0);
+            }
             case DeliveryChanged e -> change(e);
             case ExchangeEvent.InstrumentExpired e -> {
                 instructions.values().removeIf(given -> given.instrumentId() == e.instrumentId());
@@ -106,6 +117,11 @@ public final class Obligations {
     /** What it offers to take of those who cannot cover their margin. */
     public List<BackstopSet> backstops(int accountId) {
         return of(backstops, accountId);
+    }
+
+    /** What services hold of the account's cash, and may still hold. */
+    public List<HoldChanged> holds(int accountId) {
+        return of(holds, accountId);
     }
 
     /** All who are recognised as hedgers, by account and product. */

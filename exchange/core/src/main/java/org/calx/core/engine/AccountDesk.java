@@ -1,5 +1,6 @@
 package org.calx.core.engine;
 
+import org.calx.core.clearing.Holds;
 import org.calx.core.clearing.Payments;
 import org.calx.core.member.Members;
 import org.calx.core.trading.Trading;
@@ -190,6 +191,49 @@ public final class AccountDesk {
         if (envelope.beginOwn(header, accountId)) {
             end.finish(house.backstops.set(accountId, productId, quantityLots, discountBps), 0);
         }
+    }
+
+    /** Sets how much more of the account's cash a service may hold. */
+    public void setAllowance(
+            CommandHeader header, int accountId, int agentSenderId, long amountMicros, Currency currency) {
+        if (envelope.beginOwn(header, accountId)) {
+            Holds.Key key = new Holds.Key(accountId, agentSenderId, currency);
+            end.finish(
+                    envelope.isAgent(agentSenderId)
+                            ? house.holds.setAllowance(key, amountMicros)
+                            : RejectReason.INVALID_PARAMETER,
+                    0);
+        }
+    }
+
+    /** Moves the account's withdrawable cash into the sender's hold. */
+    public void holdFunds(CommandHeader header, int accountId, long amountMicros, Currency currency, long reference) {
+        if (envelope.beginAgent(header)) {
+            end.finish(house.holds.hold(ownHold(accountId, currency), amountMicros, reference), 0);
+        }
+    }
+
+    /** Returns cash that the sender holds to the account. */
+    public void releaseFunds(
+            CommandHeader header, int accountId, long amountMicros, Currency currency, long reference) {
+        payFunds(header, accountId, accountId, amountMicros, currency, reference);
+    }
+
+    /** Pays cash that the sender holds for one account to another. */
+    public void payFunds(
+            CommandHeader header,
+            int accountId,
+            int toAccountId,
+            long amountMicros,
+            Currency currency,
+            long reference) {
+        if (envelope.beginAgent(header)) {
+            end.finish(house.holds.pay(ownHold(accountId, currency), toAccountId, amountMicros, reference), 0);
+        }
+    }
+
+    private Holds.Key ownHold(int accountId, Currency currency) {
+        return new Holds.Key(accountId, envelope.sender().senderId(), currency);
     }
 
     /** Takes a withdrawal back that is not paid yet. */

@@ -3,6 +3,7 @@ package org.calx.core.engine;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import org.calx.core.clearing.ClearingTables;
+import org.calx.core.clearing.Holds;
 import org.calx.core.clearing.PaymentTerms;
 import org.calx.core.defaults.Backstops;
 import org.calx.core.defaults.Hedgers;
@@ -45,6 +46,7 @@ final class ClearingDesk {
     final DayEnds dayEnds;
     final PaymentTerms paymentTerms;
     final FinalFixings finalFixings;
+    final Holds holds;
     private final Products products;
     private final Hedgers hedgers;
     private final DailySettlement settlement;
@@ -72,6 +74,7 @@ final class ClearingDesk {
         settlement = venue.dailySettlement;
         hedgers = new Hedgers(tables);
         finalFixings = new FinalFixings(tables);
+        holds = new Holds(tables);
         closeOuts = new CloseOuts(venue, tables, backstops, hedgers);
         dayEnds = new DayEnds(venue.markets, settlement, venue.events);
         paymentTerms = venue.clearing.variation().terms();
@@ -110,7 +113,8 @@ final class ClearingDesk {
                 + backstops.tellOf(accountId)
                 + deliveries.tellOf(accountId)
                 + paymentTerms.tellOf(accountId)
-                + hedgers.tellOf(accountId);
+                + hedgers.tellOf(accountId)
+                + holds.writeImage(accountId);
     }
 
     /** The same of an instrument. */

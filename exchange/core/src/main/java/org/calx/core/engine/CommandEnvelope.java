@@ -107,6 +107,17 @@ final class CommandEnvelope {
         return begin(header) && isAllowed(sender.role() != SenderRole.PARTICIPANT);
     }
 
+    /** Takes in a command by which a service uses an account's allowance. @return whether to carry it out */
+    boolean beginAgent(CommandHeader header) {
+        return begin(header) && isAllowed(isAgent(sender.senderId()));
+    }
+
+    /** Whether accounts can grant this sender an allowance. */
+    boolean isAgent(int agentSenderId) {
+        Sender agent = senders.find(agentSenderId);
+        return agent != null && agent.role() == SenderRole.SERVICE;
+    }
+
     private boolean isAllowed(boolean allowed) {
         if (!allowed) {
             finish(RejectReason.NOT_AUTHORISED, 0);

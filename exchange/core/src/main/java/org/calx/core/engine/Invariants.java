@@ -66,6 +66,7 @@ final class Invariants {
         auditLedger();
         clearing.audit();
         venue.house.deliveries.audit();
+        venue.house.holds.audit();
         checked++;
         return checked - before;
     }

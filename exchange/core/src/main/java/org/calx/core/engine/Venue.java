@@ -203,6 +203,7 @@ final class Venue {
         if (protocol.has(ProtocolVersion.OPEN_VENUE)) {
             trading.uncrossing().writeTo(writer);
             house.finalFixings.writeTo(writer);
+            house.holds.writeTo(writer);
             errorTrades.writeHistoryTo(writer);
         }
         writer.writeLong(trading.lastTradeId());
@@ -261,6 +262,7 @@ final class Venue {
         if (protocol.has(ProtocolVersion.OPEN_VENUE)) {
             trading.uncrossing().readFrom(reader);
             house.finalFixings.readFrom(reader);
+            house.holds.readFrom(reader);
             errorTrades.readHistoryFrom(reader);
         }
         trading.restoreLastTradeId(reader.readLong());

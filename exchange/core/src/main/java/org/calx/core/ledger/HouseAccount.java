@@ -32,8 +32,11 @@ public final class HouseAccount {
     /** Bonds and prepayments of deliveries, and what their sellers are still to be paid. */
     public static final int ESCROW = -10;
 
+    /** Cash that services hold for accounts. */
+    public static final int HELD = -11;
+
     /** How many house accounts there are: ids -1 to minus this. */
-    public static final int COUNT = 10;
+    public static final int COUNT = 11;
 
     private HouseAccount() {}
 
@@ -50,6 +53,7 @@ public final class HouseAccount {
             case COLLATERAL -> "COLLATERAL";
             case TAKEN_COLLATERAL -> "TAKEN_COLLATERAL";
             case ESCROW -> "ESCROW";
+            case HELD -> "HELD";
             default -> throw new IllegalArgumentException("not a house account: " + ledgerAccountId);
         };
     }

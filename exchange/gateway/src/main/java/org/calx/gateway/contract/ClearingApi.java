@@ -1,6 +1,7 @@
 package org.calx.gateway.contract;
 
 import java.util.List;
+import org.calx.gateway.contract.ClearingTypes.Allowance;
 import org.calx.gateway.contract.ClearingTypes.Backstop;
 import org.calx.gateway.contract.ClearingTypes.Delivery;
 import org.calx.gateway.contract.ClearingTypes.ExerciseInstruction;
@@ -8,6 +9,7 @@ import org.calx.gateway.contract.ClearingTypes.ExerciseRequest;
 import org.calx.gateway.contract.ClearingTypes.GiveUp;
 import org.calx.gateway.contract.ClearingTypes.GiveUpId;
 import org.calx.gateway.contract.ClearingTypes.GiveUpRequest;
+import org.calx.gateway.contract.ClearingTypes.Hold;
 import org.calx.gateway.contract.ClearingTypes.InstructionRequest;
 import org.calx.gateway.contract.ClearingTypes.PortfolioAuction;
 import org.calx.gateway.contract.ClearingTypes.PortfolioBid;
@@ -90,6 +92,17 @@ final class ClearingApi {
                             Access.READ,
                             "Lists what remains of the account's backstop commitments.")
                     .returnsList(Backstop.class),
+            MethodSpec.command(
+                            "private/calx.set_allowance",
+                            Access.TRADE,
+                            "Sets how much more of the account's cash a service of the venue may hold.")
+                    .params(Allowance.class)
+                    .errors(Errors.of(ErrorCode.INVALID_AMOUNT)),
+            MethodSpec.query(
+                            "private/calx.get_holds",
+                            Access.READ,
+                            "Lists what the venue's services hold of the account's cash, and may still hold.")
+                    .returnsList(Hold.class),
             MethodSpec.query(
                             "private/calx.get_portfolio_auctions",
                             Access.READ,

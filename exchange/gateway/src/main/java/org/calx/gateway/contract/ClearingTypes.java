@@ -104,6 +104,25 @@ final class ClearingTypes {
             @Field(value = "How much is exercised at expiry.", unit = Units.LOTS)
             long amount) {}
 
+    record Allowance(
+            @Field(value = "The service's id, which the service publishes.", min = 1)
+            int agentId,
+
+            @Field("The currency.") String currency,
+
+            @Field(value = "How much more it may hold; 0 revokes.", unit = Units.MONEY, min = 0)
+            BigDecimal amount) {}
+
+    record Hold(
+            @Field("The service's id.") int agentId,
+            @Field("The currency.") String currency,
+
+            @Field(value = "How much more it may hold.", unit = Units.MONEY)
+            BigDecimal allowance,
+
+            @Field(value = "What it holds now.", unit = Units.MONEY)
+            BigDecimal held) {}
+
     record Backstop(
             @Field("The product's code.") String product,
 

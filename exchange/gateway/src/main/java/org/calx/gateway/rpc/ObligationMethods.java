@@ -43,6 +43,11 @@ final class ObligationMethods {
                         "private/calx.get_give_ups",
                         call -> list(call, id -> obligations().giveUps(id).stream()
                                 .map(offer -> ObligationShape.giveUp(offer, listings()))));
+        methods.bind("private/calx.set_allowance", this::setAllowance)
+                .bind(
+                        "private/calx.get_holds",
+                        call -> list(
+                                call, id -> obligations().holds(id).stream().map(ObligationShape::hold)));
         registerPositions(methods);
     }
 
@@ -133,6 +138,13 @@ final class ObligationMethods {
         }
         return ok(client -> client.setBackstop(
                 call.identity().accountId(), product.spec.productId(), lots, (int) (micros / MICROS_PER_BPS)));
+    }
+
+    private CompletionStage<JsonNode> setAllowance(Call call) {
+        int agentId = count(call.params(), "agent_id");
+        Currency currency = AccountMethods.settlement(call.params().text("currency"), context);
+        long micros = call.params().micros(AMOUNT);
+        return ok(client -> client.setAllowance(call.identity().accountId(), agentId, micros, currency));
     }
 
     private int instrumentId(Call call) {

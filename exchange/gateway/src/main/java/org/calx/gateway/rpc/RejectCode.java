@@ -145,6 +145,8 @@ public record RejectCode(int code, String symbol) {
             case HOUR_NOT_NEXT -> new RejectCode(20_189, "hour_not_next");
             case HOUR_NOT_OVER -> new RejectCode(20_190, "hour_not_over");
             case FIXINGS_INCOMPLETE -> new RejectCode(20_191, "fixings_incomplete");
+            case ALLOWANCE_EXCEEDED -> new RejectCode(20_192, "allowance_exceeded");
+            case HOLD_EXCEEDED -> new RejectCode(20_193, "hold_exceeded");
             default -> throw new IllegalArgumentException("a reason without a code: " + reason);
         };
     }

@@ -8,6 +8,7 @@ import org.calx.api.event.ExchangeEvent.BackstopSet;
 import org.calx.api.event.ExchangeEvent.DeliveryChanged;
 import org.calx.api.event.ExchangeEvent.ExerciseInstructed;
 import org.calx.api.event.ExchangeEvent.GiveUpChanged;
+import org.calx.api.event.ExchangeEvent.HoldChanged;
 import org.calx.gateway.json.Json;
 import org.calx.model.Currency;
 import org.calx.view.AccountView;
@@ -91,6 +92,15 @@ public final class ObligationShape {
                 .put("product", listings.product(offer.productId()).spec.code())
                 .put("amount", offer.quantityLots())
                 .put("discount", Json.decimal(offer.discountBps(), BPS_DIGITS));
+    }
+
+    /** What a service holds of an account's cash. */
+    public static ObjectNode hold(HoldChanged hold) {
+        return Json.object()
+                .put("agent_id", hold.agentSenderId())
+                .put("currency", hold.currency().name())
+                .put("allowance", Json.micros(hold.allowanceMicros()))
+                .put("held", Json.micros(hold.heldMicros()));
     }
 
     /** A delivery, whose sides know each other. */

@@ -239,6 +239,9 @@ final class ExampleDay {
         api.call("private/get_transfers", USD);
         api.call("private/calx.set_backstop", "'product':'H100','amount':20,'discount':0.025");
         api.each("private/calx.get_backstops");
+        venue.done(venue.operator.registerSender(20, SenderRole.SERVICE, 0));
+        api.call("private/calx.set_allowance", "'agent_id':20,'currency':'USD','amount':500");
+        api.each("private/calx.get_holds");
     }
 
     private void exercise() {
