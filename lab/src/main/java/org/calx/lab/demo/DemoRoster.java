@@ -1,7 +1,9 @@
 package org.calx.lab.demo;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
+import org.calx.api.client.SigningKey;
 import org.calx.model.ApiKey;
 import org.calx.model.Currency;
 
@@ -11,8 +13,10 @@ import org.calx.model.Currency;
  * @param guests participants that people trade for, through the gateway
  * @param apiKeys keys of the guests
  * @param keys what those who run the venue sign with
+ * @param serviceKeys the keys of registered services, by sender id
  */
-public record DemoRoster(List<DemoParticipant> guests, List<ApiKey> apiKeys, DemoKeys keys) {
+public record DemoRoster(
+        List<DemoParticipant> guests, List<ApiKey> apiKeys, DemoKeys keys, Map<Integer, SigningKey> serviceKeys) {
 
     /** Sender of the operator, who opens the venue. */
     public static final int OPERATOR_SENDER = 1;
@@ -59,6 +63,11 @@ public record DemoRoster(List<DemoParticipant> guests, List<ApiKey> apiKeys, Dem
     public DemoRoster {
         guests = List.copyOf(guests);
         apiKeys = List.copyOf(apiKeys);
+    }
+
+    /** A demo without registered services. */
+    public DemoRoster(List<DemoParticipant> guests, List<ApiKey> apiKeys, DemoKeys keys) {
+        this(guests, apiKeys, keys, Map.of());
     }
 
     private static DemoParticipant bot(int accountId, String name, long units) {

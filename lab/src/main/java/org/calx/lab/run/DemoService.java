@@ -1,0 +1,40 @@
+package org.calx.lab.run;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.calx.lab.demo.DemoParticipant;
+
+/** A registered service in the one-process demo, with the simulated participants that use it. */
+public interface DemoService {
+
+    /** The name of its {@code ServiceProvider}. */
+    String name();
+
+    /** Its sender id, from 70 to 89. Demo folders store it, so it never changes. */
+    int senderId();
+
+    /** Its own configuration keys, as HOCON. Paths are relative to its folder. */
+    default String config() {
+        return "";
+    }
+
+    /** Accounts that the demo opens and funds for it. Each gets a key with the read and trade scopes, named like the account. */
+    default List<DemoParticipant> participants() {
+        return List.of();
+    }
+
+    /** Starts its simulated participants, once the service is working. @return what stops them */
+    default AutoCloseable startParticipants(Context context) {
+        return () -> {};
+    }
+
+    /**
+     * What simulated participants need.
+     *
+     * @param url the gateway
+     * @param folder the service's folder, which survives a restart
+     * @param secrets API secrets by client id
+     */
+    record Context(String url, Path folder, Map<String, String> secrets, DemoSettings settings) {}
+}
