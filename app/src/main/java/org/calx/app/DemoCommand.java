@@ -7,6 +7,8 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -18,6 +20,7 @@ import org.calx.lab.demo.DemoConfig;
 import org.calx.lab.demo.DemoGuests;
 import org.calx.lab.demo.KeyFile;
 import org.calx.lab.run.DemoRun;
+import org.calx.lab.run.DemoService;
 import org.calx.lab.run.DemoSettings;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -87,7 +90,10 @@ final class DemoCommand implements Callable<Integer> {
         check();
         Path folder = folder();
         DemoRun run = new DemoRun(
-                settings(folder), nodes, KeyFile.open(folder.resolve("keys.properties"), DemoGuests.names()));
+                settings(folder),
+                nodes,
+                KeyFile.open(folder.resolve("keys.properties"), DemoGuests.names()),
+                services());
         Ending ending = Ending.on(run::stop);
         try {
             run.run(Optional.ofNullable(length), json);
@@ -99,6 +105,11 @@ final class DemoCommand implements Callable<Integer> {
         } finally {
             ending.close();
         }
+    }
+
+    private List<DemoService> services() {
+        List<DemoService> services = new ArrayList<>();
+        return services;
     }
 
     private Path folder() {

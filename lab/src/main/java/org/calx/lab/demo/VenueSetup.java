@@ -91,6 +91,7 @@ final class VenueSetup {
                 DemoRoster.SERVICE_SENDER,
                 SenderRole.SERVICE,
                 roster.keys().service());
+        roster.serviceKeys().forEach((senderId, key) -> setKey(batch, senderId, SenderRole.SERVICE, key));
     }
 
     private void setKey(StepRunner.Batch batch, int senderId, SenderRole role, SigningKey key) {

@@ -2,9 +2,11 @@ package org.calx.lab.run;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
@@ -12,6 +14,7 @@ import org.calx.api.client.AeronExchangeClient;
 import org.calx.api.client.EventFeed;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.ExchangeConnection;
+import org.calx.api.client.SigningKey;
 import org.calx.cluster.ClusterNode;
 import org.calx.cluster.ClusterNodeConfig;
 import org.calx.cluster.IdleMode;
@@ -26,8 +29,10 @@ import org.calx.lab.demo.DemoGuests;
 import org.calx.lab.demo.DemoKeys;
 import org.calx.lab.demo.DemoMarket;
 import org.calx.lab.demo.DemoPace;
+import org.calx.lab.demo.DemoParticipant;
 import org.calx.lab.demo.DemoRoster;
 import org.calx.maker.page.TraderDesk;
+import org.calx.model.ApiKey;
 
 /**
  * The exchange node, its gateway and the demo market in this process: started in this order, ended in the other.
@@ -49,6 +54,7 @@ final class AllInOne implements DemoVenue {
     private final ClusterNode node;
     private final long firstSequence;
     private final DemoPace pace;
+    private final List<DemoServiceHost> services = new ArrayList<>();
     private ExchangeClient gatewayClient;
     private GatewayServer gateway;
     private ExchangeConnection marketConnection;
@@ -68,12 +74,15 @@ final class AllInOne implements DemoVenue {
      * @param secrets secrets by key id, of the guests' keys
      * @param notices told what people should know
      */
-    static AllInOne start(DemoSettings settings, Map<String, String> secrets, Consumer<String> notices) {
+    static AllInOne start(
+            DemoSettings settings, Map<String, String> secrets, List<DemoService> services, Consumer<String> notices) {
         AllInOne all =
                 new AllInOne(settings.folder(), new DemoPace(settings.market().dayNs()));
         try {
+            services.forEach(service -> all.services.add(new DemoServiceHost(service, settings)));
             all.openGateway(settings, secrets);
             all.openMarket(settings, notices);
+            all.services.forEach(host -> host.start(all.node.endpoint(), all.url(), all.market::isReady, notices));
             return all;
         } catch (RuntimeException e) {
             all.close();
@@ -84,6 +93,7 @@ final class AllInOne implements DemoVenue {
     private void openGateway(DemoSettings settings, Map<String, String> secrets) {
         MemoryKeyStore keys = new MemoryKeyStore();
         secrets.forEach(keys::put);
+        services.forEach(host -> host.secrets().forEach(keys::put));
         VenueNotes notes = new VenueNotes(
                 NOTICE,
                 TRANSLATIONS,
@@ -93,6 +103,7 @@ final class AllInOne implements DemoVenue {
                 List.of());
         GatewayConfig config = GatewayConfig.local(settings.port(), keys)
                 .withNotes(() -> notes)
+                .withServices(services.stream().map(DemoServiceHost::endpoint).toList())
                 .withOthers(() -> List.of(member()));
         if (settings.webPage().isPresent()) {
             config = config.withTerminal(settings.webPage().get());
@@ -122,15 +133,24 @@ final class AllInOne implements DemoVenue {
     private void openMarket(DemoSettings settings, Consumer<String> notices) {
         marketConnection = ExchangeConnection.open(node.endpoint(), firstSequence);
         market = new DemoMarket(
-                marketConnection::client,
-                settings.prices().get(),
-                new DemoRoster(DemoGuests.participants(), DemoGuests.keys(), DemoKeys.open(settings.folder())),
-                settings.market(),
-                pace,
-                notices);
+                marketConnection::client, settings.prices().get(), roster(settings), settings.market(), pace, notices);
         maker.show(market.makerDesk());
         marketThread = new Thread(this::runMarket, "calx-market");
         marketThread.start();
+    }
+
+    private DemoRoster roster(DemoSettings settings) {
+        List<DemoParticipant> participants = new ArrayList<>(DemoGuests.participants());
+        List<ApiKey> apiKeys = new ArrayList<>(DemoGuests.keys());
+        Map<Integer, SigningKey> serviceKeys = new TreeMap<>();
+        for (DemoServiceHost host : services) {
+            serviceKeys.put(host.service().senderId(), host.key());
+            for (DemoParticipant participant : host.service().participants()) {
+                participants.add(participant);
+                apiKeys.add(new ApiKey(participant.name(), participant.accountId(), ApiKey.READ | ApiKey.TRADE));
+            }
+        }
+        return new DemoRoster(participants, apiKeys, DemoKeys.open(settings.folder()), serviceKeys);
     }
 
     private void runMarket() {
@@ -169,6 +189,8 @@ final class AllInOne implements DemoVenue {
 
     @Override
     public void endTrading() {
+        CloseHelper.quietCloseAll(services);
+        services.clear();
         if (market != null) {
             market.stop();
             join(marketThread);

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -30,11 +31,18 @@ public final class DemoRun {
     private final DemoSettings settings;
     private final int nodes;
     private final Map<String, String> secrets;
+    private final List<DemoService> services;
     private final EventTally tally = new EventTally();
     private final CountDownLatch stop = new CountDownLatch(1);
 
     /** @param nodes members of the cluster; 1 runs everything in this process */
     public DemoRun(DemoSettings settings, int nodes, Map<String, String> secrets) {
+        this(settings, nodes, secrets, List.of());
+    }
+
+    /** A demo with registered services, which run only with one node. */
+    public DemoRun(DemoSettings settings, int nodes, Map<String, String> secrets, List<DemoService> services) {
+        this.services = services;
         this.settings = settings;
         this.nodes = nodes;
         this.secrets = secrets;
@@ -100,7 +108,9 @@ public final class DemoRun {
     }
 
     private DemoVenue start(Consumer<String> notices) {
-        return nodes == 1 ? AllInOne.start(settings, secrets, notices) : ClusterDemo.start(settings, nodes, notices);
+        return nodes == 1
+                ? AllInOne.start(settings, secrets, services, notices)
+                : ClusterDemo.start(settings, nodes, notices);
     }
 
     private void awaitReady(DemoVenue all, EventFeed events) {
