@@ -174,6 +174,10 @@
             <validValue name="FIXINGS_INCOMPLETE" description="Too few days of the contract month have a final fixing, so its final settlement needs four-eyes approval.">102</validValue>
             <validValue name="ALLOWANCE_EXCEEDED" description="The account has not allowed this service to hold that much.">103</validValue>
             <validValue name="HOLD_EXCEEDED" description="The service holds less of the account's cash than that.">104</validValue>
+            <validValue name="ACCOUNT_FROZEN" description="The account is restricted, frozen or closed.">103</validValue>
+            <validValue name="ACCOUNT_NOT_EMPTY" description="The account still has orders, positions, deliveries, money or collateral.">104</validValue>
+            <validValue name="UNKNOWN_API_KEY" description="The account has no such API key, or it is already revoked.">105</validValue>
+            <validValue name="TOO_MANY_API_KEYS" description="The account has its max number of API keys and sessions.">106</validValue>
         </enum>
         <enum name="CancelReason" encodingType="uint8" description="Why an order left the book unfilled, whole or in part.">
             <validValue name="REQUESTED" description="Its owner cancelled it.">0</validValue>
@@ -309,6 +313,8 @@
             <validValue name="WAIVE_DAY_STEP" description="Lets a day's end go on without a step.">58</validValue>
             <validValue name="SET_PAYMENT_TERM" description="Sets after how many days a product's settlements can be paid out.">59</validValue>
             <validValue name="SET_HEDGER" description="Recognises an account as a hedger in a product.">60</validValue>
+            <validValue name="SET_ACCOUNT_STATUS" description="Restricts, freezes or reactivates an account.">61</validValue>
+            <validValue name="CLOSE_ACCOUNT" description="Closes an empty account permanently.">62</validValue>
         </enum>
         <enum name="ParameterStatus" encodingType="uint8" description="What became of a staged set of margin parameters.">
             <validValue name="APPROVED" description="Two operators have ordered it: it waits for its date.">0</validValue>
@@ -438,6 +444,17 @@
             <validValue name="PAID" description="The bank has paid it.">1</validValue>
             <validValue name="CANCELLED" description="The account has changed its mind and has it back.">2</validValue>
             <validValue name="RETURNED" description="An operator has given it back.">3</validValue>
+        </enum>
+        <enum name="AccountStatus" encodingType="uint8" description="What an account may do.">
+            <validValue name="ACTIVE" description="It has no restrictions.">0</validValue>
+            <validValue name="RESTRICTED" description="It may only enter reduce-only orders, and no money leaves it.">1</validValue>
+            <validValue name="FROZEN" description="It may not trade, and no money leaves it.">2</validValue>
+            <validValue name="CLOSED" description="It is empty, has no keys and can never be used again.">3</validValue>
+        </enum>
+        <enum name="KeyKind" encodingType="uint8" description="How the holder of an API key authenticates.">
+            <validValue name="HMAC" description="With a secret that the gateways know.">0</validValue>
+            <validValue name="ED25519" description="With a signature that the logged public key verifies.">1</validValue>
+            <validValue name="SESSION" description="With a random secret whose SHA-256 digest is logged.">2</validValue>
         </enum>
         <enum name="BidOutcome" encodingType="uint8" description="What became of a bid for a defaulter's portfolio.">
             <validValue name="WON" description="The bidder takes the portfolio.">0</validValue>
@@ -677,7 +694,11 @@
         </composite>
         <composite name="ApiKey" description="A key at gateways; its id follows as variable data." calx:record="keyId accountId scopes">
             <type name="accountId" primitiveType="int32" description="The account it acts for."/>
-            <type name="scopes" primitiveType="int32" description="Bits: 1 read, 2 trade."/>
+            <type name="scopes" primitiveType="int32" description="Bits: 1 read, 2 trade, 4 withdraw, 8 manage keys, 16 provider, 32 operator, 64 compliance, 128 regulator."/>
+        </composite>
+        <composite name="PrivilegeSet" description="One bit for each value of Privilege.">
+            <type name="low" primitiveType="int64" description="Values 0 to 63."/>
+            <type name="high" primitiveType="int64" description="Values 64 to 127."/>
         </composite>
         <composite name="Fixing" description="One day's value of a product's index.">
             <type name="productId" primitiveType="int32" description="The product."/>
@@ -2329,6 +2350,52 @@
         <field name="accountId" id="2" type="int32"/>
         <field name="quoteGroup" id="3" type="int32"/>
         <field name="vegaMicros" id="4" type="int64"/>
+    </sbe:message>
+    <sbe:message name="SetPrivileges" id="330" sinceVersion="12" description="Gives a service exactly these privileges instead of its role's." calx:operator="true" calx:home="AccessOrder" calx:protocol="OPEN_VENUE">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="serviceSenderId" id="2" type="int32" calx:name="senderId"/>
+        <field name="privileges" id="3" type="PrivilegeSet"/>
+    </sbe:message>
+    <sbe:message name="PrivilegesSet" id="331" sinceVersion="12" description="A service's privileges were set.">
+        <field name="envelope" id="1" type="eventEnvelope"/>
+        <field name="senderId" id="2" type="int32"/>
+        <field name="privileges" id="3" type="PrivilegeSet"/>
+    </sbe:message>
+    <sbe:message name="SetAccountStatus" id="332" sinceVersion="12" description="Restricts, freezes, reactivates or closes an account." calx:operator="true" calx:home="AccessOrder" calx:protocol="OPEN_VENUE">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="accountId" id="2" type="int32"/>
+        <field name="status" id="3" type="AccountStatus"/>
+    </sbe:message>
+    <sbe:message name="AccountStatusSet" id="333" sinceVersion="12" description="An account's status was set. State images repeat every status but active.">
+        <field name="envelope" id="1" type="eventEnvelope"/>
+        <field name="accountId" id="2" type="int32"/>
+        <field name="status" id="3" type="AccountStatus"/>
+    </sbe:message>
+    <sbe:message name="CreateApiKey" id="334" sinceVersion="12" description="Creates an API key or a session, for the account itself or by privilege." calx:protocol="OPEN_VENUE" calx:desk="accountDesk">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="accountId" id="2" type="int32" description="0 for a staff key."/>
+        <field name="scopes" id="3" type="int32" description="Bits, as in ApiKey."/>
+        <field name="kind" id="4" type="KeyKind"/>
+        <field name="verifier" id="5" type="PublicKey" description="The Ed25519 public key, the SHA-256 digest of a session's secret, or zero for HMAC."/>
+        <field name="expiresMs" id="6" type="int64" description="Milliseconds since 1970-01-01; 0 for never."/>
+        <field name="personId" id="7" type="int32" description="The person whose session it is; 0 for a program's key."/>
+        <data name="keyId" id="8" type="varText"/>
+        <data name="allowedIps" id="9" type="varText" description="Comma-separated addresses and CIDR ranges; empty for all."/>
+    </sbe:message>
+    <sbe:message name="ApiKeyTermsSet" id="335" sinceVersion="12" description="The terms of the API key that the next event registers.">
+        <field name="envelope" id="1" type="eventEnvelope"/>
+        <field name="kind" id="4" type="KeyKind"/>
+        <field name="verifier" id="5" type="PublicKey" description="The Ed25519 public key, the SHA-256 digest of a session's secret, or zero for HMAC."/>
+        <field name="expiresMs" id="6" type="int64" description="Milliseconds since 1970-01-01; 0 for never."/>
+        <field name="personId" id="7" type="int32" description="The person whose session it is; 0 for a program's key."/>
+        <data name="keyId" id="8" type="varText"/>
+        <data name="allowedIps" id="9" type="varText" description="Comma-separated addresses and CIDR ranges; empty for all."/>
+    </sbe:message>
+    <sbe:message name="RevokeApiKey" id="336" sinceVersion="12" description="Revokes an API key or ends a session, for the account itself or by privilege." calx:protocol="OPEN_VENUE" calx:desk="accountDesk">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="accountId" id="2" type="int32"/>
+        <field name="cancel" id="3" type="BooleanType" description="Whether the account's orders and pending withdrawals are cancelled too."/>
+        <data name="keyId" id="4" type="varText"/>
     </sbe:message>
     <sbe:message name="ApproveFinalSettlement" id="307" sinceVersion="12" description="Lets a month future settle finally on the fixings that it has, although they are incomplete." calx:operator="true" calx:home="ClearingOrder" calx:protocol="OPEN_VENUE">
         <field name="envelope" id="1" type="commandEnvelope"/>

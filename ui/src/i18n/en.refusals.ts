@@ -26,6 +26,7 @@ export const refusals = {
   TOO_MANY_ORDERS: 'You have reached the limit of open orders. Cancel some first.',
   BOOK_FULL: 'The venue has reached its capacity of open orders.',
   INSTRUMENT_HALTED: 'This contract is halted for now. Orders can be cancelled.',
+  ACCOUNT_FROZEN: 'The venue has restricted or frozen your account. Contact its operator.',
   KILL_SWITCH: 'The kill switch of your account is on, so new orders are rejected. Orders can be cancelled.',
   NOTHING_TO_REDUCE: 'The order is reduce-only, and you have no position that it would reduce.',
   DATE_PASSED: 'The expiry time of the order has already passed.',

@@ -26,6 +26,7 @@ export const refusals: Messages['refusals'] = {
   TOO_MANY_ORDERS: '当前委托数已达上限，请先撤销一些。',
   BOOK_FULL: '交易所的委托数已达上限。',
   INSTRUMENT_HALTED: '该合约暂停交易，可以撤单。',
+  ACCOUNT_FROZEN: '交易所已限制或冻结本账户，请联系运营方。',
   KILL_SWITCH: '本账户已启用紧急停止，不接受新委托，只能撤单。',
   NOTHING_TO_REDUCE: '该委托只能平仓，而您没有反向持仓。',
   DATE_PASSED: '委托的有效时间已过。',

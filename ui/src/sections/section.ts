@@ -1,4 +1,5 @@
 import type { ComponentType } from 'react';
+import type { Scope } from '../services/account/session';
 import { useSettings } from '../services/context';
 
 /** One value for each language of the page. */
@@ -7,8 +8,8 @@ export interface Translated<T> {
   zh: NoInfer<T>;
 }
 
-/** What the API key allows, or `operator` once an operator's key has signed in. */
-export type Role = 'read' | 'trade' | 'withdraw' | 'operator';
+/** What the API key or session allows. An operator's signing key also gives `operator`, and `compliance` includes `regulator`. */
+export type Role = Scope;
 
 /** Who looks at the page, and what the venue offers. */
 export interface Visitor {

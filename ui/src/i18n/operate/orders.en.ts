@@ -10,6 +10,7 @@ export const orders = {
     EndDelivery: 'Ends delivery {deliveryId} at the cost of account {accountId}',
     WaiveDayStep: 'Waives {step} in the end of day of {businessDay}',
     SetPaymentTerm: 'Sets the payment term of {productId} to {paymentDays} days',
+    SetAccountStatus: 'Sets account {accountId} to {status}',
     SetHedger: 'Sets the hedger status of account {accountId} in {productId}',
     ApproveFinalSettlement: 'Lets {instrumentId} settle finally on {fixings} fixings',
     RegisterSender: 'Registers sender {newSenderId} with role {role}',
@@ -42,6 +43,10 @@ export const orders = {
   },
   units: { ticks: '{n} ticks', lots: '{n} lots', perLot: '{n} a lot', none: 'none' },
   codes: {
+    ACTIVE: 'active',
+    RESTRICTED: 'restricted',
+    FROZEN: 'frozen',
+    CLOSED: 'closed',
     HOUSE: 'the member’s own',
     INDIVIDUAL: 'one client’s',
     GROSS_OMNIBUS: 'clients’, gross',

@@ -12,6 +12,7 @@ export const orders: typeof en = {
     EndDelivery: '终止交割 {deliveryId}，由账户 {accountId} 承担违约责任',
     WaiveDayStep: '{businessDay} 的日终流程跳过{step}',
     SetPaymentTerm: '{productId} 的结算款 {paymentDays} 天后方可出金',
+    SetAccountStatus: '将账户 {accountId} 的状态设为{status}',
     SetHedger: '设定账户 {accountId} 是否为 {productId} 的套期保值者',
     ApproveFinalSettlement: '批准 {instrumentId} 按 {fixings} 个定盘价进行最终结算',
     RegisterSender: '允许发送方 {newSenderId} 发送指令，角色：{role}',
@@ -44,6 +45,10 @@ export const orders: typeof en = {
   },
   units: { ticks: '{n} 跳', lots: '{n} 手', perLot: '每手 {n}', none: '无' },
   codes: {
+    ACTIVE: '正常',
+    RESTRICTED: '受限',
+    FROZEN: '冻结',
+    CLOSED: '已销户',
     HOUSE: '会员自营',
     INDIVIDUAL: '单一客户',
     GROSS_OMNIBUS: '客户综合（总额）',

@@ -9,8 +9,18 @@ export interface Key {
   secret: string;
 }
 
-const SCOPES = { read: 'account:read', trade: 'trade:read_write', withdraw: 'wallet:read_write' } as const;
-type Scope = keyof typeof SCOPES;
+/** Each scope or role, and the words of `public/auth` that grant it. */
+const SCOPES = {
+  read: ['account:read', 'account:read_write'],
+  trade: ['trade:read_write'],
+  withdraw: ['wallet:read_write'],
+  manage: ['account:read_write'],
+  provider: ['provider'],
+  operator: ['operator'],
+  compliance: ['compliance'],
+  regulator: ['regulator', 'compliance'],
+} as const;
+export type Scope = keyof typeof SCOPES;
 
 export interface SessionState {
   status: 'signedOut' | 'signingIn' | 'signedIn';
@@ -44,9 +54,11 @@ export function createSession(rpc: RpcClient, hub: ChannelHub, onSignedIn: () =>
         client_id: key.clientId,
         client_secret: key.secret,
       });
-      store.setState({ status: 'signedIn', clientId: key.clientId, scopes: scopesOf(answer), error: null });
+      const scopes = scopesOf(answer);
+      store.setState({ status: 'signedIn', clientId: key.clientId, scopes, error: null });
       scheduleRenewal(key, answer);
-      if (renewing) return;
+      // Staff have no account to follow.
+      if (renewing || (scopes.length > 0 && !scopes.includes('read'))) return;
       hub.signedIn();
       onSignedIn();
     } catch (thrown) {
@@ -93,7 +105,7 @@ export function createSession(rpc: RpcClient, hub: ChannelHub, onSignedIn: () =>
 
 function scopesOf(answer: unknown): Scope[] {
   const granted = ((isWire(answer) && str(answer.scope)) || '').split(' ');
-  return (Object.keys(SCOPES) as Scope[]).filter((scope) => granted.includes(SCOPES[scope]));
+  return (Object.keys(SCOPES) as Scope[]).filter((scope) => SCOPES[scope].some((word) => granted.includes(word)));
 }
 
 function storedKey(): Key | null {

@@ -20,6 +20,7 @@ export const CODES: Record<string, string[]> = {
   PolicyKind: ['SPAN', 'PERCENT', 'GRID'],
   ShortOptionMethod: ['SUM', 'MAX'],
   Segregation: ['HOUSE', 'INDIVIDUAL', 'GROSS_OMNIBUS', 'NET_OMNIBUS'],
+  AccountStatus: ['ACTIVE', 'RESTRICTED', 'FROZEN', 'CLOSED'],
   DayEndStep: ['CALLS', 'COLLATERAL', 'FUND', 'STATEMENTS', 'RECONCILIATION'],
 };
 
@@ -98,6 +99,7 @@ export const ORDERS = {
   EndDelivery: [280, 'deliveryId:int64 accountId:int32'],
   WaiveDayStep: [298, 'marketId:int32 businessDay:int32 step:DayEndStep'],
   SetPaymentTerm: [299, 'productId:int32 paymentDays:int32'],
+  SetAccountStatus: [332, 'accountId:int32 status:AccountStatus'],
   SetHedger: [300, 'accountId:int32 productId:int32 hedger:BooleanType'],
   ApproveFinalSettlement: [307, 'instrumentId:int32 fixings:int32'],
 } as const satisfies Record<string, readonly [template: number, fields: string]>;

@@ -35,6 +35,7 @@ class PrivilegedCommandsTest {
     private static final Map<Privilege, String> OTHERS = Map.of(
             Privilege.OPEN_VENUE, "operate apply",
             Privilege.SET_MARK, "operate mark",
+            Privilege.CLOSE_ACCOUNT, "operate account",
             Privilege.SET_RISK_ARRAY, "operate mark",
             Privilege.PULL_KILL_SWITCH, "operate kill-switch",
             Privilege.LIFT_KILL_SWITCH, "operate kill-switch",

@@ -1,5 +1,8 @@
 package org.calx.app.operate;
 
+import java.util.Locale;
+import org.calx.model.AccountStatus;
+import org.calx.model.AccessOrder;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -84,6 +87,34 @@ final class AccountCommand {
             }
             return new Reply(lines.isEmpty() ? "no accounts" : String.join("\n", lines), rows);
         });
+    }
+
+    @Command(name = "restrict", description = "Cancel an account's orders, then allow only reduce-only orders and no withdrawals.")
+    int restrict(@Mixin OperatorOptions venue, @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int id) {
+        return setStatus(venue, id, AccountStatus.RESTRICTED);
+    }
+
+    @Command(name = "freeze", description = "Cancel an account's orders, and block trading and withdrawals.")
+    int freeze(@Mixin OperatorOptions venue, @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int id) {
+        return setStatus(venue, id, AccountStatus.FROZEN);
+    }
+
+    @Command(name = "unfreeze", description = "Reactivate a restricted or frozen account.")
+    int unfreeze(@Mixin OperatorOptions venue, @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int id) {
+        return setStatus(venue, id, AccountStatus.ACTIVE);
+    }
+
+    @Command(name = "close", description = "Close an empty account permanently, and revoke its keys.")
+    int close(@Mixin OperatorOptions venue, @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int id) {
+        return setStatus(venue, id, AccountStatus.CLOSED);
+    }
+
+    private static int setStatus(OperatorOptions venue, int id, AccountStatus status) {
+        String name = status.name().toLowerCase(Locale.ROOT);
+        return venue.run(operator -> OperatorOptions.submit(
+                operator,
+                new AccessOrder.SetAccountStatus(OperatorOptions.account(operator, id).accountId, status),
+                new Reply("account " + id + " is " + name, Map.of("account", id, "status", name))));
     }
 
     @Command(name = "limits", description = "Set an account's rating and limits. Omitted values do not change.")

@@ -1,5 +1,16 @@
 package org.calx.app.operate;
 
+import org.calx.gateway.auth.PublicKeys;
+import org.calx.model.PublicKey;
+import org.calx.model.KeyTerms;
+import org.calx.model.KeyKind;
+import org.calx.gateway.auth.IpRanges;
+import java.time.Instant;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.calx.api.client.CommandOutcome;
+import java.time.DateTimeException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -15,11 +26,9 @@ import org.calx.app.operate.OperatorOptions.Reply;
 import org.calx.gateway.auth.DerivedKeys;
 import org.calx.gateway.auth.MasterKey;
 import org.calx.model.ApiKey;
-import org.calx.model.OperatorCommand;
 import org.calx.model.ProtocolVersion;
 import org.calx.operations.manual.OperatorClient;
 import org.calx.venue.VenueFolder;
-import org.calx.view.WithdrawalView;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,8 +36,6 @@ import picocli.CommandLine.Option;
 /** {@code calx operate key}. */
 @Command(name = "key", description = "Manage customers' API keys.")
 final class KeyCommand {
-    private static final int ALL_INSTRUMENTS = 0;
-
     /** The key to revoke. */
     static final class KeyId {
         @Option(
@@ -57,7 +64,12 @@ final class KeyCommand {
     enum Scope {
         READ(ApiKey.READ),
         TRADE(ApiKey.TRADE),
-        WITHDRAW(ApiKey.WITHDRAW);
+        WITHDRAW(ApiKey.WITHDRAW),
+MANAGE(ApiKey.MANAGE),
+PROVIDER(ApiKey.PROVIDER),
+OPERATOR(ApiKey.OPERATOR),
+COMPLIANCE(ApiKey.COMPLIANCE),
+REGULATOR(ApiKey.REGULATOR);
 
         private final int bit;
 
@@ -87,109 +99,174 @@ final class KeyCommand {
         }
     }
 
-    @Command(
-            name = "create",
-            description = "Create an API key and print its secret. The key works immediately at every gateway.")
+    /** The public key of a new Ed25519 key. */
+    static final class Verifier {
+        @Option(names = "--public-key", paramLabel = "FILE", description = "The customer's Ed25519 public key in PEM. Such a key has no secret.")
+        private Path file;
+
+        KeyTerms terms(long expiresMs, String allowedIps) {
+            try {
+                return file == null
+                        ? new KeyTerms(KeyKind.HMAC, PublicKey.NONE, expiresMs, 0, allowedIps)
+                        : new KeyTerms(KeyKind.ED25519, PublicKeys.read(file), expiresMs, 0, allowedIps);
+            } catch (IOException e) {
+                throw new UserError(ExitCode.NOT_FOUND, "--public-key: " + file + " cannot be read", e);
+            } catch (IllegalArgumentException e) {
+                throw new UserError(ExitCode.USAGE, "--public-key " + e.getMessage(), e);
+            }
+        }
+    }
+
+    /** The restrictions of a new key. */
+    static final class Limits {
+        @Option(names = "--expires", paramLabel = "WHEN", description = "When it stops working: 90d, 12h, 2027-06-30 or 2027-06-30T12:00:00Z (default: never).")
+        private String expires;
+
+        @Option(names = "--allow-ip", split = ",", paramLabel = "CIDR", description = "Addresses and ranges that may use it (default: any).")
+        private List<String> addresses = List.of();
+
+        long expiresMs() {
+            if (expires == null) {
+                return 0;
+            }
+            try {
+                Instant now = Instant.now();
+                Instant end;
+                if (expires.matches("[0-9]{1,5}[dhms]")) {
+                    end = now.plus(Duration.parse((expires.endsWith("d") ? "P" : "PT") + expires));
+                } else {
+                    end = Instant.parse(expires.contains("T") ? expires : expires + "T00:00:00Z");
+                }
+                if (!end.isAfter(now)) {
+                    throw new UserError(ExitCode.USAGE, "--expires: " + expires + " is not in the future");
+                }
+                return end.toEpochMilli();
+            } catch (DateTimeException | ArithmeticException e) {
+                throw new UserError(ExitCode.USAGE, "--expires: " + expires + " is not like 90d, 12h, 2027-06-30 or 2027-06-30T12:00:00Z", e);
+            }
+        }
+
+        String allowedIps() {
+            try {
+                return IpRanges.of(addresses).toAllowList();
+            } catch (IllegalArgumentException e) {
+                throw new UserError(ExitCode.USAGE, "--allow-ip: " + e.getMessage(), e);
+            }
+        }
+    }
+
+    @Command(name = "create", description = "Create an API key and print its secret. The key works immediately at every gateway.")
     int create(
             @Mixin OperatorOptions venue,
             @Mixin Secrets secrets,
-            @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int account,
+            @Mixin Verifier verifier,
+            @Mixin Limits limits,
+            @Option(names = "--account", required = true, paramLabel = "N", description = "The account; 0 for a staff key.") int account,
             @Option(
                             names = "--scopes",
                             split = ",",
                             defaultValue = "read,trade",
-                            paramLabel = "read|trade|withdraw",
-                            description = "What the key may do (default: ${DEFAULT-VALUE}).")
+                            paramLabel = "SCOPE",
+                            description = "Any of read, trade, withdraw, manage and provider; for staff, of operator, compliance and regulator (default: ${DEFAULT-VALUE}).")
                     List<Scope> scopes) {
         int bits = scopes.stream().mapToInt(scope -> scope.bit).reduce(0, (left, right) -> left | right);
-        MasterKey master = secrets.open(venue);
-        return venue.run(
-                operator -> register(operator, master, OperatorOptions.account(operator, account).accountId, bits));
+        boolean isStaff = account == ApiKey.STAFF_ACCOUNT;
+        if ((bits & (isStaff ? ApiKey.CUSTOMER_SCOPES : ApiKey.STAFF_SCOPES)) != 0) {
+            throw new UserError(ExitCode.USAGE, "--scopes: operator, compliance and regulator go with --account 0, and the others with an account");
+        }
+        KeyTerms terms = verifier.terms(limits.expiresMs(), limits.allowedIps());
+        MasterKey master = terms.kind() == KeyKind.HMAC ? secrets.open(venue) : null;
+        return venue.run(operator -> register(operator, master, isStaff ? account : OperatorOptions.account(operator, account).accountId, bits, terms));
     }
 
-    private static Reply register(OperatorClient operator, MasterKey master, int account, int scopes) {
+    /** @param master null for an Ed25519 key */
+    private static Reply register(OperatorClient operator, MasterKey master, int account, int scopes, KeyTerms terms) {
         ApiKey key = new ApiKey(DerivedKeys.newId(), account, scopes);
-        String secret = DerivedKeys.secretOf(master, key.keyId());
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("client_id", key.keyId());
-        fields.put("client_secret", secret);
-        return OperatorOptions.submit(
-                operator,
-                new OperatorCommand.RegisterApiKey(key),
-                new Reply("client_id      " + key.keyId() + "\nclient_secret  " + secret, fields));
+        String text = "client_id      " + key.keyId();
+        if (master != null) {
+            fields.put("client_secret", DerivedKeys.secretOf(master, key.keyId()));
+            text += "\nclient_secret  " + fields.get("client_secret");
+        }
+        boolean isOldVenue = operator.venue().venue().protocolVersion() < ProtocolVersion.OPEN_VENUE.number();
+        CompletableFuture<CommandOutcome> sent = isOldVenue && terms.equals(KeyTerms.NONE)
+                ? operator.client().registerApiKey(key)
+                : operator.client().createApiKey(account, scopes, terms.kind(), terms.verifier(), terms.expiresMs(), 0, key.keyId(), terms.allowedIps());
+        return OperatorOptions.reply(operator, operator.outcome(sent), new Reply(text, fields));
     }
 
-    @Command(
-            name = "revoke",
-            description = "Revoke an API key permanently. Its tokens and connections end at every gateway.")
+    @Command(name = "revoke", description = "Revoke an API key permanently. Its tokens and connections end at every gateway.")
     int revoke(
             @Mixin OperatorOptions venue,
             @Mixin KeyId id,
-            @Option(names = "--cancel", description = "Also cancel the account's open orders and pending withdrawals.")
-                    boolean cancel) {
+            @Option(names = "--cancel", description = "Also cancel the account's open orders and pending withdrawals.") boolean cancel) {
         return venue.run(operator -> {
             ApiKey key = id.find(operator);
-            revoke(operator, key);
-            String text = "key " + key.keyId() + " of account " + key.accountId() + " is revoked";
-            if (cancel) {
-                text += "; its orders and " + cancelAll(operator, key.accountId())
-                        + " pending withdrawals are cancelled";
-            }
+            long pending = operator.venue().payments().waiting().stream().filter(withdrawal -> withdrawal.accountId() == key.accountId()).count();
+            revoke(operator, key, cancel);
+            String text = "key " + key.keyId() + " of account " + key.accountId() + " is revoked"
+                    + (cancel ? "; its orders and " + pending + " pending withdrawals are cancelled" : "");
             return new Reply(text, Map.of("revoked", key.keyId()));
         });
     }
 
-    private static void revoke(OperatorClient operator, ApiKey key) {
-        operator.send("key " + key.keyId(), operator.client().registerApiKey(key.revoked()));
+    private static void revoke(OperatorClient operator, ApiKey key, boolean cancel) {
+        operator.send("key " + key.keyId(), operator.client().revokeApiKey(key.accountId(), cancel, key.keyId()));
         operator.finish();
     }
 
-    /** @return how many withdrawals were returned to the account */
-    private static int cancelAll(OperatorClient operator, int account) {
-        List<WithdrawalView> pending = operator.venue().payments().waiting().stream()
-                .filter(withdrawal -> withdrawal.accountId() == account)
-                .toList();
-        operator.send("orders", operator.client().massCancel(account, ALL_INSTRUMENTS));
-        for (WithdrawalView withdrawal : pending) {
-            long number = withdrawal.withdrawalId();
-            operator.send("withdrawal " + number, operator.client().settleWithdrawal(account, number, false, 0, ""));
-        }
-        operator.finish();
-        return pending.size();
-    }
-
-    @Command(name = "rotate", description = "Revoke an API key and print a new one with the same scopes.")
-    int rotate(@Mixin OperatorOptions venue, @Mixin Secrets secrets, @Mixin KeyId id) {
-        MasterKey master = secrets.open(venue);
+    @Command(name = "rotate", description = "Revoke an API key and print a new one with the same scopes and restrictions.")
+    int rotate(@Mixin OperatorOptions venue, @Mixin Secrets secrets, @Mixin Verifier verifier, @Mixin KeyId id) {
         return venue.run(operator -> {
             ApiKey key = id.find(operator);
-            revoke(operator, key);
-            return register(operator, master, key.accountId(), key.scopes());
+            KeyTerms old = terms(operator, key);
+            KeyTerms terms = verifier.terms(old.expiresMs(), old.allowedIps());
+            if (old.kind() == KeyKind.SESSION || old.isExpired(System.currentTimeMillis())) {
+                throw new UserError(ExitCode.CONFLICT, key.keyId() + " is a session or has expired; create a new key instead");
+            }
+            if (old.kind() == KeyKind.ED25519 && terms.kind() != KeyKind.ED25519) {
+                throw new UserError(ExitCode.USAGE, key.keyId() + " is an Ed25519 key; give the new one with --public-key");
+            }
+            Reply created = register(operator, terms.kind() == KeyKind.HMAC ? secrets.open(venue) : null, key.accountId(), key.scopes(), terms);
+            revoke(operator, key, false);
+            return created;
         });
     }
 
-    @Command(name = "list", description = "List API keys, without their secrets.")
-    int list(
-            @Mixin OperatorOptions venue,
-            @Option(names = "--account", paramLabel = "N", description = "Only this account's keys.") Integer account) {
+    @Command(name = "list", description = "List API keys and sessions, without their secrets.")
+    int list(@Mixin OperatorOptions venue, @Option(names = "--account", paramLabel = "N", description = "Only this account's keys.") Integer account) {
         return venue.run(operator -> {
-            if (account != null) {
+            if (account != null && account != ApiKey.STAFF_ACCOUNT) {
                 OperatorOptions.account(operator, account);
             }
-            List<ApiKey> keys = operator.venue().keys().all().stream()
-                    .filter(key -> account == null || key.accountId() == account)
-                    .toList();
-            String text = keys.stream()
-                    .map(key -> "%-28s account %-6d %s"
-                            .formatted(key.keyId(), key.accountId(), String.join(",", scopes(key))))
-                    .collect(Collectors.joining("\n"));
-            return new Reply(
-                    keys.isEmpty() ? "no keys" : text,
-                    keys.stream()
-                            .map(key ->
-                                    Map.of("client_id", key.keyId(), "account", key.accountId(), "scopes", scopes(key)))
-                            .toList());
+            List<ApiKey> keys = account == null ? operator.venue().keys().all() : operator.venue().keys().of(account);
+            String text = keys.stream().map(key -> line(key, terms(operator, key))).collect(Collectors.joining("\n"));
+            return new Reply(keys.isEmpty() ? "no keys" : text, keys.stream().map(key -> fields(key, terms(operator, key))).toList());
         });
+    }
+
+    private static KeyTerms terms(OperatorClient operator, ApiKey key) {
+        return operator.venue().keys().terms(key.keyId()).orElseThrow();
+    }
+
+    private static String line(ApiKey key, KeyTerms terms) {
+        return "%-28s account %-6d %s".formatted(key.keyId(), key.accountId(), String.join(",", scopes(key)))
+                + (terms.kind() == KeyKind.ED25519 ? "  ed25519" : "")
+                + (terms.personId() == 0 ? "" : "  session of user " + terms.personId())
+                + (terms.expiresMs() == 0 ? "" : "  until " + Instant.ofEpochMilli(terms.expiresMs()))
+                + (terms.allowedIps().isEmpty() ? "" : "  from " + terms.allowedIps());
+    }
+
+    private static Map<String, Object> fields(ApiKey key, KeyTerms terms) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("client_id", key.keyId());
+        fields.put("account", key.accountId());
+        fields.put("scopes", scopes(key));
+        fields.put("kind", terms.kind().name().toLowerCase(Locale.ROOT));
+        fields.put("expires", terms.expiresMs() == 0 ? null : Instant.ofEpochMilli(terms.expiresMs()).toString());
+        fields.put("allowed_ips", terms.allowList());
+        return fields;
     }
 
     private static List<String> scopes(ApiKey key) {

@@ -3,6 +3,12 @@ package org.calx.cluster;
 import static org.calx.cluster.OrdersToRecord.done;
 import static org.calx.cluster.OrdersToRecord.refused;
 
+import org.calx.model.PublicKey;
+import org.calx.model.PrivilegeSet;
+import org.calx.model.Privilege;
+import org.calx.model.KeyKind;
+import org.calx.model.ApiKey;
+import org.calx.model.AccountStatus;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -309,6 +315,11 @@ final class DayToRecord implements CommandLog {
         done(first, c -> c.payInterest(Currency.USD, DAY, DAY + 3));
         both(c -> c.approveFinalSettlement(1, 1));
         done(first, c -> c.expireInstrument(1, DAY));
+        both(c -> c.setPrivileges(77, PrivilegeSet.of(List.of(Privilege.METER_DELIVERY))));
+        done(first, c -> c.createApiKey(1, ApiKey.READ, KeyKind.HMAC, PublicKey.NONE, 1, 0, "limited", "192.0.2.0/24"));
+        done(first, c -> c.setAccountStatus(1, AccountStatus.FROZEN));
+        done(first, c -> c.revokeApiKey(1, true, "limited"));
+        done(first, c -> c.setAccountStatus(1, AccountStatus.ACTIVE));
         both(c -> c.withdraw(1, Currency.USD, 1_000_000_000L));
         done(first, c -> c.withdraw(2, Currency.USD, 1_000_000_000L));
     }

@@ -66,6 +66,7 @@ public final class GatewayServer implements AutoCloseable {
     private final ChannelHub hub;
     private final Guards guards;
     private final Services services;
+    private final MethodRegistry methods;
     private final Entrance entrance;
     private final String address;
     private final WebServer server;
@@ -98,7 +99,7 @@ public final class GatewayServer implements AutoCloseable {
         // Half, so that the error names the service before the request as a whole times out.
         services = new Services(config.services(), limits.answerWithin().dividedBy(2));
         hub.announce(services.status());
-        MethodRegistry methods =
+        methods =
                 Dispatcher.methods(context, config.notes().get()).withServices(services);
         Dispatcher dispatcher = new Dispatcher(methods, context, rates, limits);
         entrance = new Entrance(new Entrance.Inside(
@@ -179,6 +180,7 @@ public final class GatewayServer implements AutoCloseable {
     /** The periodic work of the watch's thread, which may read files. */
     private String check() {
         tls.flatMap(TlsFiles::changed).ifPresent(server::reloadTls);
+        methods.runPeriodic();
         return complaint();
     }
 

@@ -19,6 +19,30 @@ public record ApiKey(String keyId, int accountId, int scopes) {
     /** May ask to have money paid out. */
     public static final int WITHDRAW = 4;
 
+    /** May create and revoke the account's keys. This and the following scopes exist from protocol version 11 on. */
+    public static final int MANAGE = 8;
+
+    /** May act for the account as a provider of GPUs. */
+    public static final int PROVIDER = 16;
+
+    /** Staff: may use the operators' API methods. Privileged commands still need an operator's signature. */
+    public static final int OPERATOR = 32;
+
+    /** Staff: may read and decide compliance matters. */
+    public static final int COMPLIANCE = 64;
+
+    /** Staff: may read compliance matters. */
+    public static final int REGULATOR = 128;
+
+    /** The scopes that a key of an account may have. */
+    public static final int CUSTOMER_SCOPES = READ | TRADE | WITHDRAW | MANAGE | PROVIDER;
+
+    /** The scopes that a key of {@link #STAFF_ACCOUNT} may have. */
+    public static final int STAFF_SCOPES = OPERATOR | COMPLIANCE | REGULATOR;
+
+    /** The account id of staff keys, which act for no account. */
+    public static final int STAFF_ACCOUNT = 0;
+
     /** The registration that revokes this key, from {@link ProtocolVersion#OPEN_VENUE} on. Its id can never be used again. */
     public ApiKey revoked() {
         return new ApiKey(keyId, accountId, 0);

@@ -1,9 +1,6 @@
 package org.calx.model;
 
-/**
- * What an operator can order, as values: the exchange carries one out, or holds it until a second person has ordered the
- * same. {@code docs/operating/privileges.md} says who may order what.
- */
+/** A privileged command as a value. {@code docs/operating/privileges.md} says who may send it, and whether it needs two people. */
 public sealed interface OperatorCommand {
 
     /** What a sender must have to order it. */
@@ -386,6 +383,9 @@ public sealed interface OperatorCommand {
             return Privilege.DEPOSIT;
         }
     }
+
+    /** About who may do what. */
+    sealed interface OfAccess extends Proposable permits AccessOrder {}
 
     /** About the clearing house. */
     sealed interface OfClearing extends Proposable permits CollateralOrder, ClearingOrder {}

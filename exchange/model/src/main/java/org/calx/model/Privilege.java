@@ -128,7 +128,11 @@ public enum Privilege {
     /** Sets after how many days a product's settlements can be paid out. */
     SET_PAYMENT_TERM(2, SenderRole.OPERATOR),
     /** Recognises an account as a hedger in a product. */
-    SET_HEDGER(2, SenderRole.OPERATOR);
+    SET_HEDGER(2, SenderRole.OPERATOR),
+    /** Restricts, freezes or reactivates an account. */
+    SET_ACCOUNT_STATUS(1, SenderRole.OPERATOR),
+    /** Closes an empty account permanently. */
+    CLOSE_ACCOUNT(2, SenderRole.OPERATOR);
 
     private static final Privilege[] VALUES = values();
 
@@ -148,6 +152,14 @@ public enum Privilege {
     /** The roles that have it. */
     public List<SenderRole> roles() {
         return roles;
+    }
+
+    /** Whether operators may grant it to a service, which then uses it without a second person. */
+    public boolean isGrantable() {
+        return switch (this) {
+            case OPEN_ACCOUNT, REGISTER_API_KEY, SET_ACCOUNT_RISK, SET_ACCOUNT_STATUS, CERTIFY_CAPACITY -> true;
+            default -> roles.contains(SenderRole.SERVICE);
+        };
     }
 
     /** The constant with this {@link #ordinal()}, as carried on the wire; new constants are appended. */

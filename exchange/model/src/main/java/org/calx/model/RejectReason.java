@@ -235,6 +235,14 @@ public enum RejectReason {
     ALLOWANCE_EXCEEDED("The account has not allowed this service to hold that much."),
     /** The service holds less of the account's cash than that. */
     HOLD_EXCEEDED("The service holds less of the account's cash than that.");
+    /** The account is restricted, frozen or closed. */
+    ACCOUNT_FROZEN("The account is restricted, frozen or closed."),
+    /** The account still has orders, positions, deliveries, money or collateral. */
+    ACCOUNT_NOT_EMPTY("The account still has orders, positions, deliveries, money or collateral."),
+    /** The account has no such API key, or it is already revoked. */
+    UNKNOWN_API_KEY("The account has no such API key, or it is already revoked."),
+    /** The account has its max number of API keys and sessions. */
+    TOO_MANY_API_KEYS("The account has its max number of API keys and sessions.");
 
     private static final RejectReason[] VALUES = values();
 

@@ -1,5 +1,6 @@
 package org.calx.view;
 
+import org.calx.model.AccountStatus;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Collections;
@@ -51,6 +52,7 @@ public final class AccountView {
     private AccountRisk risk;
     private final Map<Integer, Integer> feeTiers = new TreeMap<>();
     private KillSwitchView killSwitch = KillSwitchView.LIFTED;
+    private AccountStatus status = AccountStatus.ACTIVE;
     private final ArrayDeque<long[]> massCancels = new ArrayDeque<>();
     private final TreeMap<Long, List<ExchangeEvent.QuoteAnswered>> massQuotes = new TreeMap<>();
     private final OrderTraffic traffic = new OrderTraffic();
@@ -92,6 +94,15 @@ public final class AccountView {
     /** The tier by which it pays fees in a product, 0 for what the product's parameters say. */
     public int feeTier(int productId) {
         return feeTiers.getOrDefault(productId, 0);
+    }
+
+    void setStatus(AccountStatus newStatus) {
+        status = newStatus;
+    }
+
+    /** Whether it is active, restricted, frozen or closed. */
+    public AccountStatus status() {
+        return status;
     }
 
     void setKillSwitch(KillSwitchView newSwitch) {

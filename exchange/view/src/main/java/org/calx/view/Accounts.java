@@ -60,6 +60,7 @@ public final class Accounts {
             case ExchangeEvent.AccountFeeTierSet e -> get(e.accountId()).setFeeTier(e.productId(), e.tier());
             case ExchangeEvent.KillSwitchSet e ->
                 get(e.accountId()).setKillSwitch(new KillSwitchView(e.byAccount(), e.byVenue()));
+            case ExchangeEvent.AccountStatusSet e -> get(e.accountId()).setStatus(e.status());
             case ExchangeEvent.QuoteGroupSet e -> quoteGroupSet(e);
             case ExchangeEvent.QuoteGroupVegaSet e -> quoteGroupVegaSet(e);
             case ExchangeEvent.QuoteGroupFrozen e -> quoteGroupFrozen(e);

@@ -1,5 +1,6 @@
 package org.calx.view;
 
+import org.calx.model.KeyTerms;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -11,13 +12,24 @@ import org.calx.model.ApiKey;
 /** The keys that the exchange has registered and not revoked. May be read by any thread. */
 public final class ApiKeys {
     private final Map<String, ApiKey> byId = new ConcurrentHashMap<>();
+    private final Map<String, KeyTerms> terms = new ConcurrentHashMap<>();
 
     boolean apply(ExchangeEvent event, long sequence, long timestampNs) {
-        if (event instanceof ExchangeEvent.ApiKeyRegistered(var key)) {
-            byId.compute(key.keyId(), (_, _) -> key.isRevoked() ? null : key);
-            return true;
+        switch (event) {
+            case ExchangeEvent.ApiKeyTermsSet e -> terms.put(e.keyId(), new KeyTerms(e.kind(), e.verifier(), e.expiresMs(), e.personId(), e.allowedIps()));
+            case ExchangeEvent.ApiKeyRegistered(var key) when key.isRevoked() -> {
+                byId.remove(key.keyId());
+                terms.remove(key.keyId());
+            }
+            case ExchangeEvent.ApiKeyRegistered(var key) -> {
+                terms.putIfAbsent(key.keyId(), KeyTerms.NONE);
+                byId.put(key.keyId(), key);
+            }
+            default -> {
+                return false;
+            }
         }
-        return false;
+        return true;
     }
 
     /** All keys, by account and id. */
@@ -30,5 +42,15 @@ public final class ApiKeys {
     /** The key with this id. */
     public Optional<ApiKey> find(String keyId) {
         return Optional.ofNullable(byId.get(keyId));
+    }
+
+    /** The keys of one account, by id. */
+    public List<ApiKey> of(int accountId) {
+        return byId.values().stream().filter(key -> key.accountId() == accountId).sorted(Comparator.comparing(ApiKey::keyId)).toList();
+    }
+
+    /** The terms of a key; empty once it is revoked. */
+    public Optional<KeyTerms> terms(String keyId) {
+        return Optional.ofNullable(terms.get(keyId));
     }
 }

@@ -1,5 +1,6 @@
 package org.calx.view;
 
+import org.calx.model.PrivilegeSet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Map;
@@ -16,6 +17,7 @@ import org.calx.model.SenderRole;
 /** Who may send commands, which any thread may read, and which commands wait for a second operator. */
 public final class Senders {
     private final Map<Integer, SenderView> byId = new ConcurrentSkipListMap<>();
+    private final Map<Integer, PrivilegeSet> privileges = new ConcurrentSkipListMap<>();
     private final Map<Long, ProposalChanged> waiting = new TreeMap<>();
     private final Map<Long, ProposalTerms> orders = new TreeMap<>();
 
@@ -29,6 +31,7 @@ public final class Senders {
             case ExchangeEvent.SenderRegistered e -> register(e.senderId(), e.role(), e.accountId());
             case ExchangeEvent.OperatorKeySet e ->
                 byId.put(e.senderId(), new SenderView(e.senderId(), e.role(), 0, e.key()));
+            case ExchangeEvent.PrivilegesSet e -> privileges.put(e.senderId(), e.privileges());
             case ProposalChanged e -> {
                 if (e.status() == ProposalStatus.MADE) {
                     waiting.put(e.proposalId(), e);
@@ -53,6 +56,11 @@ public final class Senders {
     /** The sender with this id. */
     public Optional<SenderView> find(int senderId) {
         return Optional.ofNullable(byId.get(senderId));
+    }
+
+    /** A service's own privileges; empty if it has those of its role. */
+    public Optional<PrivilegeSet> privileges(int senderId) {
+        return Optional.ofNullable(privileges.get(senderId));
     }
 
     /** All senders by id. */

@@ -1,5 +1,6 @@
 package org.calx.service;
 
+import org.calx.model.Privilege;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,11 @@ public interface ServiceProvider {
     /** The role that its sender needs. */
     default SenderRole role() {
         return SenderRole.SERVICE;
+    }
+
+    /** The privileges of its key, each one {@link Privilege#isGrantable()}. The key has no others. */
+    default Set<Privilege> privileges() {
+        return Set.of();
     }
 
     /** How much of the venue its view keeps. */

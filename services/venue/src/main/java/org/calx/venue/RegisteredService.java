@@ -72,7 +72,7 @@ public record RegisteredService(String name, VenueSender sender, int port, int i
             String located = store.contains(":") ? store : file.beside(store).toString();
             settings += "store = " + ConfigUtil.quoteString(located) + "\n";
         }
-        VenueSender sender = new VenueSender("service-" + provider.name(), id, provider.role());
+        VenueSender sender = new VenueSender("service-" + provider.name(), id, provider.role(), provider.privileges());
         return new RegisteredService(provider.name(), sender, port, index, settings);
     }
 

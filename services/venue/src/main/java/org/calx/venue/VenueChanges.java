@@ -1,5 +1,9 @@
 package org.calx.venue;
 
+import org.calx.model.SenderRole;
+import org.calx.model.ProtocolVersion;
+import org.calx.model.PrivilegeSet;
+import org.calx.model.AccessOrder;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -70,6 +74,7 @@ public final class VenueChanges {
 
     /** A sender that exists is left alone: its key may have been rotated or revoked on purpose. */
     private void sender(VenueSender sender) {
+        privileges(sender);
         if (venue.senders().find(sender.id()).isPresent()) {
             return;
         }
@@ -83,7 +88,19 @@ public final class VenueChanges {
     private void service(RegisteredService service) {
         if (venue.senders().find(service.sender().id()).isEmpty()) {
             service.createKey(folder);
-            sender(service.sender());
+        }
+        sender(service.sender());
+    }
+
+    /** These precede a new key, so that it never has all the privileges of its role. */
+    private void privileges(VenueSender sender) {
+        PrivilegeSet needed = PrivilegeSet.of(sender.privileges());
+        if (sender.role() == SenderRole.SERVICE
+                && venue.venue().protocolVersion() >= ProtocolVersion.OPEN_VENUE.number()
+                && !venue.senders().privileges(sender.id()).equals(Optional.of(needed))) {
+            changes.add(VenueChange.adding(
+                    "privileges of sender %d (%s): %s".formatted(sender.id(), sender.name(), needed.toList()),
+                    new AccessOrder.SetPrivileges(sender.id(), needed)));
         }
     }
 

@@ -1,5 +1,7 @@
 package org.calx.venue;
 
+import java.util.Set;
+import org.calx.model.Privilege;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -15,8 +17,9 @@ import org.calx.model.SenderRole;
  * first.
  *
  * @param name also the name of its key file, if its role signs
+ * @param privileges all that it may do, if its role is {@link SenderRole#SERVICE}
  */
-public record VenueSender(String name, int id, SenderRole role) {
+public record VenueSender(String name, int id, SenderRole role, Set<Privilege> privileges) {
     /** The founding operator. */
     public static final VenueSender OPERATOR = new VenueSender("operator", 1, SenderRole.OPERATOR);
 
@@ -27,18 +30,23 @@ public record VenueSender(String name, int id, SenderRole role) {
     public static final VenueSender PUBLISHER = new VenueSender("publisher", 91, SenderRole.PUBLISHER);
 
     /** Publishes fixings. */
-    public static final VenueSender INDEX = new VenueSender("index", 92, SenderRole.SERVICE);
+    public static final VenueSender INDEX = new VenueSender("index", 92, SenderRole.SERVICE, Set.of(Privilege.PUBLISH_FIXING));
 
     /** The house market maker. */
     public static final VenueSender MAKER = new VenueSender("maker", 93, SenderRole.PARTICIPANT);
 
     /** Shared by the day runner and its standby. */
-    public static final VenueSender DAYS = new VenueSender("days", 94, SenderRole.SERVICE);
+    public static final VenueSender DAYS = new VenueSender("days", 94, SenderRole.SERVICE, Set.of(Privilege.LIST_INSTRUMENT, Privilege.SET_MARKET_PHASE, Privilege.SETTLE_INSTRUMENT, Privilege.EXPIRE_INSTRUMENT, Privilege.SET_ACCOUNT_FEE_TIER, Privilege.LIQUIDATE_ACCOUNT, Privilege.SET_FUND_CONTRIBUTION, Privilege.CALL_MARGIN, Privilege.PAY_INTEREST, Privilege.PRICE_COLLATERAL, Privilege.FINISH_DAY_STEP));
 
     /** Ids from here on are for operators and programs that are added later. */
     public static final int FIRST_FREE_ID = 100;
 
     private static final int FIRST_GATEWAY_ID = 2;
+
+    /** A sender whose role says what it may do. */
+    public VenueSender(String name, int id, SenderRole role) {
+        this(name, id, role, Set.of());
+    }
 
     /** The gateway beside a node. */
     public static VenueSender gateway(int node) {

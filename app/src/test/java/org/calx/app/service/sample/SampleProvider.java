@@ -1,5 +1,6 @@
 package org.calx.app.service.sample;
 
+import org.calx.model.Privilege;
 import java.util.List;
 import java.util.Set;
 import org.calx.app.config.ConfigFile;
@@ -18,6 +19,11 @@ public final class SampleProvider implements ServiceProvider {
     @Override
     public String summary() {
         return "stop an account once it has traded a number of lots";
+    }
+
+    @Override
+    public Set<Privilege> privileges() {
+        return Set.of(Privilege.PULL_KILL_SWITCH, Privilege.LIFT_KILL_SWITCH);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.calx.core.authority;
 
+import org.calx.model.AccessOrder;
 import org.calx.core.reference.BlockRows;
 import org.calx.core.reference.ClearingRows;
 import org.calx.core.reference.CollateralRows;
@@ -75,6 +76,7 @@ final class ProposedCommands {
 
     private static final int COLLATERAL_ORDER = 31;
     private static final int CLEARING_ORDER = 32;
+    private static final int ACCESS_ORDER = 40;
 
     private ProposedCommands() {}
 
@@ -122,6 +124,7 @@ final class ProposedCommands {
             case SetInterestRate c -> write(writer, c);
             case BeginPortfolioAuction c -> write(writer, c);
             case CancelPortfolioAuction c -> writer.writeInt(c.accountId());
+            case AccessOrder c -> AccessRows.write(writer, c);
             case ClearingOrder c -> ClearingRows.write(writer, c);
             case CollateralOrder c -> CollateralRows.writeOrder(writer, c);
             case SetFeeTier c -> {
@@ -235,6 +238,7 @@ final class ProposedCommands {
             case SetInterestRate unused -> SET_INTEREST_RATE;
             case BeginPortfolioAuction unused -> BEGIN_PORTFOLIO_AUCTION;
             case CancelPortfolioAuction unused -> CANCEL_PORTFOLIO_AUCTION;
+            case AccessOrder unused -> ACCESS_ORDER;
             case ClearingOrder unused -> CLEARING_ORDER;
             case CollateralOrder unused -> COLLATERAL_ORDER;
             case SetFeeTier unused -> SET_FEE_TIER;
@@ -277,6 +281,7 @@ final class ProposedCommands {
                         reader.readLong(),
                         reader.readInt() != 0);
             case CANCEL_PORTFOLIO_AUCTION -> new CancelPortfolioAuction(reader.readInt());
+            case ACCESS_ORDER -> AccessRows.read(reader);
             case CLEARING_ORDER -> ClearingRows.read(reader);
             case COLLATERAL_ORDER -> CollateralRows.readOrder(reader);
             case SET_FEE_TIER -> new SetFeeTier(FeeTable.read(reader, reader.readInt()));

@@ -310,6 +310,11 @@ public final class Collateral {
         return register.tellOf(accountId);
     }
 
+    /** Whether the account has deposited any. */
+    public boolean isHeldBy(int accountId) {
+        return register.isHeldBy(accountId);
+    }
+
     /** Writes everything. */
     public void writeTo(SnapshotWriter writer) {
         CollateralSnapshot.write(writer, register);

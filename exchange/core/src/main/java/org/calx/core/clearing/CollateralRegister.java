@@ -188,6 +188,10 @@ final class CollateralRegister {
         }
     }
 
+    boolean isHeldBy(int accountId) {
+        return kinds.values().stream().anyMatch(kind -> kind.faceMicros(accountId) != 0);
+    }
+
     /** Tells an account's collateral again. @return how many rows */
     int tellOf(int accountId) {
         int rows = 0;

@@ -1,5 +1,6 @@
 package org.calx.core.clearing;
 
+import java.util.List;
 import org.calx.core.clearing.Withdrawals.Withdrawal;
 import org.calx.core.event.ExchangeEvents;
 import org.calx.core.ledger.HouseAccount;
@@ -131,6 +132,16 @@ public final class Payments {
     /** Does so for the venue. */
     public RejectReason giveBack(int accountId, long withdrawalId) {
         return giveBack(accountId, withdrawalId, WithdrawalStatus.RETURNED);
+    }
+
+    /** Cancels all of an account's pending withdrawals. */
+    public void cancelAll(int accountId) {
+        List.copyOf(withdrawals.of(accountId)).forEach(pending -> cancel(accountId, pending.withdrawalId()));
+    }
+
+    /** Whether the account has a pending withdrawal. */
+    public boolean hasPending(int accountId) {
+        return !withdrawals.of(accountId).isEmpty();
     }
 
     private RejectReason giveBack(int accountId, long withdrawalId, WithdrawalStatus status) {

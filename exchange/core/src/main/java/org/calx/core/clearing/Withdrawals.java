@@ -31,7 +31,7 @@ final class Withdrawals {
         return ((long) accountId << ID_BITS) + withdrawalId;
     }
 
-    private Collection<Withdrawal> of(int accountId) {
+    Collection<Withdrawal> of(int accountId) {
         return waiting.subMap(key(accountId, 0), key(accountId + 1, 0)).values();
     }
 

@@ -1,6 +1,10 @@
 package org.calx.core.engine;
 
 import org.calx.core.clearing.Holds;
+import org.calx.model.PublicKey;
+import org.calx.model.KeyTerms;
+import org.calx.model.KeyKind;
+import org.calx.model.ApiKey;
 import org.calx.core.clearing.Payments;
 import org.calx.core.member.Members;
 import org.calx.core.trading.Trading;
@@ -22,6 +26,7 @@ public final class AccountDesk {
     private Payments payments;
     private AuctionDesk auctions;
     private ClearingDesk house;
+    private AccessDesk access;
 
     /** How a command ends that was carried out or refused. */
     @FunctionalInterface
@@ -40,6 +45,8 @@ public final class AccountDesk {
         liveness = newLiveness;
         auctions = newAuctions;
         house = venue.house;
+        access = venue.access;
+        access.open(newLiveness);
         payments = venue.clearing.payments();
     }
 
@@ -123,10 +130,33 @@ public final class AccountDesk {
         }
     }
 
+    /** Creates an API key or a session. {@link KeyTerms} describes the parameters. */
+    public void createApiKey(CommandHeader header, int accountId, int scopes, KeyKind kind, PublicKey verifier, long expiresMs, int personId, String keyId, String allowedIps) {
+        if (envelope.beginProtection(header, accountId, Privilege.REGISTER_API_KEY)) {
+            KeyTerms terms = new KeyTerms(kind, verifier, expiresMs, personId, allowedIps);
+            end.finish(access.createKey(new ApiKey(keyId, accountId, scopes), terms, envelope.isOfVenue(), envelope.nowNs()), 0);
+        }
+    }
+
+    /** Revokes an API key or ends a session, and optionally cancels the account's orders and pending withdrawals. */
+    public void revokeApiKey(CommandHeader header, int accountId, boolean cancel, String keyId) {
+        if (envelope.beginProtection(header, accountId, Privilege.REGISTER_API_KEY)) {
+            end.finish(access.revokeKey(accountId, keyId, cancel, envelope.isOfVenue(), envelope.nowNs()), 0);
+        }
+    }
+
+    /** Rejects the command unless the check has passed. */
+    private boolean passes(RejectReason check) {
+        if (check != RejectReason.NONE) {
+            end.finish(check, 0);
+        }
+        return check == RejectReason.NONE;
+    }
+
     /** Asks to have money paid out, which is held back at once. */
     public void requestWithdrawal(
             CommandHeader header, int accountId, Currency currency, long amountMicros, String address) {
-        if (envelope.beginOwn(header, accountId)) {
+        if (envelope.beginOwn(header, accountId) && passes(access.checkMoneyOut(accountId))) {
             end.finish(
                     payments.request(accountId, currency, amountMicros, address, envelope.nowNs()), payments.lastId());
         }
@@ -148,7 +178,7 @@ public final class AccountDesk {
             long amountMicros,
             Currency currency,
             TransferPurpose purpose) {
-        if (envelope.beginOwn(header, accountId)) {
+        if (envelope.beginOwn(header, accountId) && passes(access.checkTransfer(fromAccountId, toAccountId))) {
             end.finish(
                     house.members.transfer(
                             accountId,

@@ -64,7 +64,7 @@ final class CommandEnvelope {
             return false;
         }
         privilege = needed;
-        return isAllowed(needed.roles().contains(sender.role()));
+        return isAllowed(senders.allows(sender, needed));
     }
 
     /** Takes in a command for an account's orders. @return whether to carry it out */
@@ -94,7 +94,7 @@ final class CommandEnvelope {
             return true;
         }
         privilege = ofVenue;
-        return isAllowed(ofVenue.roles().contains(sender.role()));
+        return isAllowed(senders.allows(sender, ofVenue));
     }
 
     /** Whether the command is carried out by a privilege of the venue. */

@@ -1,5 +1,6 @@
 package org.calx.core.engine;
 
+import org.calx.model.PrivilegeSet;
 import java.util.Collection;
 import org.calx.core.authority.Proposal;
 import org.calx.core.event.ExchangeEvents;
@@ -106,7 +107,11 @@ final class ImageRows {
         if (sender.hasKey()) {
             events.operatorKeySet(sender.senderId(), sender.role(), sender.key());
         }
-        return 1 + venue.retainedEvents.tell(sender.senderId());
+        PrivilegeSet granted = venue.senders.grants().of(sender.senderId());
+        if (granted != null) {
+            events.privilegesSet(sender.senderId(), granted);
+        }
+        return (granted == null ? 1 : 2) + venue.retainedEvents.tell(sender.senderId());
     }
 
     private int market(int marketId) {
@@ -282,8 +287,7 @@ final class ImageRows {
     }
 
     private int key(int index) {
-        events.apiKeyRegistered(venue.apiKeys.get(index));
-        return 1;
+        return venue.apiKeys.emit(index, events);
     }
 
     /** House accounts first, then the accounts. */

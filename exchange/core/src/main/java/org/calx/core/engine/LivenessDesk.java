@@ -130,6 +130,12 @@ final class LivenessDesk {
         return RejectReason.NONE;
     }
 
+    /** Cancels an account's orders as its kill switch would. */
+    void cancelAll(int accountId, long nowNs) {
+        begin(accountId, Cancellation.ANY_SESSION, CancelReason.KILL_SWITCH);
+        step(nowNs);
+    }
+
     /**
      * Pulls an account's kill switch, or lifts it: of the venue, that of the account too if the venue has pulled none.
      *
@@ -142,8 +148,7 @@ final class LivenessDesk {
         KillSwitches switches = venue.trading.killSwitches();
         if (pulled) {
             switches.set(accountId, byVenue, true);
-            begin(accountId, Cancellation.ANY_SESSION, CancelReason.KILL_SWITCH);
-            step(nowNs);
+            cancelAll(accountId, nowNs);
             return RejectReason.NONE;
         }
         boolean isOwn = !byVenue || !switches.isPulledBy(true, accountId);

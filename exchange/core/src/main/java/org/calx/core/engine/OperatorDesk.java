@@ -1,5 +1,6 @@
 package org.calx.core.engine;
 
+import org.calx.model.AccessOrder;
 import org.calx.core.clearing.Clearing;
 import org.calx.core.clearing.Payments;
 import org.calx.core.trading.OrderRemoval;
@@ -90,7 +91,12 @@ final class OperatorDesk {
 
     /** Does it, or says why not and changes nothing. */
     RejectReason carryOut(OperatorCommand command, long nowNs) {
+        return venue.access.blocks(command) ? RejectReason.ACCOUNT_FROZEN : execute(command, nowNs);
+    }
+
+    private RejectReason execute(OperatorCommand command, long nowNs) {
         return switch (command) {
+            case AccessOrder c -> venue.access.carryOut(c, nowNs);
             case SetOperatorKey c -> keys.set(c.senderId(), c.role(), c.key());
             case RegisterSender c -> definitions.registerSender(c.senderId(), c.role(), c.accountId());
             case OpenAccount c -> definitions.openAccount(c.accountId(), c.name());

@@ -1,5 +1,7 @@
 package org.calx.core.engine;
 
+import org.calx.model.Privilege;
+import org.calx.core.authority.Grants;
 import java.util.Arrays;
 import org.calx.core.authority.KeySnapshot;
 import org.calx.core.snapshot.SnapshotReader;
@@ -19,6 +21,7 @@ final class Senders {
     private static final int LEAST_IDS = 64;
 
     private final int commandWindow;
+    private final Grants grants = new Grants();
     /** As long as the highest id so far needs. */
     private Sender[] byId = new Sender[LEAST_IDS];
 
@@ -61,6 +64,15 @@ final class Senders {
             inOrder[i] = inOrder[i] == old ? sender : inOrder[i];
         }
         isKeyed = true;
+    }
+
+    Grants grants() {
+        return grants;
+    }
+
+    /** Whether the sender has the privilege, by its role or its own list. */
+    boolean allows(Sender sender, Privilege privilege) {
+        return grants.allows(sender.senderId(), sender.role(), privilege);
     }
 
     /** Whether a key has ever been set: a venue without is for trials, and takes operators at their word. */

@@ -59,6 +59,7 @@ final class Venue {
     final DutyTable duties;
     final Funding funding;
     final ErrorTrades errorTrades = new ErrorTrades(this);
+    final AccessDesk access = new AccessDesk(this);
     final PortfolioAuctions auctions;
     final Defaults defaults;
     final MarginCalls calls;
@@ -204,6 +205,7 @@ final class Venue {
             trading.uncrossing().writeTo(writer);
             house.finalFixings.writeTo(writer);
             house.holds.writeTo(writer);
+            access.writeTo(writer);
             errorTrades.writeHistoryTo(writer);
         }
         writer.writeLong(trading.lastTradeId());
@@ -263,6 +265,7 @@ final class Venue {
             trading.uncrossing().readFrom(reader);
             house.finalFixings.readFrom(reader);
             house.holds.readFrom(reader);
+            access.readFrom(reader);
             errorTrades.readHistoryFrom(reader);
         }
         trading.restoreLastTradeId(reader.readLong());

@@ -1,22 +1,36 @@
 package org.calx.core.reference;
 
-import java.util.ArrayList;
-import java.util.List;
-import org.calx.core.snapshot.SnapshotReader;
+import java.util.TreeMap;
 import org.calx.core.snapshot.SnapshotWriter;
-import org.calx.model.ApiKey;
-import org.calx.model.ProtocolVersion;
+import org.calx.core.snapshot.SnapshotReader;
 import org.calx.model.RejectReason;
-
-/** The keys by which programs sign in, in order of registration. Not on the order path: looked up by a walk. */
+import org.calx.model.PublicKey;
+import org.calx.model.ProtocolVersion;
+import java.util.Map;
+import java.util.List;
+import org.calx.model.KeyTerms;
+import org.calx.model.KeyKind;
+import org.calx.core.event.ExchangeEvents;
+import java.util.ArrayList;
+import org.calx.model.ApiKey;
+/** The keys by which programs and people sign in. Each has a row, whose number orders snapshots and state images. Not on the order path. */
 public final class ApiKeys {
-    /** Most keys per account that the venue has room for. */
+    /** Keys per account that {@code RegisterApiKey} has room for, on average over the venue. */
     public static final int KEYS_PER_ACCOUNT = 4;
+
+    /** Max keys and sessions of one account that {@code CreateApiKey} allows at a time. */
+    public static final int MAX_OF_ACCOUNT = 64;
+
+    /** The same for all staff together. */
+    public static final int MAX_OF_STAFF = 1_024;
 
     private static final int MAX_KEY_LENGTH = 32;
 
     private final int capacity;
     private final List<ApiKey> keys = new ArrayList<>();
+    private final Map<String, Integer> rowsById = new TreeMap<>();
+    private final AccountRows<Integer> rowsByAccount = new AccountRows<>();
+    private final Map<Integer, KeyTerms> termsByRow = new TreeMap<>();
 
     /** An empty table for {@link #KEYS_PER_ACCOUNT} keys per account. */
     public ApiKeys(int maxAccounts) {
@@ -33,48 +47,91 @@ public final class ApiKeys {
         }
         boolean hasWithdrawals = version.compareTo(ProtocolVersion.SPREADS_AND_PROTECTIONS) >= 0;
         int scopes = ApiKey.READ | ApiKey.TRADE | (hasWithdrawals ? ApiKey.WITHDRAW : 0);
-        if (Names.isNotName(key.keyId())
-                || key.keyId().length() > MAX_KEY_LENGTH
-                || key.scopes() < 1
-                || key.scopes() > scopes) {
+        if (!isId(key.keyId()) || key.scopes() < 1 || key.scopes() > scopes) {
             return RejectReason.INVALID_PARAMETER;
         }
         if (find(key.keyId()) != null) {
             return RejectReason.ALREADY_DEFINED;
         }
-        if (keys.size() == capacity) {
+        if (keys.size() - termsByRow.size() >= capacity) {
             return RejectReason.CAPACITY_REACHED;
         }
         return accounts.exists(key.accountId()) ? RejectReason.NONE : RejectReason.UNKNOWN_ACCOUNT;
     }
 
-    /** Adds a checked key. A revoked key keeps its place, so that its id is never registered again and a state image skips no row. */
+    /** Whether the text can be a key's id. */
+    public static boolean isId(String keyId) {
+        return !Names.isNotName(keyId) && keyId.length() <= MAX_KEY_LENGTH;
+    }
+
+    /** Adds a checked key. A revoked key keeps its row, so that its id is not registered again and a state image skips no row. */
     public void register(ApiKey key) {
-        if (key.isRevoked()) {
-            keys.set(keys.indexOf(find(key.keyId())), key);
-        } else {
-            keys.add(key);
+        put(key.isRevoked() ? rowsById.get(key.keyId()) : keys.size(), key);
+    }
+
+    /**
+     * The row for an account's next key with terms: a new one until the account has its max, then that of a revoked or expired key. So
+     * rotating keys and signing in never fill the table.
+     *
+     * @return -1 if the account has no such row
+     */
+    public int nextRow(int accountId, long nowMs) {
+        List<Integer> rows = rowsByAccount.of(accountId).stream().filter(termsByRow::containsKey).toList();
+        if (rows.size() < (accountId == ApiKey.STAFF_ACCOUNT ? MAX_OF_STAFF : MAX_OF_ACCOUNT)) {
+            return keys.size();
         }
+        return rows.stream()
+                .filter(row -> keys.get(row).isRevoked() || termsByRow.get(row).isExpired(nowMs))
+                .findFirst()
+                .orElse(-1);
+    }
+
+    /** Puts a checked key into its account's {@link #nextRow}. */
+    public void create(int row, ApiKey key, KeyTerms terms) {
+        put(row, key);
+        termsByRow.put(row, terms);
+    }
+
+    private void put(int row, ApiKey key) {
+        if (row == keys.size()) {
+            keys.add(key);
+        } else {
+            rowsById.remove(keys.set(row, key).keyId());
+        }
+        rowsById.put(key.keyId(), row);
+        rowsByAccount.put(key.accountId(), row, row);
     }
 
     /** The key with this id, or null. */
     public ApiKey find(String keyId) {
-        for (ApiKey key : keys) {
-            if (key.keyId().equals(keyId)) {
-                return key;
-            }
-        }
-        return null;
+        Integer row = rowsById.get(keyId);
+        return row == null ? null : keys.get(row);
     }
 
-    /** How many keys there are. */
+    /** An account's keys that are not revoked. */
+    public List<ApiKey> of(int accountId) {
+        return rowsByAccount.of(accountId).stream().map(keys::get).filter(key -> !key.isRevoked()).toList();
+    }
+
+    /** How many rows there are. */
     public int size() {
         return keys.size();
     }
 
-    /** The key at a place in order of registration, from 0. */
+    /** The key in a row, from 0. */
     public ApiKey get(int index) {
         return keys.get(index);
+    }
+
+    /** Emits the key in a row, after its terms, so that no reader ever sees it unrestricted. @return how many events */
+    public int emit(int row, ExchangeEvents events) {
+        ApiKey key = keys.get(row);
+        KeyTerms terms = key.isRevoked() ? null : termsByRow.get(row);
+        if (terms != null) {
+            events.apiKeyTermsSet(terms.kind(), terms.verifier(), terms.expiresMs(), terms.personId(), key.keyId(), terms.allowedIps());
+        }
+        events.apiKeyRegistered(key);
+        return terms == null ? 1 : 2;
     }
 
     /** Writes all rows. */
@@ -92,8 +149,36 @@ public final class ApiKeys {
     public void readFrom(SnapshotReader reader) {
         reader.section("apiKeys");
         int size = reader.readInt();
-        for (int i = 0; i < size; i++) {
-            keys.add(new ApiKey(reader.readText(), reader.readInt(), reader.readInt()));
+        for (int row = 0; row < size; row++) {
+            put(row, new ApiKey(reader.readText(), reader.readInt(), reader.readInt()));
+        }
+    }
+
+    /** Writes the terms, which snapshots have from protocol version 11 on. */
+    public void writeTermsTo(SnapshotWriter writer) {
+        writer.section("keyTerms");
+        writer.writeInt(termsByRow.size());
+        termsByRow.forEach((row, terms) -> {
+            writer.writeInt(row);
+            writer.writeInt(terms.kind().ordinal());
+            writer.writeLong(terms.verifier().first());
+            writer.writeLong(terms.verifier().second());
+            writer.writeLong(terms.verifier().third());
+            writer.writeLong(terms.verifier().fourth());
+            writer.writeLong(terms.expiresMs());
+            writer.writeInt(terms.personId());
+            writer.writeText(terms.allowedIps());
+        });
+    }
+
+    /** Reads them. */
+    public void readTermsFrom(SnapshotReader reader) {
+        reader.section("keyTerms");
+        for (int left = reader.readInt(); left > 0; left--) {
+            int row = reader.readInt();
+            KeyKind kind = KeyKind.of(reader.readInt());
+            PublicKey verifier = new PublicKey(reader.readLong(), reader.readLong(), reader.readLong(), reader.readLong());
+            termsByRow.put(row, new KeyTerms(kind, verifier, reader.readLong(), reader.readInt(), reader.readText()));
         }
     }
 }

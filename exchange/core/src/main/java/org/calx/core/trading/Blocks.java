@@ -166,7 +166,7 @@ public final class Blocks {
         if (!accounts.exists(accountId)) {
             return RejectReason.UNKNOWN_ACCOUNT;
         }
-        return killSwitches.isPulled(accountId) ? RejectReason.KILL_SWITCH : RejectReason.NONE;
+        return killSwitches.check(accountId, false);
     }
 
     /** Takes the other side, and clears the trade. */

@@ -69,7 +69,7 @@ public final class MassQuotes {
             return RejectReason.UNKNOWN_ACCOUNT;
         }
         if (killSwitches.isPulled(quotes.accountId)) {
-            return RejectReason.KILL_SWITCH;
+            return killSwitches.check(quotes.accountId, false);
         }
         RejectReason reason = groups.check(quotes.accountId, quotes.quoteGroup, nowNs);
         if (reason != RejectReason.NONE) {

@@ -82,10 +82,10 @@ final class OrderChecks {
 
     /** Whether an order whose {@link #checkFields} passed may work. Changes nothing. */
     RejectReason check(OrderEntry order, boolean hasRareTerms, boolean clientOrderIdTaken, long nowNs) {
-        if (killSwitches.isPulled(order.accountId)) {
-            return RejectReason.KILL_SWITCH;
+        RejectReason reason = killSwitches.check(order.accountId, order.reduceOnly);
+        if (reason == RejectReason.NONE) {
+            reason = checkTrading(order.instrumentId);
         }
-        RejectReason reason = checkTrading(order.instrumentId);
         if (reason == RejectReason.NONE && hasRareTerms) {
             reason = attributes.check(order, nowNs);
         }
@@ -278,7 +278,7 @@ final class OrderChecks {
             return RejectReason.INVALID_PARAMETER;
         }
         if (killSwitches.isPulled(orders.accountId(slot))) {
-            return RejectReason.KILL_SWITCH;
+            return killSwitches.check(orders.accountId(slot), false);
         }
         int instrumentId = orders.instrumentId(slot);
         RejectReason reason = checkTrading(instrumentId);

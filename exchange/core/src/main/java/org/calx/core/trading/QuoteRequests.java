@@ -87,7 +87,7 @@ public final class QuoteRequests {
             return RejectReason.UNKNOWN_ACCOUNT;
         }
         if (killSwitches.isPulled(accountId)) {
-            return RejectReason.KILL_SWITCH;
+            return killSwitches.check(accountId, false);
         }
         RejectReason reason = checks.checkTrading(request.instrumentId());
         long own = standing.stream()

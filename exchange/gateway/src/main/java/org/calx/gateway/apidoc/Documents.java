@@ -62,7 +62,9 @@ final class Documents {
                 switch (method.access()) {
                     case PUBLIC -> "Public";
                     case OPERATOR -> "Operators";
-                    case READ, TRADE, WITHDRAW -> "Scope `" + method.access().scope() + "`";
+                    case SIGNED_IN -> "Any key or session";
+ case REGULATOR -> "Role `regulator` or `compliance`";
+ default -> "Scope `" + method.access().scope() + "`";
                 };
         String rate = method.rate().name().toLowerCase(Locale.ROOT);
         return who + (method.webSocketOnly() ? ", WebSocket only" : "") + ". Rate limit: " + rate + ".";

@@ -13,7 +13,6 @@ import org.calx.gateway.json.Json;
 import org.calx.gateway.rpc.ErrorCode;
 import org.calx.gateway.rpc.Params;
 import org.calx.gateway.rpc.RpcException;
-import org.calx.model.ApiKey;
 import org.calx.model.PublicKey;
 import org.calx.view.ApiKeys;
 import org.calx.view.SenderView;
@@ -33,19 +32,22 @@ public final class Authenticator {
     /** Never the beginning of a command: what is signed to read cannot be taken for an order. */
     private static final String OPERATOR_TEXT = "calx operator reads\n";
 
-    private final ApiKeys keys;
-    private final KeyStore store;
+    private final KeyChecks checks;
     private final InstantSource clock;
     private final long tokenLifetimeMs;
     private final Tokens tokens;
     private final UsedSignatures used = new UsedSignatures();
 
     public Authenticator(ApiKeys keys, KeyStore store, InstantSource clock, long tokenLifetimeMs) {
-        this.keys = keys;
-        this.store = store;
+        checks = new KeyChecks(keys, store, clock);
         this.clock = clock;
         this.tokenLifetimeMs = tokenLifetimeMs;
         tokens = new Tokens(clock);
+    }
+
+    /** The checks that other protocols share. */
+    public KeyChecks checks() {
+        return checks;
     }
 
     /** {@code public/auth}: signs in and answers with tokens. */
@@ -59,13 +61,18 @@ public final class Authenticator {
      * @param present who the connection is signed in as already, null for nobody: with the same key that signing in goes on
      */
     public Login login(Params params, Identity present) {
+        return login(params, present, "");
+    }
+
+    /** The same from a client's IP address, which a key with an allow-list needs. */
+    public Login login(Params params, Identity present, String address) {
         String grantType = params.text("grant_type");
         Scope scope = Scope.parse(params.optionalText("scope").orElse(""));
         long lifetimeMs = scope.shorten(tokenLifetimeMs);
         Identity identity;
         switch (grantType) {
             case "client_credentials" ->
-                identity = byPassword(params.text("client_id"), params.text("client_secret"))
+                identity = checks.byPassword(params.text("client_id"), params.text("client_secret"))
                         .continuing(present);
             case "client_signature" -> identity = bySignature(params).continuing(present);
             case "refresh_token" -> {
@@ -77,6 +84,7 @@ public final class Authenticator {
                 throw RpcException.invalid(
                         "grant_type", "must be client_credentials, client_signature or refresh_token");
         }
+        checks.requireUsable(identity, address);
         Tokens.Grant grant = tokens.issue(identity.withScopes(scope.narrow(identity.scopes())), lifetimeMs);
         ObjectNode json = Json.object()
                 .put("access_token", grant.accessToken())
@@ -144,7 +152,7 @@ public final class Authenticator {
         } catch (IllegalArgumentException e) {
             throw new RpcException(ErrorCode.INVALID_CREDENTIALS, "the Basic header is not Base64");
         }
-        return byPassword(parts[0], parts.length > 1 ? parts[1] : "");
+        return checks.byPassword(parts[0], parts.length > 1 ? parts[1] : "");
     }
 
     /** Whom an access token stands for. */
@@ -157,11 +165,9 @@ public final class Authenticator {
         tokens.requireAlive(identity);
     }
 
-    /** Checks that an identity's key has not been revoked since it signed in. @throws RpcException {@link ErrorCode#UNAUTHORIZED} */
+    /** Checks that an identity's key has not been revoked or expired since it signed in. @throws RpcException {@link ErrorCode#UNAUTHORIZED} */
     public Identity requireRegistered(Identity identity) {
-        if (keys.find(identity.keyId()).isEmpty()) {
-            throw new RpcException(ErrorCode.UNAUTHORIZED, "key_revoked");
-        }
+        checks.requireLive(identity.keyId());
         return identity;
     }
 
@@ -170,23 +176,12 @@ public final class Authenticator {
         tokens.revoke(identity);
     }
 
-    private Identity byPassword(String keyId, String secret) {
-        String expected = store.secret(keyId).orElseThrow(Authenticator::wrong);
-        if (!Signatures.same(expected, secret)) {
-            throw wrong();
-        }
-        return identity(keyId);
-    }
-
     private Identity signed(String keyId, String timestamp, String nonce, String text, String signature) {
-        String secret = store.secret(keyId).orElseThrow(Authenticator::wrong);
-        String right = Signatures.sign(secret, text);
-        if (nonce.length() > MAX_NONCE || !Signatures.same(right, signature.toLowerCase(Locale.ROOT))) {
-            throw wrong();
+        if (nonce.length() > MAX_NONCE) {
+            throw KeyChecks.wrong();
         }
-        long now = requirePresent(timestamp);
-        Identity identity = identity(keyId);
-        used.use(keyId, right, now);
+        Identity identity = checks.bySignature(keyId, text, signature);
+        used.use(keyId, signature.toLowerCase(Locale.ROOT), requirePresent(timestamp));
         return identity;
     }
 
@@ -203,9 +198,9 @@ public final class Authenticator {
         SenderView sender = senders.all().stream()
                 .filter(known -> known.hasKey() && Arrays.equals(known.key().bytes(), key))
                 .findFirst()
-                .orElseThrow(Authenticator::wrong);
+                .orElseThrow(KeyChecks::wrong);
         if (!SigningKey.isSignature(sender.key(), text.getBytes(StandardCharsets.UTF_8), signature)) {
-            throw wrong();
+            throw KeyChecks.wrong();
         }
         long now = requirePresent(timestamp);
         used.use("operator " + sender.senderId(), HexFormat.of().formatHex(signature), now);
@@ -226,15 +221,6 @@ public final class Authenticator {
                     ErrorCode.INVALID_CREDENTIALS, "the timestamp is more than 60 s from the gateway's clock");
         }
         return now;
-    }
-
-    private Identity identity(String keyId) {
-        ApiKey key = keys.find(keyId).orElseThrow(Authenticator::wrong);
-        return new Identity(keyId, key.accountId(), key.scopes(), Long.MAX_VALUE);
-    }
-
-    private static RpcException wrong() {
-        return new RpcException(ErrorCode.INVALID_CREDENTIALS, "unknown key, wrong secret or wrong signature");
     }
 
     /** Who has signed in, and the answer. */

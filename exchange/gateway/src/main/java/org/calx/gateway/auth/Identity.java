@@ -51,8 +51,6 @@ public record Identity(String keyId, int accountId, int scopes, long expiresMs, 
 
     /** Its scopes in Deribit's words. */
     public String scopeText() {
-        String account = mayRead() ? "account:read" : "account:none";
-        String trade = mayTrade() ? " trade:read_write" : mayRead() ? " trade:read" : " trade:none";
-        return account + trade + (mayWithdraw() ? " wallet:read_write" : "");
+        return ScopeNames.format(scopes);
     }
 }

@@ -14,7 +14,7 @@ import org.calx.model.ApiKey;
 final class Scope {
     private static final Set<String> AREAS =
             Set.of("account", "trade", "wallet", "block_trade", "block_rfq", "custody");
-    private static final int ALL = ApiKey.READ | ApiKey.TRADE | ApiKey.WITHDRAW;
+    private static final int ALL = ApiKey.CUSTOMER_SCOPES | ApiKey.STAFF_SCOPES;
 
     private boolean namesRights;
     private int named;
@@ -40,6 +40,9 @@ final class Scope {
         String value = word.substring(colon + 1);
         if (colon > 0 && AREAS.contains(area)) {
             readRight(word, area, value);
+        } else if (ScopeNames.role(word) != 0) {
+            named |= ScopeNames.role(word);
+            namesRights = true;
         } else if (colon > 0 && "expires".equals(area)) {
             lifetimeMs = lifetime(word, value);
         } else if (colon > 0 && "ip".equals(area) && !"*".equals(value)) {
@@ -62,12 +65,13 @@ final class Scope {
         int read = "account".equals(area) || "trade".equals(area) ? ApiKey.READ : 0;
         int write =
                 switch (area) {
+                    case "account" -> ApiKey.MANAGE;
                     case "trade" -> ApiKey.TRADE;
                     case "wallet" -> ApiKey.WITHDRAW;
                     default -> 0;
                 };
         switch (value) {
-            case "none" -> refused |= write == 0 ? read : write;
+            case "none" -> refused |= "account".equals(area) ? read | write : write;
             case "read" -> named |= read;
             case "read_write" -> named |= read | write;
             default -> throw unknown(word);
@@ -87,6 +91,11 @@ final class Scope {
                 "scope",
                 "there is no scope " + word + "; known are account:, trade: and wallet: with read, read_write or none,"
                         + " session:NAME and expires:SECONDS");
+    }
+
+    /** The rights that it names. */
+    int named() {
+        return narrow(named);
     }
 
     /** What is left of a key's rights. */

@@ -5,7 +5,22 @@ package org.calx.gateway.auth;
  * belongs to it and ends with it.
  */
 public final class SignIn {
+    private final int personId;
     private volatile boolean ended;
+
+    /** With a program's key. */
+    public SignIn() {
+        this(0);
+    }
+
+    SignIn(int personId) {
+        this.personId = personId;
+    }
+
+    /** The person whose session signed in; 0 for a program's key. */
+    public int personId() {
+        return personId;
+    }
 
     /** Whether somebody has logged out. */
     public boolean hasEnded() {

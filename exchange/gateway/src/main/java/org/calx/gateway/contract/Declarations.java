@@ -50,6 +50,7 @@ public final class Declarations {
         groups.put("Market making and protections", ProtectionApi.METHODS);
         groups.put("Block trades and quote requests", BlockApi.METHODS);
         groups.put("Account", AccountApi.METHODS);
+        groups.put("API keys", KeyApi.METHODS);
         groups.put("Clearing", ClearingApi.METHODS);
         groups.put("Operating the venue", OperatorApi.METHODS);
         groups.put("Demo", DemoApi.METHODS);

@@ -1,5 +1,8 @@
 package org.calx.gateway.rpc;
 
+import org.calx.view.SenderView;
+import org.calx.service.method.Caller;
+import org.calx.service.method.Access;
 import org.calx.gateway.auth.Identity;
 import org.calx.gateway.session.Session;
 
@@ -31,6 +34,19 @@ public final class Call {
 
     public Params params() {
         return params;
+    }
+
+    /** Who calls, as a service learns it in a method with this access. */
+    Caller caller(Access access) {
+        SenderView operator = session.operator();
+        if (access == Access.PUBLIC) {
+            return Caller.ANONYMOUS.from(session.address());
+        }
+        if (access == Access.OPERATOR && operator != null) {
+            return Caller.operator(operator.senderId(), OverviewMethods.name(operator.role())).from(session.address());
+        }
+        String role = access == Access.OPERATOR ? "operator" : "";
+        return new Caller(identity.accountId(), identity.keyId(), 0, role, identity.scopes(), identity.signIn().personId(), session.address());
     }
 
     /** The same caller with other parameters, for a method that is a special case of another. */

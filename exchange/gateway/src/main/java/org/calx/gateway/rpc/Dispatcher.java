@@ -57,6 +57,7 @@ public final class Dispatcher {
     public static MethodRegistry methods(RpcContext context) {
         MethodRegistry methods = new MethodRegistry();
         new SessionMethods(context).register(methods);
+        new KeyMethods(context).register(methods);
         new ReferenceMethods(context).register(methods);
         new ExpirationMethods(context).register(methods);
         new ComboMethods(context).register(methods);
@@ -232,21 +233,9 @@ public final class Dispatcher {
         if (identity == null) {
             throw new RpcException(ErrorCode.AUTHORIZATION_REQUIRED, "sign in with public/auth first");
         }
-        context.authenticator().requireRegistered(identity);
-        boolean allowed =
-                switch (access) {
-                    case TRADE -> identity.mayTrade();
-                    case WITHDRAW -> identity.mayWithdraw();
-                    default -> identity.mayRead();
-                };
-        if (!allowed) {
-            String needed =
-                    switch (access) {
-                        case TRADE -> "trade:read_write";
-                        case WITHDRAW -> "wallet:read_write";
-                        default -> "account:read";
-                    };
-            throw new RpcException(ErrorCode.FORBIDDEN, "needs scope " + needed);
+        context.authenticator().checks().requireUsable(identity, session.address());
+        if (!access.declared().isGrantedBy(identity.scopes())) {
+            throw new RpcException(ErrorCode.FORBIDDEN, "needs scope " + access.declared().scope());
         }
         return identity;
     }

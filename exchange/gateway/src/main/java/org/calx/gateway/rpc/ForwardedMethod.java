@@ -4,11 +4,9 @@ import java.util.concurrent.CompletionStage;
 import org.calx.gateway.forward.ServiceLink;
 import org.calx.gateway.forward.Services;
 import org.calx.service.method.ApiException;
-import org.calx.service.method.Caller;
 import org.calx.service.method.MethodDeclaration;
 import org.calx.service.method.Validator;
 import org.calx.service.method.Wire;
-import org.calx.view.SenderView;
 import tools.jackson.databind.JsonNode;
 
 /** The handler of a service's method: validates the parameters against the service's declaration and passes the call on. */
@@ -49,18 +47,6 @@ record ForwardedMethod(ServiceLink link, MethodDeclaration declaration) implemen
         } catch (ApiException e) {
             throw RpcException.invalid(e.param().orElseThrow(), e.reason());
         }
-        return link.call(new Wire.Call(declaration.name(), caller(call), params));
-    }
-
-    private Caller caller(Call call) {
-        return switch (declaration.access()) {
-            case PUBLIC -> Caller.ANONYMOUS;
-            case READ, TRADE, WITHDRAW ->
-                Caller.account(call.identity().accountId(), call.identity().keyId());
-            case OPERATOR -> {
-                SenderView operator = call.session().operator();
-                yield Caller.operator(operator.senderId(), OverviewMethods.name(operator.role()));
-            }
-        };
+        return link.call(new Wire.Call(declaration.name(), call.caller(declaration.access()), params));
     }
 }

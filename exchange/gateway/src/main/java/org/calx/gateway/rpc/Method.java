@@ -29,15 +29,33 @@ public record Method(String name, Access access, Weight weight, String summary, 
         /** Somebody who runs the venue and has proved it at this WebSocket by his own key. */
         OPERATOR_WEBSOCKET,
         /** A key or token that may have money paid out. */
-        WITHDRAW;
+        WITHDRAW,
+        /** A key or token that may manage the account's keys. */
+        MANAGE,
+        /** A key or token with the provider role. */
+        PROVIDER,
+        /** Staff with the compliance role. */
+        COMPLIANCE,
+        /** Staff with the regulator or the compliance role. */
+        REGULATOR,
+        /** Any key or token. */
+        SIGNED_IN;
 
         static Access of(org.calx.service.method.Access declared, boolean webSocketOnly) {
             return switch (declared) {
                 case PUBLIC -> webSocketOnly ? PUBLIC_WEBSOCKET : PUBLIC;
                 case READ -> webSocketOnly ? READ_WEBSOCKET : READ;
-                case TRADE -> TRADE;
-                case WITHDRAW -> WITHDRAW;
                 case OPERATOR -> OPERATOR_WEBSOCKET;
+                default -> valueOf(declared.name());
+            };
+        }
+
+        org.calx.service.method.Access declared() {
+            return switch (this) {
+                case PUBLIC_WEBSOCKET -> org.calx.service.method.Access.PUBLIC;
+                case READ_WEBSOCKET -> org.calx.service.method.Access.READ;
+                case OPERATOR_WEBSOCKET -> org.calx.service.method.Access.OPERATOR;
+                default -> org.calx.service.method.Access.valueOf(name());
             };
         }
 
@@ -48,7 +66,7 @@ public record Method(String name, Access access, Weight weight, String summary, 
 
         /** Whether the method needs a key or token. */
         public boolean isPrivate() {
-            return this == READ || this == READ_WEBSOCKET || this == TRADE || this == WITHDRAW;
+            return this != PUBLIC && this != PUBLIC_WEBSOCKET && this != OPERATOR_WEBSOCKET;
         }
     }
 

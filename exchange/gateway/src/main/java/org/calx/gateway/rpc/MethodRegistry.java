@@ -1,5 +1,7 @@
 package org.calx.gateway.rpc;
 
+import java.util.List;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -15,6 +17,7 @@ import org.calx.service.method.MethodSpec;
 /** All methods by name. Filled before the first request, not changed afterwards. */
 public final class MethodRegistry {
     private final Map<String, Method> methods = new LinkedHashMap<>();
+    private final List<Runnable> periodic = new ArrayList<>();
     private Services services;
 
     /** Also finds the methods of these services, and adds the method that lists them. */
@@ -36,6 +39,15 @@ public final class MethodRegistry {
             throw new IllegalArgumentException("method twice: " + name);
         }
         return this;
+    }
+
+    void addPeriodic(Runnable task) {
+        periodic.add(task);
+    }
+
+    /** Does the work that no request triggers, such as ending the connections of expired keys. Call it about once a second. */
+    public void runPeriodic() {
+        periodic.forEach(Runnable::run);
     }
 
     /** The method, or null. */

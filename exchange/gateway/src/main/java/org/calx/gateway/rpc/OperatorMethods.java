@@ -1,5 +1,7 @@
 package org.calx.gateway.rpc;
 
+import org.calx.service.method.Access;
+import org.calx.gateway.auth.Identity;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -37,6 +39,11 @@ final class OperatorMethods {
     /** Refuses a connection at which no operator has signed in, or one whose key has been replaced or revoked since. */
     static void requireOperator(Session session, RpcContext context) {
         SenderView known = session.operator();
+        Identity person = session.identity();
+        if (known == null && person != null && Access.OPERATOR.isGrantedBy(person.scopes())) {
+            context.authenticator().checks().requireUsable(person, session.address());
+            return;
+        }
         if (known == null) {
             throw new RpcException(ErrorCode.AUTHORIZATION_REQUIRED, "sign in with public/calx.sign_in_operator first");
         }

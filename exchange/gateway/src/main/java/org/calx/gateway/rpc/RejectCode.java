@@ -104,6 +104,10 @@ public record RejectCode(int code, String symbol) {
     private static RejectCode ofAccounts(RejectReason reason) {
         return switch (reason) {
             case KILL_SWITCH -> new RejectCode(20_110, "kill_switch");
+            case ACCOUNT_FROZEN -> new RejectCode(20_230, "account_frozen");
+            case ACCOUNT_NOT_EMPTY -> new RejectCode(20_231, "account_not_empty");
+            case UNKNOWN_API_KEY -> new RejectCode(20_232, "unknown_api_key");
+            case TOO_MANY_API_KEYS -> new RejectCode(20_233, "too_many_api_keys");
             case TOO_MANY_REQUESTS -> new RejectCode(20_116, "too_many_quote_requests");
             case UNKNOWN_TRADE -> new RejectCode(20_117, "unknown_trade");
             case TRADE_CORRECTED -> new RejectCode(20_118, "trade_corrected");

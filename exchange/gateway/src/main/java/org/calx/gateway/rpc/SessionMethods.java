@@ -28,10 +28,17 @@ final class SessionMethods {
         this.context = context;
         context.client().addReader((_, _, _, event) -> {
             if (event instanceof ExchangeEvent.ApiKeyRegistered(var key) && key.isRevoked()) {
-                signedIn.removeKey(key.keyId())
-                        .forEach(session -> Thread.startVirtualThread(() -> end(session, "the API key was revoked")));
+                endAll(signedIn.removeKeys(key.keyId()::equals), "the API key was revoked");
             }
         });
+    }
+
+    private void endExpired() {
+        endAll(signedIn.removeKeys(keyId -> !context.authenticator().checks().isLive(keyId)), "the API key has expired or was revoked");
+    }
+
+    private void endAll(List<Session> sessions, String reason) {
+        sessions.forEach(session -> Thread.startVirtualThread(() -> end(session, reason)));
     }
 
     /** The key is checked afterwards, so that a concurrent revocation either finds the connection or is seen here. */
@@ -41,6 +48,7 @@ final class SessionMethods {
     }
 
     void register(MethodRegistry methods) {
+        methods.addPeriodic(this::endExpired);
         methods.bind("public/auth", this::auth)
                 .bind("private/logout", this::logout)
                 .bind("public/set_heartbeat", this::setHeartbeat)
@@ -55,7 +63,7 @@ final class SessionMethods {
 
     private CompletionStage<JsonNode> auth(Call call) {
         Session session = call.session();
-        Authenticator.Login login = context.authenticator().login(call.params(), session.identity());
+        Authenticator.Login login = context.authenticator().login(call.params(), session.identity(), session.address());
         Identity identity = login.identity();
         track(session, identity);
         OptionalLong graceNs = context.graceNs(identity.accountId());

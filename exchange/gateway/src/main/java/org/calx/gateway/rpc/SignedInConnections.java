@@ -34,9 +34,9 @@ final class SignedInConnections {
         return remove(signIns -> signIns.containsKey(ended));
     }
 
-    /** Takes out the connections that have signed in or subscribed with a key. */
-    List<Session> removeKey(String keyId) {
-        return remove(signIns -> signIns.containsValue(keyId));
+    /** Takes out the connections that have signed in or subscribed with a key that has ended. */
+    List<Session> removeKeys(Predicate<String> hasEnded) {
+        return remove(signIns -> signIns.values().stream().anyMatch(hasEnded));
     }
 
     private synchronized List<Session> remove(Predicate<Map<SignIn, String>> hasEnded) {

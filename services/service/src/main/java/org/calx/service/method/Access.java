@@ -1,5 +1,6 @@
 package org.calx.service.method;
 
+import org.calx.model.ApiKey;
 /** Who may call a method. The gateway enforces it. */
 public enum Access {
     /** Anyone, without signing in. */
@@ -10,8 +11,18 @@ public enum Access {
     TRADE("trade:read_write"),
     /** An API key with the withdraw scope. */
     WITHDRAW("wallet:read_write"),
-    /** A WebSocket on which an operator has signed in with {@code public/calx.sign_in_operator}. */
-    OPERATOR("operator");
+    /** A WebSocket on which an operator has signed in: with {@code public/calx.sign_in_operator}, or as a person with that role. */
+    OPERATOR("operator"),
+    /** An API key that may manage the account's keys, or a trader's session. */
+    MANAGE("account:read_write"),
+    /** An account's key or session with the provider role. */
+    PROVIDER("provider"),
+    /** Staff with the compliance role. */
+    COMPLIANCE("compliance"),
+    /** Staff with the regulator or the compliance role. Such a method must change nothing. */
+    REGULATOR("regulator"),
+    /** Any key or session; the handler decides by {@link Caller#has}. */
+    SIGNED_IN("any");
 
     private final String scope;
 
@@ -22,5 +33,21 @@ public enum Access {
     /** The scope as {@code public/auth} spells it; empty for {@link #PUBLIC}. */
     public String scope() {
         return scope;
+    }
+
+    /** Whether a key or session with these {@link ApiKey#scopes()} has this access. */
+    public boolean isGrantedBy(int scopes) {
+        int sufficient = switch (this) {
+            case PUBLIC, SIGNED_IN -> -1;
+            case READ -> ApiKey.READ;
+            case TRADE -> ApiKey.TRADE;
+            case WITHDRAW -> ApiKey.WITHDRAW;
+            case MANAGE -> ApiKey.MANAGE;
+            case PROVIDER -> ApiKey.PROVIDER;
+            case OPERATOR -> ApiKey.OPERATOR;
+            case COMPLIANCE -> ApiKey.COMPLIANCE;
+            case REGULATOR -> ApiKey.REGULATOR | ApiKey.COMPLIANCE;
+        };
+        return this == PUBLIC || (scopes & sufficient) != 0;
     }
 }

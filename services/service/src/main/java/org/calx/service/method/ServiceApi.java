@@ -1,5 +1,7 @@
 package org.calx.service.method;
 
+import java.util.Set;
+import java.util.HashSet;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +23,7 @@ public final class ServiceApi {
     private final String name;
     private final Executor handlerThread;
     private final Map<String, Bound<?, ?>> methods = new LinkedHashMap<>();
+    private final Set<String> blocking = new HashSet<>();
     private final List<ChannelDeclaration> channels = new ArrayList<>();
     private final List<Consumer<Wire.Message>> listeners = new CopyOnWriteArrayList<>();
 
@@ -76,6 +79,15 @@ public final class ServiceApi {
         return this;
     }
 
+    /**
+     * Adds a method whose handler runs concurrently on its caller's thread, so that it may hash a password or wait for another server. It must
+     * hand any use of the store or the venue to the service's thread.
+     */
+    public <P extends Record, R> ServiceApi blockingMethod(MethodSpec<P, R> spec, Handler<P, R> handler) {
+        blocking.add(spec.name());
+        return method(spec, handler);
+    }
+
     /** Adds a channel and returns what publishes on it. */
     public <T> Channel<T> channel(ChannelSpec<T> spec) {
         ChannelDeclaration declaration = spec.declaration();
@@ -99,7 +111,7 @@ public final class ServiceApi {
         if (bound == null) {
             throw ApiError.SERVICE_UNAVAILABLE.because("this version of " + name + " has no method " + method);
         }
-        return bound.call(caller, params, handlerThread);
+        return bound.call(caller, params, blocking.contains(method) ? Runnable::run : handlerThread);
     }
 
     /** Passes every message to a listener, on the publisher's thread. @return what removes the listener */

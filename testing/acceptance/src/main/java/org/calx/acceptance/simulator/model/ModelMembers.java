@@ -62,6 +62,9 @@ final class ModelMembers {
     RejectReason transfer(AccountCommand.Transfer transfer) {
         int fromId = transfer.fromId();
         int toId = transfer.toId();
+        if (state.isStoppedFromPaying(fromId)) {
+            return RejectReason.KILL_SWITCH;
+        }
         if (transfer.micros() <= 0 || fromId == toId) {
             return RejectReason.INVALID_PARAMETER;
         }

@@ -72,6 +72,9 @@ final class ModelPayments {
 
     ModelAnswer request(Request.RequestWithdrawal request) {
         int accountId = request.accountId();
+        if (state.isStoppedFromPaying(accountId)) {
+            return ModelAnswer.refused(RejectReason.KILL_SWITCH);
+        }
         RejectReason reason = checkFree(accountId, request.currency(), request.amountMicros());
         boolean isPossible = reason == RejectReason.NONE || reason == RejectReason.INSUFFICIENT_CASH;
         long own = waiting.values().stream()

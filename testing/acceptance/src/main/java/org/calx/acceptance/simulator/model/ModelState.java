@@ -52,4 +52,9 @@ final class ModelState {
         accounts.get(order.accountId).orders.remove(order);
         workingOrders--;
     }
+
+    /** From version 11 on, no money leaves an account whose kill switch is active. */
+    boolean isStoppedFromPaying(int accountId) {
+        return isOpenVenue && accounts.containsKey(accountId) && accounts.get(accountId).isStopped();
+    }
 }

@@ -1,0 +1,36 @@
+package org.calx.core.authority;
+
+import org.calx.core.snapshot.SnapshotWriter;
+import org.calx.core.snapshot.SnapshotReader;
+import org.calx.model.PrivilegeSet;
+import org.calx.model.AccountStatus;
+import org.calx.model.AccessOrder;
+/** A proposed {@link AccessOrder} in a snapshot. */
+final class AccessRows {
+    private static final int SET_PRIVILEGES = 1;
+    private static final int SET_ACCOUNT_STATUS = 2;
+
+    private AccessRows() {}
+
+    static void write(SnapshotWriter writer, AccessOrder order) {
+        switch (order) {
+            case AccessOrder.SetPrivileges c -> {
+                writer.writeInt(SET_PRIVILEGES);
+                writer.writeInt(c.senderId());
+                writer.writeLong(c.privileges().low());
+                writer.writeLong(c.privileges().high());
+            }
+            case AccessOrder.SetAccountStatus c -> {
+                writer.writeInt(SET_ACCOUNT_STATUS);
+                writer.writeInt(c.accountId());
+                writer.writeInt(c.status().ordinal());
+            }
+        }
+    }
+
+    static AccessOrder read(SnapshotReader reader) {
+        return reader.readInt() == SET_PRIVILEGES
+                ? new AccessOrder.SetPrivileges(reader.readInt(), new PrivilegeSet(reader.readLong(), reader.readLong()))
+                : new AccessOrder.SetAccountStatus(reader.readInt(), AccountStatus.of(reader.readInt()));
+    }
+}

@@ -1,0 +1,204 @@
+package org.calx.core.engine;
+
+import org.calx.core.snapshot.SnapshotWriter;
+import org.calx.core.snapshot.SnapshotReader;
+import org.calx.model.SenderRole;
+import org.calx.model.RejectReason;
+import org.calx.model.PublicKey;
+import org.calx.model.ProtocolVersion;
+import org.calx.model.PrivilegeSet;
+import org.calx.model.OperatorCommand;
+import org.calx.model.KeyTerms;
+import org.calx.model.KeyKind;
+import org.calx.core.authority.Grants;
+import org.calx.core.authority.Ed25519;
+import org.calx.model.Currency;
+import org.calx.model.CollateralOrder;
+import org.calx.core.clearing.Clearing;
+import org.calx.core.reference.ApiKeys;
+import org.calx.model.ApiKey;
+import org.calx.model.AccountStatus;
+import org.calx.model.AccessOrder;
+/** Who may do what: API keys and sessions, the status of accounts, and the privileges of services. */
+final class AccessDesk {
+    private static final long NANOS_PER_MS = 1_000_000;
+
+    private final Venue venue;
+    private LivenessDesk liveness;
+
+    AccessDesk(Venue venue) {
+        this.venue = venue;
+    }
+
+    /** Sets the desk that cancels an account's orders in bounded steps. */
+    void open(LivenessDesk newLiveness) {
+        liveness = newLiveness;
+    }
+
+    /** Executes the command, or says why not and changes nothing. */
+    RejectReason carryOut(AccessOrder order, long nowNs) {
+        return switch (order) {
+            case AccessOrder.SetPrivileges c -> setPrivileges(c.senderId(), c.privileges());
+            case AccessOrder.SetAccountStatus c -> setStatus(c.accountId(), c.status(), nowNs);
+        };
+    }
+
+    private RejectReason setPrivileges(int senderId, PrivilegeSet privileges) {
+        Sender sender = venue.senders.find(senderId);
+        boolean isService = sender == null ? venue.senders.check(senderId) == RejectReason.NONE : sender.role() == SenderRole.SERVICE;
+        if (!isService || !Grants.isGrantable(privileges)) {
+            return RejectReason.INVALID_PARAMETER;
+        }
+        venue.senders.grants().set(senderId, privileges);
+        venue.events.privilegesSet(senderId, privileges);
+        return RejectReason.NONE;
+    }
+
+    private RejectReason setStatus(int accountId, AccountStatus status, long nowNs) {
+        RejectReason reason = status == null ? RejectReason.INVALID_PARAMETER : checkNotClosed(accountId);
+        if (reason != RejectReason.NONE) {
+            return reason;
+        }
+        if (status == AccountStatus.CLOSED && !isEmpty(accountId)) {
+            return RejectReason.ACCOUNT_NOT_EMPTY;
+        }
+        venue.trading.killSwitches().setStatus(accountId, status);
+        if (status == AccountStatus.CLOSED) {
+            venue.apiKeys.of(accountId).forEach(this::revoke);
+        } else if (status != AccountStatus.ACTIVE) {
+            liveness.cancelAll(accountId, nowNs);
+        }
+        return RejectReason.NONE;
+    }
+
+    private RejectReason checkNotClosed(int accountId) {
+        if (!venue.accounts.exists(accountId)) {
+            return RejectReason.UNKNOWN_ACCOUNT;
+        }
+        return status(accountId) == AccountStatus.CLOSED ? RejectReason.ACCOUNT_FROZEN : RejectReason.NONE;
+    }
+
+    private boolean isEmpty(int accountId) {
+        Clearing clearing = venue.clearing;
+        for (Currency currency : Currency.values()) {
+            if (clearing.balanceMicros(accountId, currency) != 0 || clearing.defaultFund().contributionMicros(accountId, currency) != 0) {
+                return false;
+            }
+        }
+        return venue.orders.count(accountId) == 0
+                && clearing.takeovers().instrumentsOf(accountId).length == 0
+                && !clearing.payments().hasPending(accountId)
+                && !clearing.collateral().isHeldBy(accountId)
+                && !venue.house.deliveries.bind(accountId);
+    }
+
+    private AccountStatus status(int accountId) {
+        return venue.accounts.exists(accountId) ? venue.trading.killSwitches().status(accountId) : AccountStatus.ACTIVE;
+    }
+
+    /** Why the account, or a service on its behalf, may not move its money out; {@link RejectReason#NONE} also for an unknown account. */
+    RejectReason checkMoneyOut(int accountId) {
+        return venue.protocol.has(ProtocolVersion.OPEN_VENUE) && venue.accounts.exists(accountId)
+                ? venue.trading.killSwitches().check(accountId, false)
+                : RejectReason.NONE;
+    }
+
+    /**
+     * Whether an account's status rules out an operator's command. Operators may pay out a closed account, which a late trade correction can
+     * leave with cash.
+     */
+    boolean blocks(OperatorCommand command) {
+        return switch (command) {
+            case OperatorCommand.Withdraw c -> isHeld(c.accountId());
+            case CollateralOrder.WithdrawCollateral c -> isHeld(c.accountId());
+            case OperatorCommand.Deposit c -> status(c.accountId()) == AccountStatus.CLOSED;
+            case OperatorCommand.BookDeposit c -> status(c.accountId()) == AccountStatus.CLOSED;
+            case CollateralOrder.DepositCollateral c -> status(c.accountId()) == AccountStatus.CLOSED;
+            case OperatorCommand.RegisterApiKey c -> status(c.key().accountId()) == AccountStatus.CLOSED;
+            default -> false;
+        };
+    }
+
+    private boolean isHeld(int accountId) {
+        return status(accountId) == AccountStatus.RESTRICTED || status(accountId) == AccountStatus.FROZEN;
+    }
+
+    /** Why cash may not move between two accounts, or {@link RejectReason#NONE}. */
+    RejectReason checkTransfer(int fromId, int toId) {
+        return status(toId) == AccountStatus.CLOSED ? RejectReason.ACCOUNT_FROZEN : checkMoneyOut(fromId);
+    }
+
+    /** @param byVenue whether the sender uses its privilege; staff keys and sessions need that */
+    RejectReason createKey(ApiKey key, KeyTerms terms, boolean byVenue, long nowNs) {
+        boolean isStaff = key.accountId() == ApiKey.STAFF_ACCOUNT;
+        if (!byVenue && (isStaff || terms.kind() == KeyKind.SESSION || terms.personId() != 0)) {
+            return RejectReason.NOT_AUTHORISED;
+        }
+        int allowed = isStaff ? ApiKey.STAFF_SCOPES : ApiKey.CUSTOMER_SCOPES;
+        if (!ApiKeys.isId(key.keyId()) || key.isRevoked() || (key.scopes() & ~allowed) != 0 || !isValid(terms)) {
+            return RejectReason.INVALID_PARAMETER;
+        }
+        if (venue.apiKeys.find(key.keyId()) != null) {
+            return RejectReason.ALREADY_DEFINED;
+        }
+        RejectReason reason = isStaff ? RejectReason.NONE : checkNotClosed(key.accountId());
+        if (reason != RejectReason.NONE) {
+            return reason;
+        }
+        int row = venue.apiKeys.nextRow(key.accountId(), nowNs / NANOS_PER_MS);
+        if (row < 0) {
+            return RejectReason.TOO_MANY_API_KEYS;
+        }
+        if (row < venue.apiKeys.size() && !venue.apiKeys.get(row).isRevoked()) {
+            revoke(venue.apiKeys.get(row));
+        }
+        venue.apiKeys.create(row, key, terms);
+        venue.apiKeys.emit(row, venue.events);
+        return RejectReason.NONE;
+    }
+
+    private static boolean isValid(KeyTerms terms) {
+        if (terms.kind() == null || terms.expiresMs() < 0 || terms.personId() < 0) {
+            return false;
+        }
+        return switch (terms.kind()) {
+            case HMAC -> terms.verifier().equals(PublicKey.NONE);
+            case ED25519 -> Ed25519.isKey(terms.verifier());
+            case SESSION -> terms.expiresMs() != 0;
+        };
+    }
+
+    /** Cancelling in the same command leaves a leaked key no gap in which to replace what is cancelled. */
+    RejectReason revokeKey(int accountId, String keyId, boolean cancel, boolean byVenue, long nowNs) {
+        boolean isStaff = accountId == ApiKey.STAFF_ACCOUNT;
+        if (isStaff && !byVenue) {
+            return RejectReason.NOT_AUTHORISED;
+        }
+        ApiKey key = venue.apiKeys.find(keyId);
+        if (key == null || key.isRevoked() || key.accountId() != accountId) {
+            return RejectReason.UNKNOWN_API_KEY;
+        }
+        revoke(key);
+        if (cancel && !isStaff) {
+            venue.clearing.payments().cancelAll(accountId);
+            liveness.cancelAll(accountId, nowNs);
+        }
+        return RejectReason.NONE;
+    }
+
+    private void revoke(ApiKey key) {
+        venue.apiKeys.register(key.revoked());
+        venue.events.apiKeyRegistered(key.revoked());
+    }
+
+    /** Accounts' statuses are written with their kill switches. */
+    void writeTo(SnapshotWriter writer) {
+        venue.senders.grants().writeTo(writer);
+        venue.apiKeys.writeTermsTo(writer);
+    }
+
+    void readFrom(SnapshotReader reader) {
+        venue.senders.grants().readFrom(reader);
+        venue.apiKeys.readTermsFrom(reader);
+    }
+}

@@ -1,0 +1,39 @@
+package org.calx.gateway.auth;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.io.InputStream;
+import org.calx.model.PublicKey;
+import java.util.HexFormat;
+import java.util.Base64;
+/** Reads the Ed25519 public keys that customers submit. */
+public final class PublicKeys {
+    /** The DER of a SubjectPublicKeyInfo for Ed25519, up to the key itself (RFC 8410). */
+    private static final String DER_PREFIX = "302a300506032b6570032100";
+
+    private static final int MAX_FILE_BYTES = 4_096;
+
+    private PublicKeys() {}
+
+    /** Reads a file as {@link #parse} does; UTF-16, which Windows shells write, is read too. */
+    public static PublicKey read(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return parse(new String(in.readNBytes(MAX_FILE_BYTES), StandardCharsets.US_ASCII).replaceAll("[\\x00\\uFFFD]", ""));
+        }
+    }
+
+    /** Reads PEM, as {@code openssl pkey -pubout} writes it, or 64 hexadecimal digits. @throws IllegalArgumentException for anything else */
+    public static PublicKey parse(String text) {
+        String bare = text.replaceAll("-----(BEGIN|END) PUBLIC KEY-----|[\\s\\uFEFF]", "");
+        if (bare.matches("\\p{XDigit}{64}")) {
+            return PublicKey.ofHex(bare);
+        }
+        String der = bare.matches("[A-Za-z0-9+/]{59}=") ? HexFormat.of().formatHex(Base64.getDecoder().decode(bare)) : "";
+        if (!der.startsWith(DER_PREFIX)) {
+            throw new IllegalArgumentException("must be an Ed25519 public key, in PEM or as 64 hexadecimal digits");
+        }
+        return PublicKey.ofHex(der.substring(DER_PREFIX.length()));
+    }
+}

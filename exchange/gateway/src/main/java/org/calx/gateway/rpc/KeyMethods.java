@@ -1,0 +1,186 @@
+package org.calx.gateway.rpc;
+
+import java.util.function.Supplier;
+import org.calx.gateway.auth.ScopeNames;
+import org.calx.gateway.auth.PublicKeys;
+import org.calx.model.PublicKey;
+import org.calx.model.ProtocolVersion;
+import tools.jackson.databind.node.ObjectNode;
+import org.calx.model.KeyTerms;
+import org.calx.model.KeyKind;
+import org.calx.gateway.auth.KeyChecks;
+import tools.jackson.databind.JsonNode;
+import org.calx.gateway.json.Json;
+import org.calx.gateway.auth.IpRanges;
+import org.calx.gateway.auth.Identity;
+import org.calx.gateway.auth.DerivedKeys;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CompletableFuture;
+import org.calx.api.client.CommandOutcome;
+import tools.jackson.databind.node.ArrayNode;
+import org.calx.model.ApiKey;
+import org.calx.service.method.Access;
+/**
+ * Customers' own API keys. A key that a key creates is never stronger than its creator: not in scopes, lifetime or addresses. A person's
+ * session bounds only the scopes.
+ */
+final class KeyMethods {
+    private static final String SCOPE = "max_scope";
+    private static final String PUBLIC_KEY = "public_key";
+    private static final String EXPIRES = "expires_at";
+    private static final String IPS = "ip_whitelist";
+
+    private final RpcContext context;
+    private final OrderCommands commands;
+    private final KeyChecks checks;
+
+    KeyMethods(RpcContext context) {
+        this.context = context;
+        commands = new OrderCommands(context);
+        checks = context.authenticator().checks();
+    }
+
+    void register(MethodRegistry methods) {
+        methods.bind("private/create_api_key", this::create)
+                .bind("private/list_api_keys", this::list)
+                .bind("private/reset_api_key", this::rotate)
+                .bind("private/remove_api_key", this::remove);
+    }
+
+    private CompletionStage<ObjectNode> create(Call call) {
+        Params params = call.params();
+        KeyTerms bounds = bounds(call);
+        int scopes = ScopeNames.parse(params.text(SCOPE));
+        if (scopes == 0) {
+            throw RpcException.invalid(SCOPE, "must name at least one right, such as trade:read");
+        }
+        long expiresMs = params.optionalWhole(EXPIRES).orElse(bounds.expiresMs());
+        if (params.has(EXPIRES) && expiresMs <= checks.nowMs()) {
+            throw RpcException.invalid(EXPIRES, "must be in the future, in milliseconds since 1970-01-01");
+        }
+        return issue(call, scopes, terms(params, expiresMs, params.has(IPS) ? allowList(params) : bounds.allowedIps()));
+    }
+
+    /** The new key comes first, so that a rejection leaves the old one working. */
+    private CompletionStage<ObjectNode> rotate(Call call) {
+        ApiKey old = find(call);
+        KeyTerms terms = context.mirror().keys().terms(old.keyId()).orElseThrow(KeyMethods::notFound);
+        if (terms.kind() == KeyKind.SESSION || terms.isExpired(checks.nowMs())) {
+            throw RpcException.invalid("id", "is a session or has expired; create a new key instead");
+        }
+        if (terms.kind() == KeyKind.ED25519 && !call.params().has(PUBLIC_KEY)) {
+            throw RpcException.invalid(PUBLIC_KEY, "is required to rotate an Ed25519 key");
+        }
+        return issue(call, old.scopes(), terms(call.params(), terms.expiresMs(), terms.allowedIps()))
+                .thenCompose(created -> revoke(old, false).thenApply(_ -> created));
+    }
+
+    private CompletionStage<JsonNode> remove(Call call) {
+        Identity caller = call.identity();
+        boolean cancel = call.params().flag("cancel", false);
+        boolean manages = Access.MANAGE.isGrantedBy(caller.scopes());
+        if (!manages && !call.params().text("id").equals(caller.keyId())) {
+            throw new RpcException(ErrorCode.FORBIDDEN, "needs scope " + Access.MANAGE.scope());
+        }
+        if (cancel && !manages && !caller.mayTrade()) {
+            throw new RpcException(ErrorCode.FORBIDDEN, "cancel needs scope " + Access.TRADE.scope());
+        }
+        return revoke(find(call), cancel).thenApply(_ -> Json.text("ok"));
+    }
+
+    private CompletionStage<ArrayNode> list(Call call) {
+        ArrayNode list = Json.array();
+        for (ApiKey key : context.mirror().keys().of(call.identity().accountId())) {
+            context.mirror().keys().terms(key.keyId()).filter(terms -> terms.kind() != KeyKind.SESSION).ifPresent(terms -> list.add(shape(key, terms)));
+        }
+        return CompletableFuture.completedStage(list);
+    }
+
+    private CompletionStage<ObjectNode> issue(Call call, int scopes, KeyTerms terms) {
+        requireWithin(call, scopes, terms);
+        ApiKey key = new ApiKey(DerivedKeys.newId(), call.identity().accountId(), scopes);
+        ObjectNode answer = shape(key, terms);
+        if (terms.kind() == KeyKind.HMAC) {
+            answer.put("client_secret", checks.secretOfNew(key.keyId())
+                    .orElseThrow(() -> RpcException.ofParam(ErrorCode.NOT_IMPLEMENTED, PUBLIC_KEY, "is required, as this gateway has no master key")));
+        }
+        return send(() -> context.client().createApiKey(key.accountId(), scopes, terms.kind(), terms.verifier(), terms.expiresMs(), 0, key.keyId(), terms.allowedIps()))
+                .thenApply(_ -> answer);
+    }
+
+    private void requireWithin(Call call, int scopes, KeyTerms terms) {
+        KeyTerms bounds = bounds(call);
+        if ((scopes & ~call.identity().scopes()) != 0) {
+            throw RpcException.ofParam(ErrorCode.FORBIDDEN, SCOPE, "exceeds the caller's " + call.identity().scopeText());
+        }
+        if (bounds.expiresMs() != 0 && (terms.expiresMs() == 0 || terms.expiresMs() > bounds.expiresMs())) {
+            throw RpcException.ofParam(ErrorCode.FORBIDDEN, EXPIRES, "is later than the caller's " + bounds.expiresMs());
+        }
+        IpRanges wanted = IpRanges.parse(terms.allowedIps());
+        if (!bounds.allowedIps().isEmpty() && (wanted.isEmpty() || !IpRanges.parse(bounds.allowedIps()).containsAll(wanted))) {
+            throw RpcException.ofParam(ErrorCode.FORBIDDEN, IPS, "is wider than the caller's " + bounds.allowedIps());
+        }
+    }
+
+    private KeyTerms bounds(Call call) {
+        KeyTerms own = checks.requireLive(call.identity().keyId());
+        return own.kind() == KeyKind.SESSION ? KeyTerms.NONE : own;
+    }
+
+    private CompletionStage<CommandOutcome> revoke(ApiKey key, boolean cancel) {
+        return send(() -> context.client().revokeApiKey(key.accountId(), cancel, key.keyId()));
+    }
+
+    private CompletionStage<CommandOutcome> send(Supplier<CompletableFuture<CommandOutcome>> command) {
+        return commands.sendSince(ProtocolVersion.OPEN_VENUE, "customers manage their keys from protocol version 11 on", command)
+                .thenApply(outcome -> {
+                    commands.accepted(outcome);
+                    return outcome;
+                });
+    }
+
+    private ApiKey find(Call call) {
+        return context.mirror().keys().find(call.params().text("id"))
+                .filter(key -> key.accountId() == call.identity().accountId())
+                .orElseThrow(KeyMethods::notFound);
+    }
+
+    private static RpcException notFound() {
+        return RpcException.ofParam(ErrorCode.NOT_FOUND, "id", "is not a key of this account");
+    }
+
+    private static KeyTerms terms(Params params, long expiresMs, String allowedIps) {
+        try {
+            return params.optionalText(PUBLIC_KEY)
+                    .map(text -> new KeyTerms(KeyKind.ED25519, PublicKeys.parse(text), expiresMs, 0, allowedIps))
+                    .orElse(new KeyTerms(KeyKind.HMAC, PublicKey.NONE, expiresMs, 0, allowedIps));
+        } catch (IllegalArgumentException e) {
+            throw RpcException.invalid(PUBLIC_KEY, e.getMessage());
+        }
+    }
+
+    private static String allowList(Params params) {
+        try {
+            return IpRanges.of(params.texts(IPS)).toAllowList();
+        } catch (IllegalArgumentException e) {
+            throw RpcException.invalid(IPS, e.getMessage());
+        }
+    }
+
+    private ObjectNode shape(ApiKey key, KeyTerms terms) {
+        ObjectNode json = Json.object()
+                .put("id", key.keyId())
+                .put("client_id", key.keyId())
+                .put(SCOPE, ScopeNames.format(key.scopes()))
+                .put("enabled", !terms.isExpired(checks.nowMs()));
+        if (terms.kind() == KeyKind.ED25519) {
+            json.put(PUBLIC_KEY, terms.verifier().hex());
+        }
+        if (terms.expiresMs() != 0) {
+            json.put(EXPIRES, terms.expiresMs());
+        }
+        ArrayNode ips = json.putArray(IPS);
+        terms.allowList().forEach(ips::add);
+        return json;
+    }
+}

@@ -1,0 +1,28 @@
+package org.calx.model;
+
+import java.util.List;
+/**
+ * How an API key authenticates, and its restrictions. The core stores them and the gateways enforce them.
+ *
+ * @param verifier the Ed25519 public key, the digest of a session's secret, or {@link PublicKey#NONE} for HMAC
+ * @param expiresMs when the key stops working, milliseconds since 1970-01-01; 0 for never
+ * @param personId the person whose session it is; 0 for a program's key
+ * @param allowedIps comma-separated addresses and CIDR ranges that may use it; empty for all
+ */
+public record KeyTerms(KeyKind kind, PublicKey verifier, long expiresMs, int personId, String allowedIps) {
+    /** An HMAC key without restrictions, as every key was before protocol version 11. */
+    public static final KeyTerms NONE = new KeyTerms(KeyKind.HMAC, PublicKey.NONE, 0, 0, "");
+
+    /** Max length of {@link #allowedIps}, in characters. */
+    public static final int MAX_ALLOWED_IPS_LENGTH = 254;
+
+    /** Whether the key has expired at this time, in milliseconds since 1970-01-01. */
+    public boolean isExpired(long nowMs) {
+        return expiresMs != 0 && nowMs >= expiresMs;
+    }
+
+    /** The entries of {@link #allowedIps}. */
+    public List<String> allowList() {
+        return allowedIps.isEmpty() ? List.of() : List.of(allowedIps.split(","));
+    }
+}

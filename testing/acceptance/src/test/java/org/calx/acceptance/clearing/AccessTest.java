@@ -1,0 +1,179 @@
+package org.calx.acceptance.clearing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import org.calx.view.VenueMirror;
+import org.junit.jupiter.api.Test;
+import org.calx.testkit.venue.SmallVenue;
+import org.calx.model.Side;
+import org.calx.api.client.SequencedClient;
+import org.calx.model.SenderRole;
+import org.calx.model.RejectReason;
+import org.calx.model.PublicKey;
+import org.calx.model.ProtocolVersion;
+import org.calx.model.PrivilegeSet;
+import org.calx.model.Privilege;
+import org.calx.api.client.OrderTerms;
+import org.calx.api.client.OrderRequest;
+import java.util.List;
+import org.calx.model.KeyKind;
+import org.calx.model.FixingStatus;
+import org.calx.model.Fixing;
+import org.calx.api.client.ExchangeClient;
+import org.calx.view.Detail;
+import org.calx.model.Currency;
+import java.util.concurrent.CompletableFuture;
+import org.calx.api.client.CommandOutcome;
+import org.calx.model.ApiKey;
+import org.calx.view.AccountView;
+import org.calx.model.AccountStatus;
+/** Service privileges, account status and the key table, through the wire format. */
+class AccessTest {
+    private static final int SERVICE = 20;
+    private static final int GATEWAY = 2;
+    private static final int TRADER = SmallVenue.TRADER_ACCOUNT;
+    private static final long USD = 1_000_000;
+
+    private final Fixture venue = new Fixture(ProtocolVersion.newest());
+    private final ExchangeClient operator = venue.operator;
+    private final ExchangeClient gateway = venue.client(GATEWAY);
+
+    private static final class Fixture extends SmallVenue {
+        Fixture(ProtocolVersion version) {
+            super(version);
+        }
+
+        ExchangeClient client(int senderId) {
+            return exchange.client(senderId, 1);
+        }
+
+        VenueMirror image() {
+            VenueMirror mirror = new VenueMirror(Detail.HISTORY);
+            ExchangeClient late = new SequencedClient(LATE_GATEWAY, 1, exchange, exchange.feed(lastEventSequence()));
+            late.addReader(mirror);
+            while (!mirror.isReady()) {
+                result(late, late.requestImage());
+            }
+            return mirror;
+        }
+    }
+
+    private static RejectReason result(ExchangeClient client, CompletableFuture<CommandOutcome> command) {
+        while (!command.isDone()) {
+            client.poll();
+        }
+        return command.join().reason();
+    }
+
+    private RejectReason order(Side side, long ticks, boolean reduceOnly) {
+        return result(gateway, gateway.submitOrder(OrderRequest.limit(TRADER, 1, side, ticks, 1).with(OrderTerms.NONE.withReduceOnly(reduceOnly))));
+    }
+
+    private RejectReason withdraw() {
+        return result(gateway, gateway.requestWithdrawal(TRADER, Currency.USD, USD, "ba-1"));
+    }
+
+    private RejectReason createKey(int account, int scopes, String id, long expiresMs) {
+        return result(gateway, gateway.createApiKey(account, scopes, KeyKind.HMAC, PublicKey.NONE, expiresMs, 0, id, ""));
+    }
+
+    @Test
+    void aServiceHasExactlyItsListedPrivileges() {
+        venue.done(operator.setPrivileges(SERVICE, PrivilegeSet.of(List.of(Privilege.METER_DELIVERY, Privilege.CERTIFY_CAPACITY))));
+        venue.done(operator.registerSender(SERVICE, SenderRole.SERVICE, 0));
+        venue.done(operator.registerSender(SERVICE + 1, SenderRole.OPERATOR, 0));
+        ExchangeClient meter = venue.client(SERVICE);
+
+        assertThat(result(meter, meter.meterDelivery(1, 0, 1))).isEqualTo(RejectReason.UNKNOWN_DELIVERY);
+        assertThat(result(meter, meter.liquidateAccount(TRADER))).isEqualTo(RejectReason.NOT_AUTHORISED);
+        assertThat(result(meter, meter.setKillSwitch(TRADER, true))).isEqualTo(RejectReason.NOT_AUTHORISED);
+        assertThat(result(meter, meter.publishFixing(new Fixing(1, SmallVenue.FIRST_DAY, USD, 5, FixingStatus.FINAL))))
+                .isEqualTo(RejectReason.NOT_AUTHORISED);
+        CompletableFuture<CommandOutcome> certified = meter.certifyCapacity(TRADER, 1, 8);
+        assertThat(result(meter, certified)).isEqualTo(RejectReason.NONE);
+        assertThat(certified.join().reference()).as("no proposal").isZero();
+        assertThat(venue.image().senders().privileges(SERVICE).orElseThrow().toList()).hasSize(2);
+    }
+
+    @Test
+    void paymentsAndKeysOfOperatorsCannotBeGranted() {
+        for (Privilege privilege : List.of(Privilege.DEPOSIT, Privilege.WITHDRAW, Privilege.SET_OPERATOR_KEY)) {
+            assertThat(result(operator, operator.setPrivileges(SERVICE, PrivilegeSet.of(List.of(privilege))))).isEqualTo(RejectReason.INVALID_PARAMETER);
+        }
+        assertThat(result(operator, operator.setPrivileges(GATEWAY, PrivilegeSet.of(List.of())))).isEqualTo(RejectReason.INVALID_PARAMETER);
+    }
+
+    @Test
+    void aKillSwitchBlocksWithdrawalsFromVersionElevenOn() {
+        venue.done(operator.setKillSwitch(TRADER, true));
+        assertThat(withdraw()).isEqualTo(RejectReason.KILL_SWITCH);
+
+        Fixture old = new Fixture(ProtocolVersion.MEMBERS_AND_DELIVERY);
+        ExchangeClient oldGateway = old.client(GATEWAY);
+        old.done(old.operator.setKillSwitch(TRADER, true));
+        assertThat(result(oldGateway, oldGateway.requestWithdrawal(TRADER, Currency.USD, USD, "x"))).isEqualTo(RejectReason.NONE);
+    }
+
+    @Test
+    void aFrozenAccountLosesItsOrdersAndCanNeitherTradeNorWithdraw() {
+        assertThat(order(Side.BUY, 240, false)).isEqualTo(RejectReason.NONE);
+        venue.done(operator.setAccountStatus(TRADER, AccountStatus.FROZEN));
+        assertThat(result(gateway, gateway.setKillSwitch(TRADER, false))).isEqualTo(RejectReason.NONE);
+
+        assertThat(List.of(order(Side.BUY, 240, false), withdraw(), result(operator, operator.withdraw(TRADER, Currency.USD, USD))))
+                .containsOnly(RejectReason.ACCOUNT_FROZEN);
+        AccountView account = venue.image().accounts().find(TRADER).orElseThrow();
+        assertThat(account.status()).isEqualTo(AccountStatus.FROZEN);
+        assertThat(account.openOrders()).isEmpty();
+
+        venue.done(operator.setAccountStatus(TRADER, AccountStatus.ACTIVE));
+        assertThat(withdraw()).isEqualTo(RejectReason.NONE);
+    }
+
+    @Test
+    void aRestrictedAccountCanOnlyReduce() {
+        assertThat(order(Side.BUY, 251, false)).isEqualTo(RejectReason.NONE);
+        venue.done(operator.setAccountStatus(TRADER, AccountStatus.RESTRICTED));
+
+        assertThat(order(Side.BUY, 251, false)).isEqualTo(RejectReason.ACCOUNT_FROZEN);
+        assertThat(withdraw()).isEqualTo(RejectReason.ACCOUNT_FROZEN);
+        assertThat(order(Side.SELL, 249, true)).isEqualTo(RejectReason.NONE);
+    }
+
+    @Test
+    void onlyAnEmptyAccountClosesAndItStaysClosed() {
+        assertThat(withdraw()).isEqualTo(RejectReason.NONE);
+        venue.done(operator.withdraw(TRADER, Currency.USD, 99_999 * USD));
+        assertThat(result(operator, operator.setAccountStatus(TRADER, AccountStatus.CLOSED))).isEqualTo(RejectReason.ACCOUNT_NOT_EMPTY);
+        venue.done(operator.settleWithdrawal(TRADER, 1, true, 0, ""));
+        venue.done(operator.setAccountStatus(TRADER, AccountStatus.CLOSED));
+
+        assertThat(venue.image().keys().of(TRADER)).isEmpty();
+        assertThat(List.of(
+                        result(operator, operator.deposit(TRADER, Currency.USD, USD)),
+                        result(operator, operator.setAccountStatus(TRADER, AccountStatus.ACTIVE)),
+                        createKey(TRADER, ApiKey.READ, "late", 0)))
+                .containsOnly(RejectReason.ACCOUNT_FROZEN);
+    }
+
+    @Test
+    void aGatewayCannotCreateStaffKeys() {
+        assertThat(createKey(ApiKey.STAFF_ACCOUNT, ApiKey.OPERATOR, "a", 0)).isEqualTo(RejectReason.NOT_AUTHORISED);
+        assertThat(createKey(TRADER, ApiKey.OPERATOR, "a", 0)).isEqualTo(RejectReason.INVALID_PARAMETER);
+    }
+
+    @Test
+    void revokedAndExpiredKeysGiveTheirPlacesBack() {
+        for (int i = 0; i < 200; i++) {
+            assertThat(createKey(TRADER, ApiKey.READ, "expired" + i, 1)).isEqualTo(RejectReason.NONE);
+        }
+        for (int i = 0; i < 64; i++) {
+            assertThat(createKey(TRADER, ApiKey.READ, "live" + i, 0)).isEqualTo(RejectReason.NONE);
+        }
+        assertThat(createKey(TRADER, ApiKey.READ, "more", 0)).isEqualTo(RejectReason.TOO_MANY_API_KEYS);
+        assertThat(createKey(SmallVenue.MAKER_ACCOUNT, ApiKey.READ, "other", 0)).isEqualTo(RejectReason.NONE);
+        assertThat(result(gateway, gateway.revokeApiKey(TRADER, false, "other"))).isEqualTo(RejectReason.UNKNOWN_API_KEY);
+        assertThat(result(gateway, gateway.revokeApiKey(TRADER, false, "live7"))).isEqualTo(RejectReason.NONE);
+        assertThat(createKey(TRADER, ApiKey.READ, "more", 0)).isEqualTo(RejectReason.NONE);
+        assertThat(venue.image().keys().of(TRADER)).hasSize(64 + 2);
+    }
+}
