@@ -174,10 +174,10 @@
             <validValue name="FIXINGS_INCOMPLETE" description="Too few days of the contract month have a final fixing, so its final settlement needs four-eyes approval.">102</validValue>
             <validValue name="ALLOWANCE_EXCEEDED" description="The account has not allowed this service to hold that much.">103</validValue>
             <validValue name="HOLD_EXCEEDED" description="The service holds less of the account's cash than that.">104</validValue>
-            <validValue name="ACCOUNT_FROZEN" description="The account is restricted, frozen or closed.">103</validValue>
-            <validValue name="ACCOUNT_NOT_EMPTY" description="The account still has orders, positions, deliveries, money or collateral.">104</validValue>
-            <validValue name="UNKNOWN_API_KEY" description="The account has no such API key, or it is already revoked.">105</validValue>
-            <validValue name="TOO_MANY_API_KEYS" description="The account has its max number of API keys and sessions.">106</validValue>
+            <validValue name="ACCOUNT_FROZEN" description="The account is restricted, frozen or closed.">105</validValue>
+            <validValue name="ACCOUNT_NOT_EMPTY" description="The account still has orders, positions, deliveries, money or collateral.">106</validValue>
+            <validValue name="UNKNOWN_API_KEY" description="The account has no such API key, or it is already revoked.">107</validValue>
+            <validValue name="TOO_MANY_API_KEYS" description="The account has its max number of API keys and sessions.">108</validValue>
         </enum>
         <enum name="CancelReason" encodingType="uint8" description="Why an order left the book unfilled, whole or in part.">
             <validValue name="REQUESTED" description="Its owner cancelled it.">0</validValue>

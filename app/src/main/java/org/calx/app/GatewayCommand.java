@@ -95,6 +95,7 @@ final class GatewayCommand implements Callable<Integer> {
                         settings.http().host(), settings.http().port(), keys)
                 .withNotes(() -> notes)
                 .withServices(ServiceEndpoints.read(file))
+                .withExposure(GatewaySettings.exposure(file))
                 .withOthers(doors::ask);
         config = config.withLimits(config.limits().withMaxConnections(settings.webSockets()));
         config = tls.map(config::withTls).orElse(config);

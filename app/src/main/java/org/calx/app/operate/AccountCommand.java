@@ -1,11 +1,9 @@
 package org.calx.app.operate;
 
-import java.util.Locale;
-import org.calx.model.AccountStatus;
-import org.calx.model.AccessOrder;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -13,7 +11,9 @@ import java.util.stream.IntStream;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.operate.OperatorOptions.Reply;
+import org.calx.model.AccessOrder;
 import org.calx.model.AccountRisk;
+import org.calx.model.AccountStatus;
 import org.calx.model.Currency;
 import org.calx.model.FeeTier;
 import org.calx.model.OperatorCommand;
@@ -89,23 +89,33 @@ final class AccountCommand {
         });
     }
 
-    @Command(name = "restrict", description = "Cancel an account's orders, then allow only reduce-only orders and no withdrawals.")
-    int restrict(@Mixin OperatorOptions venue, @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int id) {
+    @Command(
+            name = "restrict",
+            description = "Cancel an account's orders, then allow only reduce-only orders and no withdrawals.")
+    int restrict(
+            @Mixin OperatorOptions venue,
+            @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int id) {
         return setStatus(venue, id, AccountStatus.RESTRICTED);
     }
 
     @Command(name = "freeze", description = "Cancel an account's orders, and block trading and withdrawals.")
-    int freeze(@Mixin OperatorOptions venue, @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int id) {
+    int freeze(
+            @Mixin OperatorOptions venue,
+            @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int id) {
         return setStatus(venue, id, AccountStatus.FROZEN);
     }
 
     @Command(name = "unfreeze", description = "Reactivate a restricted or frozen account.")
-    int unfreeze(@Mixin OperatorOptions venue, @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int id) {
+    int unfreeze(
+            @Mixin OperatorOptions venue,
+            @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int id) {
         return setStatus(venue, id, AccountStatus.ACTIVE);
     }
 
     @Command(name = "close", description = "Close an empty account permanently, and revoke its keys.")
-    int close(@Mixin OperatorOptions venue, @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int id) {
+    int close(
+            @Mixin OperatorOptions venue,
+            @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int id) {
         return setStatus(venue, id, AccountStatus.CLOSED);
     }
 

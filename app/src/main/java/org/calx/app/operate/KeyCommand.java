@@ -1,32 +1,32 @@
 package org.calx.app.operate;
 
-import org.calx.gateway.auth.PublicKeys;
-import org.calx.model.PublicKey;
-import org.calx.model.KeyTerms;
-import org.calx.model.KeyKind;
-import org.calx.gateway.auth.IpRanges;
-import java.time.Instant;
 import java.io.IOException;
-import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import org.calx.api.client.CommandOutcome;
-import java.time.DateTimeException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.calx.api.client.CommandOutcome;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.operate.OperatorOptions.Reply;
 import org.calx.gateway.auth.DerivedKeys;
+import org.calx.gateway.auth.IpRanges;
 import org.calx.gateway.auth.MasterKey;
+import org.calx.gateway.auth.PublicKeys;
 import org.calx.model.ApiKey;
+import org.calx.model.KeyKind;
+import org.calx.model.KeyTerms;
 import org.calx.model.ProtocolVersion;
+import org.calx.model.PublicKey;
 import org.calx.operations.manual.OperatorClient;
 import org.calx.venue.VenueFolder;
 import picocli.CommandLine.Command;
@@ -65,11 +65,11 @@ final class KeyCommand {
         READ(ApiKey.READ),
         TRADE(ApiKey.TRADE),
         WITHDRAW(ApiKey.WITHDRAW),
-MANAGE(ApiKey.MANAGE),
-PROVIDER(ApiKey.PROVIDER),
-OPERATOR(ApiKey.OPERATOR),
-COMPLIANCE(ApiKey.COMPLIANCE),
-REGULATOR(ApiKey.REGULATOR);
+        MANAGE(ApiKey.MANAGE),
+        PROVIDER(ApiKey.PROVIDER),
+        OPERATOR(ApiKey.OPERATOR),
+        COMPLIANCE(ApiKey.COMPLIANCE),
+        REGULATOR(ApiKey.REGULATOR);
 
         private final int bit;
 
@@ -101,7 +101,10 @@ REGULATOR(ApiKey.REGULATOR);
 
     /** The public key of a new Ed25519 key. */
     static final class Verifier {
-        @Option(names = "--public-key", paramLabel = "FILE", description = "The customer's Ed25519 public key in PEM. Such a key has no secret.")
+        @Option(
+                names = "--public-key",
+                paramLabel = "FILE",
+                description = "The customer's Ed25519 public key in PEM. Such a key has no secret.")
         private Path file;
 
         KeyTerms terms(long expiresMs, String allowedIps) {
@@ -119,10 +122,17 @@ REGULATOR(ApiKey.REGULATOR);
 
     /** The restrictions of a new key. */
     static final class Limits {
-        @Option(names = "--expires", paramLabel = "WHEN", description = "When it stops working: 90d, 12h, 2027-06-30 or 2027-06-30T12:00:00Z (default: never).")
+        @Option(
+                names = "--expires",
+                paramLabel = "WHEN",
+                description = "When it stops working: 90d, 12h, 2027-06-30 or 2027-06-30T12:00:00Z (default: never).")
         private String expires;
 
-        @Option(names = "--allow-ip", split = ",", paramLabel = "CIDR", description = "Addresses and ranges that may use it (default: any).")
+        @Option(
+                names = "--allow-ip",
+                split = ",",
+                paramLabel = "CIDR",
+                description = "Addresses and ranges that may use it (default: any).")
         private List<String> addresses = List.of();
 
         long expiresMs() {
@@ -142,7 +152,10 @@ REGULATOR(ApiKey.REGULATOR);
                 }
                 return end.toEpochMilli();
             } catch (DateTimeException | ArithmeticException e) {
-                throw new UserError(ExitCode.USAGE, "--expires: " + expires + " is not like 90d, 12h, 2027-06-30 or 2027-06-30T12:00:00Z", e);
+                throw new UserError(
+                        ExitCode.USAGE,
+                        "--expires: " + expires + " is not like 90d, 12h, 2027-06-30 or 2027-06-30T12:00:00Z",
+                        e);
             }
         }
 
@@ -155,28 +168,43 @@ REGULATOR(ApiKey.REGULATOR);
         }
     }
 
-    @Command(name = "create", description = "Create an API key and print its secret. The key works immediately at every gateway.")
+    @Command(
+            name = "create",
+            description = "Create an API key and print its secret. The key works immediately at every gateway.")
     int create(
             @Mixin OperatorOptions venue,
             @Mixin Secrets secrets,
             @Mixin Verifier verifier,
             @Mixin Limits limits,
-            @Option(names = "--account", required = true, paramLabel = "N", description = "The account; 0 for a staff key.") int account,
+            @Option(
+                            names = "--account",
+                            required = true,
+                            paramLabel = "N",
+                            description = "The account; 0 for a staff key.")
+                    int account,
             @Option(
                             names = "--scopes",
                             split = ",",
                             defaultValue = "read,trade",
                             paramLabel = "SCOPE",
-                            description = "Any of read, trade, withdraw, manage and provider; for staff, of operator, compliance and regulator (default: ${DEFAULT-VALUE}).")
+                            description =
+                                    "Any of read, trade, withdraw, manage and provider; for staff, of operator, compliance and regulator (default: ${DEFAULT-VALUE}).")
                     List<Scope> scopes) {
         int bits = scopes.stream().mapToInt(scope -> scope.bit).reduce(0, (left, right) -> left | right);
         boolean isStaff = account == ApiKey.STAFF_ACCOUNT;
         if ((bits & (isStaff ? ApiKey.CUSTOMER_SCOPES : ApiKey.STAFF_SCOPES)) != 0) {
-            throw new UserError(ExitCode.USAGE, "--scopes: operator, compliance and regulator go with --account 0, and the others with an account");
+            throw new UserError(
+                    ExitCode.USAGE,
+                    "--scopes: operator, compliance and regulator go with --account 0, and the others with an account");
         }
         KeyTerms terms = verifier.terms(limits.expiresMs(), limits.allowedIps());
         MasterKey master = terms.kind() == KeyKind.HMAC ? secrets.open(venue) : null;
-        return venue.run(operator -> register(operator, master, isStaff ? account : OperatorOptions.account(operator, account).accountId, bits, terms));
+        return venue.run(operator -> register(
+                operator,
+                master,
+                isStaff ? account : OperatorOptions.account(operator, account).accountId,
+                bits,
+                terms));
     }
 
     /** @param master null for an Ed25519 key */
@@ -192,18 +220,32 @@ REGULATOR(ApiKey.REGULATOR);
         boolean isOldVenue = operator.venue().venue().protocolVersion() < ProtocolVersion.OPEN_VENUE.number();
         CompletableFuture<CommandOutcome> sent = isOldVenue && terms.equals(KeyTerms.NONE)
                 ? operator.client().registerApiKey(key)
-                : operator.client().createApiKey(account, scopes, terms.kind(), terms.verifier(), terms.expiresMs(), 0, key.keyId(), terms.allowedIps());
+                : operator.client()
+                        .createApiKey(
+                                account,
+                                scopes,
+                                terms.kind(),
+                                terms.verifier(),
+                                terms.expiresMs(),
+                                0,
+                                key.keyId(),
+                                terms.allowedIps());
         return OperatorOptions.reply(operator, operator.outcome(sent), new Reply(text, fields));
     }
 
-    @Command(name = "revoke", description = "Revoke an API key permanently. Its tokens and connections end at every gateway.")
+    @Command(
+            name = "revoke",
+            description = "Revoke an API key permanently. Its tokens and connections end at every gateway.")
     int revoke(
             @Mixin OperatorOptions venue,
             @Mixin KeyId id,
-            @Option(names = "--cancel", description = "Also cancel the account's open orders and pending withdrawals.") boolean cancel) {
+            @Option(names = "--cancel", description = "Also cancel the account's open orders and pending withdrawals.")
+                    boolean cancel) {
         return venue.run(operator -> {
             ApiKey key = id.find(operator);
-            long pending = operator.venue().payments().waiting().stream().filter(withdrawal -> withdrawal.accountId() == key.accountId()).count();
+            long pending = operator.venue().payments().waiting().stream()
+                    .filter(withdrawal -> withdrawal.accountId() == key.accountId())
+                    .count();
             revoke(operator, key, cancel);
             String text = "key " + key.keyId() + " of account " + key.accountId() + " is revoked"
                     + (cancel ? "; its orders and " + pending + " pending withdrawals are cancelled" : "");
@@ -216,33 +258,49 @@ REGULATOR(ApiKey.REGULATOR);
         operator.finish();
     }
 
-    @Command(name = "rotate", description = "Revoke an API key and print a new one with the same scopes and restrictions.")
+    @Command(
+            name = "rotate",
+            description = "Revoke an API key and print a new one with the same scopes and restrictions.")
     int rotate(@Mixin OperatorOptions venue, @Mixin Secrets secrets, @Mixin Verifier verifier, @Mixin KeyId id) {
         return venue.run(operator -> {
             ApiKey key = id.find(operator);
             KeyTerms old = terms(operator, key);
             KeyTerms terms = verifier.terms(old.expiresMs(), old.allowedIps());
             if (old.kind() == KeyKind.SESSION || old.isExpired(System.currentTimeMillis())) {
-                throw new UserError(ExitCode.CONFLICT, key.keyId() + " is a session or has expired; create a new key instead");
+                throw new UserError(
+                        ExitCode.CONFLICT, key.keyId() + " is a session or has expired; create a new key instead");
             }
             if (old.kind() == KeyKind.ED25519 && terms.kind() != KeyKind.ED25519) {
-                throw new UserError(ExitCode.USAGE, key.keyId() + " is an Ed25519 key; give the new one with --public-key");
+                throw new UserError(
+                        ExitCode.USAGE, key.keyId() + " is an Ed25519 key; give the new one with --public-key");
             }
-            Reply created = register(operator, terms.kind() == KeyKind.HMAC ? secrets.open(venue) : null, key.accountId(), key.scopes(), terms);
+            Reply created = register(
+                    operator,
+                    terms.kind() == KeyKind.HMAC ? secrets.open(venue) : null,
+                    key.accountId(),
+                    key.scopes(),
+                    terms);
             revoke(operator, key, false);
             return created;
         });
     }
 
     @Command(name = "list", description = "List API keys and sessions, without their secrets.")
-    int list(@Mixin OperatorOptions venue, @Option(names = "--account", paramLabel = "N", description = "Only this account's keys.") Integer account) {
+    int list(
+            @Mixin OperatorOptions venue,
+            @Option(names = "--account", paramLabel = "N", description = "Only this account's keys.") Integer account) {
         return venue.run(operator -> {
             if (account != null && account != ApiKey.STAFF_ACCOUNT) {
                 OperatorOptions.account(operator, account);
             }
-            List<ApiKey> keys = account == null ? operator.venue().keys().all() : operator.venue().keys().of(account);
-            String text = keys.stream().map(key -> line(key, terms(operator, key))).collect(Collectors.joining("\n"));
-            return new Reply(keys.isEmpty() ? "no keys" : text, keys.stream().map(key -> fields(key, terms(operator, key))).toList());
+            List<ApiKey> keys = account == null
+                    ? operator.venue().keys().all()
+                    : operator.venue().keys().of(account);
+            String text =
+                    keys.stream().map(key -> line(key, terms(operator, key))).collect(Collectors.joining("\n"));
+            return new Reply(
+                    keys.isEmpty() ? "no keys" : text,
+                    keys.stream().map(key -> fields(key, terms(operator, key))).toList());
         });
     }
 
@@ -264,7 +322,11 @@ REGULATOR(ApiKey.REGULATOR);
         fields.put("account", key.accountId());
         fields.put("scopes", scopes(key));
         fields.put("kind", terms.kind().name().toLowerCase(Locale.ROOT));
-        fields.put("expires", terms.expiresMs() == 0 ? null : Instant.ofEpochMilli(terms.expiresMs()).toString());
+        fields.put(
+                "expires",
+                terms.expiresMs() == 0
+                        ? null
+                        : Instant.ofEpochMilli(terms.expiresMs()).toString());
         fields.put("allowed_ips", terms.allowList());
         return fields;
     }

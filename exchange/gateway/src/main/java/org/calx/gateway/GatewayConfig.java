@@ -10,6 +10,7 @@ import org.calx.gateway.forward.ServiceEndpoint;
 import org.calx.gateway.session.GatewayLimits;
 import org.calx.gateway.shape.ProcessState;
 import org.calx.gateway.shape.VenueNotes;
+import org.calx.gateway.web.Exposure;
 import org.calx.gateway.web.TlsFiles;
 
 /**
@@ -25,6 +26,7 @@ import org.calx.gateway.web.TlsFiles;
  * @param others how the members and other gateways do; asked when an operator wants to know, and may wait for them
  * @param services the services whose methods and channels it forwards
  * @param tls its certificate; empty for plain HTTP
+ * @param exposure how clients reach it
  */
 public record GatewayConfig(
         String host,
@@ -36,7 +38,8 @@ public record GatewayConfig(
         InstantSource clock,
         Supplier<List<ProcessState>> others,
         List<ServiceEndpoint> services,
-        Optional<TlsFiles> tls) {
+        Optional<TlsFiles> tls,
+        Exposure exposure) {
 
     /** A gateway without services. */
     public GatewayConfig(
@@ -48,7 +51,18 @@ public record GatewayConfig(
             GatewayLimits limits,
             InstantSource clock,
             Supplier<List<ProcessState>> others) {
-        this(host, port, terminalFolder, keys, notes, limits, clock, others, List.of(), Optional.empty());
+        this(
+                host,
+                port,
+                terminalFolder,
+                keys,
+                notes,
+                limits,
+                clock,
+                others,
+                List.of(),
+                Optional.empty(),
+                Exposure.UNRESTRICTED);
     }
 
     /**
@@ -88,37 +102,54 @@ public record GatewayConfig(
 
     /** The same with a web terminal. */
     public GatewayConfig withTerminal(Path folder) {
-        return new GatewayConfig(host, port, Optional.of(folder), keys, notes, limits, clock, others, services, tls);
+        return new GatewayConfig(
+                host, port, Optional.of(folder), keys, notes, limits, clock, others, services, tls, exposure);
     }
 
     /** The same with notes. */
     public GatewayConfig withNotes(Supplier<VenueNotes> newNotes) {
-        return new GatewayConfig(host, port, terminalFolder, keys, newNotes, limits, clock, others, services, tls);
+        return new GatewayConfig(
+                host, port, terminalFolder, keys, newNotes, limits, clock, others, services, tls, exposure);
     }
 
     /** The same with other limits. */
     public GatewayConfig withLimits(GatewayLimits newLimits) {
-        return new GatewayConfig(host, port, terminalFolder, keys, notes, newLimits, clock, others, services, tls);
+        return new GatewayConfig(
+                host, port, terminalFolder, keys, notes, newLimits, clock, others, services, tls, exposure);
     }
 
     /** The same with another clock. */
     public GatewayConfig withClock(InstantSource newClock) {
-        return new GatewayConfig(host, port, terminalFolder, keys, notes, limits, newClock, others, services, tls);
+        return new GatewayConfig(
+                host, port, terminalFolder, keys, notes, limits, newClock, others, services, tls, exposure);
     }
 
     /** The same that can ask how members and other gateways do. */
     public GatewayConfig withOthers(Supplier<List<ProcessState>> newOthers) {
-        return new GatewayConfig(host, port, terminalFolder, keys, notes, limits, clock, newOthers, services, tls);
+        return new GatewayConfig(
+                host, port, terminalFolder, keys, notes, limits, clock, newOthers, services, tls, exposure);
     }
 
     /** The same with services. */
     public GatewayConfig withServices(List<ServiceEndpoint> newServices) {
-        return new GatewayConfig(host, port, terminalFolder, keys, notes, limits, clock, others, newServices, tls);
+        return new GatewayConfig(
+                host, port, terminalFolder, keys, notes, limits, clock, others, newServices, tls, exposure);
     }
 
     /** The same with TLS. */
     public GatewayConfig withTls(TlsFiles files) {
         return new GatewayConfig(
-                host, port, terminalFolder, keys, notes, limits, clock, others, services, Optional.of(files));
+                host, port, terminalFolder, keys, notes, limits, clock, others, services, Optional.of(files), exposure);
+    }
+
+    /** The same behind proxies, or with a rule for plain HTTP. */
+    public GatewayConfig withExposure(Exposure newExposure) {
+        return new GatewayConfig(
+                host, port, terminalFolder, keys, notes, limits, clock, others, services, tls, newExposure);
+    }
+
+    /** Whether it may accept credentials: with TLS, on a private address, or when told to. */
+    public boolean acceptsCredentials() {
+        return tls.isPresent() || exposure.allowsPlainCredentialsOn(host);
     }
 }

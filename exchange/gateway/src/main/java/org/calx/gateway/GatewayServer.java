@@ -99,17 +99,21 @@ public final class GatewayServer implements AutoCloseable {
         // Half, so that the error names the service before the request as a whole times out.
         services = new Services(config.services(), limits.answerWithin().dividedBy(2));
         hub.announce(services.status());
-        methods =
-                Dispatcher.methods(context, config.notes().get()).withServices(services);
+        methods = Dispatcher.methods(context, config.notes().get()).withServices(services);
         Dispatcher dispatcher = new Dispatcher(methods, context, rates, limits);
-        entrance = new Entrance(new Entrance.Inside(
-                dispatcher,
-                authenticator,
-                loop,
-                mirror,
-                () -> client.lastEventSequence() >= recordedSequence,
-                () -> connect(dispatcher, limits),
-                waiting));
+        if (!config.acceptsCredentials()) {
+            dispatcher.refuseCredentials();
+        }
+        entrance = new Entrance(
+                new Entrance.Inside(
+                        dispatcher,
+                        authenticator,
+                        loop,
+                        mirror,
+                        () -> client.lastEventSequence() >= recordedSequence,
+                        () -> connect(dispatcher, limits),
+                        waiting),
+                config.exposure());
         address = config.host();
         tls = config.tls();
         server = webServer(config, entrance, new ApiRoutes(methods.names(), services::declarations));

@@ -1,6 +1,7 @@
 package org.calx.model;
 
 import java.util.List;
+
 /**
  * How an API key authenticates, and its restrictions. The core stores them and the gateways enforce them.
  *

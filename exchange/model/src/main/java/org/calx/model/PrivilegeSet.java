@@ -1,8 +1,9 @@
 package org.calx.model;
 
-import java.util.List;
-import java.util.Collection;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+
 /**
  * A set of privileges as it is logged: one bit for each {@link Privilege#ordinal()}.
  *

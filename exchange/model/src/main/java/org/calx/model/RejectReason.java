@@ -234,7 +234,7 @@ public enum RejectReason {
     /** The account has not allowed this service to hold that much. */
     ALLOWANCE_EXCEEDED("The account has not allowed this service to hold that much."),
     /** The service holds less of the account's cash than that. */
-    HOLD_EXCEEDED("The service holds less of the account's cash than that.");
+    HOLD_EXCEEDED("The service holds less of the account's cash than that."),
     /** The account is restricted, frozen or closed. */
     ACCOUNT_FROZEN("The account is restricted, frozen or closed."),
     /** The account still has orders, positions, deliveries, money or collateral. */

@@ -1,6 +1,5 @@
 package org.calx.view;
 
-import org.calx.model.AccountStatus;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Collections;
@@ -13,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.model.AccountRisk;
+import org.calx.model.AccountStatus;
 import org.calx.model.Currency;
 
 /** An account: its orders, trades, positions and money. */

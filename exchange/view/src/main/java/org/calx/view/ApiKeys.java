@@ -1,6 +1,5 @@
 package org.calx.view;
 
-import org.calx.model.KeyTerms;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.model.ApiKey;
+import org.calx.model.KeyTerms;
 
 /** The keys that the exchange has registered and not revoked. May be read by any thread. */
 public final class ApiKeys {
@@ -16,8 +16,10 @@ public final class ApiKeys {
 
     boolean apply(ExchangeEvent event, long sequence, long timestampNs) {
         switch (event) {
-            case ExchangeEvent.ApiKeyTermsSet e -> terms.put(e.keyId(), new KeyTerms(e.kind(), e.verifier(), e.expiresMs(), e.personId(), e.allowedIps()));
-            case ExchangeEvent.ApiKeyRegistered(var key) when key.isRevoked() -> {
+            case ExchangeEvent.ApiKeyTermsSet e ->
+                terms.put(e.keyId(), new KeyTerms(e.kind(), e.verifier(), e.expiresMs(), e.personId(), e.allowedIps()));
+            case ExchangeEvent.ApiKeyRegistered(var key)
+            when key.isRevoked() -> {
                 byId.remove(key.keyId());
                 terms.remove(key.keyId());
             }
@@ -46,7 +48,10 @@ public final class ApiKeys {
 
     /** The keys of one account, by id. */
     public List<ApiKey> of(int accountId) {
-        return byId.values().stream().filter(key -> key.accountId() == accountId).sorted(Comparator.comparing(ApiKey::keyId)).toList();
+        return byId.values().stream()
+                .filter(key -> key.accountId() == accountId)
+                .sorted(Comparator.comparing(ApiKey::keyId))
+                .toList();
     }
 
     /** The terms of a key; empty once it is revoked. */

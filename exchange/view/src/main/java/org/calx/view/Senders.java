@@ -1,6 +1,5 @@
 package org.calx.view;
 
-import org.calx.model.PrivilegeSet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Map;
@@ -9,6 +8,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.api.event.ExchangeEvent.ProposalChanged;
+import org.calx.model.PrivilegeSet;
 import org.calx.model.ProposalStatus;
 import org.calx.model.ProposalTerms;
 import org.calx.model.PublicKey;

@@ -1,10 +1,11 @@
 package org.calx.service;
 
 import java.nio.charset.StandardCharsets;
-import java.security.SecureRandom;
-import java.security.NoSuchAlgorithmException;
 import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
 import java.util.HexFormat;
+
 /** Random tokens and their digests. */
 public final class Secrets {
     private static final SecureRandom RANDOM = new SecureRandom();

@@ -1,12 +1,12 @@
 package org.calx.service;
 
-import org.calx.model.Privilege;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
 import org.calx.app.config.ConfigFile;
+import org.calx.model.Privilege;
 import org.calx.model.SenderRole;
 import org.calx.service.method.ServiceApi;
 import org.calx.view.Detail;

@@ -1,9 +1,5 @@
 package org.calx.venue;
 
-import org.calx.model.SenderRole;
-import org.calx.model.ProtocolVersion;
-import org.calx.model.PrivilegeSet;
-import org.calx.model.AccessOrder;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -13,10 +9,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.model.AccessOrder;
 import org.calx.model.Currency;
 import org.calx.model.Decimals;
 import org.calx.model.MarketSpec;
 import org.calx.model.OperatorCommand;
+import org.calx.model.PrivilegeSet;
+import org.calx.model.ProtocolVersion;
+import org.calx.model.SenderRole;
 import org.calx.model.VenueLimits;
 import org.calx.operations.calendar.MarketCalendar;
 import org.calx.operations.day.VenueTime;

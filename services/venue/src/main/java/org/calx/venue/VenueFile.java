@@ -24,6 +24,7 @@ public final class VenueFile {
             "http",
             "tls",
             "insecure-http",
+            "trusted-proxies",
             "nodes",
             "runtime",
             "capacity",
@@ -77,7 +78,7 @@ public final class VenueFile {
                 file.duration("margin.call-time", Duration.ofMinutes(1), MAX_WAIT, Duration.ofHours(2)),
                 Optional.ofNullable(file.duration("margin.liquidate-after", Duration.ofMinutes(1), MAX_WAIT, null)),
                 dayEndText(calendar),
-                (file.has("services.gateway") ? file.render("services.gateway") : "") + tlsText(),
+                (file.has("services.gateway") ? file.render("services.gateway") : "") + tlsText() + exposureText(),
                 index(),
                 maker(products),
                 RegisteredService.read(file, providers));
@@ -186,6 +187,14 @@ public final class VenueFile {
                     "is reachable from other machines and would carry secrets unencrypted; add tls { certificate = FILE, key = FILE }, or insecure-http = true behind a proxy on a private network");
         }
         return "";
+    }
+
+    private String exposureText() {
+        List<String> proxies = file.texts("trusted-proxies").stream()
+                .map(ConfigUtil::quoteString)
+                .toList();
+        return (file.yes("insecure-http", false) ? "insecure-http = true\n" : "")
+                + (proxies.isEmpty() ? "" : "trusted-proxies = " + proxies + "\n");
     }
 
     /** A line that sets a path for a generated file, which lies one folder below {@code venue.conf}. */

@@ -1,15 +1,15 @@
 package org.calx.venue;
 
-import java.util.Set;
-import org.calx.model.Privilege;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.calx.api.client.SigningKey;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.model.Privilege;
 import org.calx.model.SenderRole;
 
 /**
@@ -30,13 +30,29 @@ public record VenueSender(String name, int id, SenderRole role, Set<Privilege> p
     public static final VenueSender PUBLISHER = new VenueSender("publisher", 91, SenderRole.PUBLISHER);
 
     /** Publishes fixings. */
-    public static final VenueSender INDEX = new VenueSender("index", 92, SenderRole.SERVICE, Set.of(Privilege.PUBLISH_FIXING));
+    public static final VenueSender INDEX =
+            new VenueSender("index", 92, SenderRole.SERVICE, Set.of(Privilege.PUBLISH_FIXING));
 
     /** The house market maker. */
     public static final VenueSender MAKER = new VenueSender("maker", 93, SenderRole.PARTICIPANT);
 
     /** Shared by the day runner and its standby. */
-    public static final VenueSender DAYS = new VenueSender("days", 94, SenderRole.SERVICE, Set.of(Privilege.LIST_INSTRUMENT, Privilege.SET_MARKET_PHASE, Privilege.SETTLE_INSTRUMENT, Privilege.EXPIRE_INSTRUMENT, Privilege.SET_ACCOUNT_FEE_TIER, Privilege.LIQUIDATE_ACCOUNT, Privilege.SET_FUND_CONTRIBUTION, Privilege.CALL_MARGIN, Privilege.PAY_INTEREST, Privilege.PRICE_COLLATERAL, Privilege.FINISH_DAY_STEP));
+    public static final VenueSender DAYS = new VenueSender(
+            "days",
+            94,
+            SenderRole.SERVICE,
+            Set.of(
+                    Privilege.LIST_INSTRUMENT,
+                    Privilege.SET_MARKET_PHASE,
+                    Privilege.SETTLE_INSTRUMENT,
+                    Privilege.EXPIRE_INSTRUMENT,
+                    Privilege.SET_ACCOUNT_FEE_TIER,
+                    Privilege.LIQUIDATE_ACCOUNT,
+                    Privilege.SET_FUND_CONTRIBUTION,
+                    Privilege.CALL_MARGIN,
+                    Privilege.PAY_INTEREST,
+                    Privilege.PRICE_COLLATERAL,
+                    Privilege.FINISH_DAY_STEP));
 
     /** Ids from here on are for operators and programs that are added later. */
     public static final int FIRST_FREE_ID = 100;

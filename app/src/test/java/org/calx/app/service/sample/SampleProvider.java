@@ -1,9 +1,9 @@
 package org.calx.app.service.sample;
 
-import org.calx.model.Privilege;
 import java.util.List;
 import java.util.Set;
 import org.calx.app.config.ConfigFile;
+import org.calx.model.Privilege;
 import org.calx.service.Service;
 import org.calx.service.ServiceProvider;
 import org.calx.service.ServiceRuntime;

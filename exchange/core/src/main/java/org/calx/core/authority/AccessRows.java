@@ -1,10 +1,11 @@
 package org.calx.core.authority;
 
-import org.calx.core.snapshot.SnapshotWriter;
 import org.calx.core.snapshot.SnapshotReader;
-import org.calx.model.PrivilegeSet;
-import org.calx.model.AccountStatus;
+import org.calx.core.snapshot.SnapshotWriter;
 import org.calx.model.AccessOrder;
+import org.calx.model.AccountStatus;
+import org.calx.model.PrivilegeSet;
+
 /** A proposed {@link AccessOrder} in a snapshot. */
 final class AccessRows {
     private static final int SET_PRIVILEGES = 1;
@@ -30,7 +31,8 @@ final class AccessRows {
 
     static AccessOrder read(SnapshotReader reader) {
         return reader.readInt() == SET_PRIVILEGES
-                ? new AccessOrder.SetPrivileges(reader.readInt(), new PrivilegeSet(reader.readLong(), reader.readLong()))
+                ? new AccessOrder.SetPrivileges(
+                        reader.readInt(), new PrivilegeSet(reader.readLong(), reader.readLong()))
                 : new AccessOrder.SetAccountStatus(reader.readInt(), AccountStatus.of(reader.readInt()));
     }
 }

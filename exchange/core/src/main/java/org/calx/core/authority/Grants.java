@@ -1,19 +1,21 @@
 package org.calx.core.authority;
 
-import java.util.TreeMap;
-import org.calx.core.snapshot.SnapshotWriter;
-import org.calx.core.snapshot.SnapshotReader;
-import org.calx.model.SenderRole;
-import org.calx.model.PrivilegeSet;
-import org.calx.model.Privilege;
 import java.util.Map;
+import java.util.TreeMap;
+import org.calx.core.snapshot.SnapshotReader;
+import org.calx.core.snapshot.SnapshotWriter;
+import org.calx.model.Privilege;
+import org.calx.model.PrivilegeSet;
+import org.calx.model.SenderRole;
+
 /** The privileges of those services that have a list of their own. */
 public final class Grants {
     private final Map<Integer, PrivilegeSet> bySender = new TreeMap<>();
 
     /** Whether every privilege in the set is known and may be given to a service. */
     public static boolean isGrantable(PrivilegeSet privileges) {
-        return privileges.equals(PrivilegeSet.of(privileges.toList().stream().filter(Privilege::isGrantable).toList()));
+        return privileges.equals(PrivilegeSet.of(
+                privileges.toList().stream().filter(Privilege::isGrantable).toList()));
     }
 
     public void set(int senderId, PrivilegeSet privileges) {

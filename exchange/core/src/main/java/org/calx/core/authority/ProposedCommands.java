@@ -1,6 +1,5 @@
 package org.calx.core.authority;
 
-import org.calx.model.AccessOrder;
 import org.calx.core.reference.BlockRows;
 import org.calx.core.reference.ClearingRows;
 import org.calx.core.reference.CollateralRows;
@@ -15,6 +14,7 @@ import org.calx.core.reference.RiskRows;
 import org.calx.core.reference.SpreadRows;
 import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
+import org.calx.model.AccessOrder;
 import org.calx.model.ClearingOrder;
 import org.calx.model.CollateralOrder;
 import org.calx.model.Currency;

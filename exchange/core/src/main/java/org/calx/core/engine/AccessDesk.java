@@ -1,24 +1,25 @@
 package org.calx.core.engine;
 
-import org.calx.core.snapshot.SnapshotWriter;
-import org.calx.core.snapshot.SnapshotReader;
-import org.calx.model.SenderRole;
-import org.calx.model.RejectReason;
-import org.calx.model.PublicKey;
-import org.calx.model.ProtocolVersion;
-import org.calx.model.PrivilegeSet;
-import org.calx.model.OperatorCommand;
-import org.calx.model.KeyTerms;
-import org.calx.model.KeyKind;
-import org.calx.core.authority.Grants;
 import org.calx.core.authority.Ed25519;
-import org.calx.model.Currency;
-import org.calx.model.CollateralOrder;
+import org.calx.core.authority.Grants;
 import org.calx.core.clearing.Clearing;
 import org.calx.core.reference.ApiKeys;
-import org.calx.model.ApiKey;
-import org.calx.model.AccountStatus;
+import org.calx.core.snapshot.SnapshotReader;
+import org.calx.core.snapshot.SnapshotWriter;
 import org.calx.model.AccessOrder;
+import org.calx.model.AccountStatus;
+import org.calx.model.ApiKey;
+import org.calx.model.CollateralOrder;
+import org.calx.model.Currency;
+import org.calx.model.KeyKind;
+import org.calx.model.KeyTerms;
+import org.calx.model.OperatorCommand;
+import org.calx.model.PrivilegeSet;
+import org.calx.model.ProtocolVersion;
+import org.calx.model.PublicKey;
+import org.calx.model.RejectReason;
+import org.calx.model.SenderRole;
+
 /** Who may do what: API keys and sessions, the status of accounts, and the privileges of services. */
 final class AccessDesk {
     private static final long NANOS_PER_MS = 1_000_000;
@@ -45,7 +46,9 @@ final class AccessDesk {
 
     private RejectReason setPrivileges(int senderId, PrivilegeSet privileges) {
         Sender sender = venue.senders.find(senderId);
-        boolean isService = sender == null ? venue.senders.check(senderId) == RejectReason.NONE : sender.role() == SenderRole.SERVICE;
+        boolean isService = sender == null
+                ? venue.senders.check(senderId) == RejectReason.NONE
+                : sender.role() == SenderRole.SERVICE;
         if (!isService || !Grants.isGrantable(privileges)) {
             return RejectReason.INVALID_PARAMETER;
         }
@@ -81,7 +84,8 @@ final class AccessDesk {
     private boolean isEmpty(int accountId) {
         Clearing clearing = venue.clearing;
         for (Currency currency : Currency.values()) {
-            if (clearing.balanceMicros(accountId, currency) != 0 || clearing.defaultFund().contributionMicros(accountId, currency) != 0) {
+            if (clearing.balanceMicros(accountId, currency) != 0
+                    || clearing.defaultFund().contributionMicros(accountId, currency) != 0) {
                 return false;
             }
         }
@@ -89,6 +93,7 @@ final class AccessDesk {
                 && clearing.takeovers().instrumentsOf(accountId).length == 0
                 && !clearing.payments().hasPending(accountId)
                 && !clearing.collateral().isHeldBy(accountId)
+                && !venue.house.holds.hasHeldCash(accountId)
                 && !venue.house.deliveries.bind(accountId);
     }
 

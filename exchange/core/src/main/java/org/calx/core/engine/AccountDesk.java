@@ -1,17 +1,17 @@
 package org.calx.core.engine;
 
 import org.calx.core.clearing.Holds;
-import org.calx.model.PublicKey;
-import org.calx.model.KeyTerms;
-import org.calx.model.KeyKind;
-import org.calx.model.ApiKey;
 import org.calx.core.clearing.Payments;
 import org.calx.core.member.Members;
 import org.calx.core.trading.Trading;
+import org.calx.model.ApiKey;
 import org.calx.model.BlockTerms;
 import org.calx.model.Currency;
+import org.calx.model.KeyKind;
+import org.calx.model.KeyTerms;
 import org.calx.model.OrderSelection;
 import org.calx.model.Privilege;
+import org.calx.model.PublicKey;
 import org.calx.model.QuoteGroupLimits;
 import org.calx.model.QuoteRequest;
 import org.calx.model.RejectReason;
@@ -131,10 +131,22 @@ public final class AccountDesk {
     }
 
     /** Creates an API key or a session. {@link KeyTerms} describes the parameters. */
-    public void createApiKey(CommandHeader header, int accountId, int scopes, KeyKind kind, PublicKey verifier, long expiresMs, int personId, String keyId, String allowedIps) {
+    public void createApiKey(
+            CommandHeader header,
+            int accountId,
+            int scopes,
+            KeyKind kind,
+            PublicKey verifier,
+            long expiresMs,
+            int personId,
+            String keyId,
+            String allowedIps) {
         if (envelope.beginProtection(header, accountId, Privilege.REGISTER_API_KEY)) {
             KeyTerms terms = new KeyTerms(kind, verifier, expiresMs, personId, allowedIps);
-            end.finish(access.createKey(new ApiKey(keyId, accountId, scopes), terms, envelope.isOfVenue(), envelope.nowNs()), 0);
+            end.finish(
+                    access.createKey(
+                            new ApiKey(keyId, accountId, scopes), terms, envelope.isOfVenue(), envelope.nowNs()),
+                    0);
         }
     }
 
@@ -226,7 +238,8 @@ public final class AccountDesk {
     /** Sets how much more of the account's cash a service may hold. */
     public void setAllowance(
             CommandHeader header, int accountId, int agentSenderId, long amountMicros, Currency currency) {
-        if (envelope.beginOwn(header, accountId)) {
+        // Withdrawing an allowance is always possible.
+        if (envelope.beginOwn(header, accountId) && (amountMicros == 0 || passes(access.checkMoneyOut(accountId)))) {
             Holds.Key key = new Holds.Key(accountId, agentSenderId, currency);
             end.finish(
                     envelope.isAgent(agentSenderId)
@@ -238,7 +251,7 @@ public final class AccountDesk {
 
     /** Moves the account's withdrawable cash into the sender's hold. */
     public void holdFunds(CommandHeader header, int accountId, long amountMicros, Currency currency, long reference) {
-        if (envelope.beginAgent(header)) {
+        if (envelope.beginAgent(header) && passes(access.checkMoneyOut(accountId))) {
             end.finish(house.holds.hold(ownHold(accountId, currency), amountMicros, reference), 0);
         }
     }

@@ -32,7 +32,7 @@ final class Approvals {
     RejectReason admit(Sender sender, OperatorCommand command, long nowNs) {
         waitingId = 0;
         // A service has such a privilege only if two operators have granted it.
-if (command.privilege().people() < TWO || !sender.isOperator() || venue.senders.operators() < TWO) {
+        if (command.privilege().people() < TWO || !sender.isOperator() || venue.senders.operators() < TWO) {
             return RejectReason.NONE;
         }
         expire(nowNs);

@@ -1,6 +1,5 @@
 package org.calx.core.engine;
 
-import org.calx.model.PrivilegeSet;
 import java.util.Collection;
 import org.calx.core.authority.Proposal;
 import org.calx.core.event.ExchangeEvents;
@@ -17,6 +16,7 @@ import org.calx.model.Fixing;
 import org.calx.model.HaltSubject;
 import org.calx.model.MakerDuty;
 import org.calx.model.MarginPolicy;
+import org.calx.model.PrivilegeSet;
 import org.calx.model.ProtocolVersion;
 
 /** The rows of a state image, section by section: what is defined before what refers to it. */

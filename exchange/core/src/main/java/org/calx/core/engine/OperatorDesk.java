@@ -1,9 +1,9 @@
 package org.calx.core.engine;
 
-import org.calx.model.AccessOrder;
 import org.calx.core.clearing.Clearing;
 import org.calx.core.clearing.Payments;
 import org.calx.core.trading.OrderRemoval;
+import org.calx.model.AccessOrder;
 import org.calx.model.ClearingOrder;
 import org.calx.model.CollateralOrder;
 import org.calx.model.Currency;

@@ -1,11 +1,11 @@
 package org.calx.core.engine;
 
-import org.calx.model.Privilege;
-import org.calx.core.authority.Grants;
 import java.util.Arrays;
+import org.calx.core.authority.Grants;
 import org.calx.core.authority.KeySnapshot;
 import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
+import org.calx.model.Privilege;
 import org.calx.model.PublicKey;
 import org.calx.model.RejectReason;
 import org.calx.model.SenderRole;

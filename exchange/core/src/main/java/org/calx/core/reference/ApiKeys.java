@@ -1,18 +1,19 @@
 package org.calx.core.reference;
 
-import java.util.TreeMap;
-import org.calx.core.snapshot.SnapshotWriter;
-import org.calx.core.snapshot.SnapshotReader;
-import org.calx.model.RejectReason;
-import org.calx.model.PublicKey;
-import org.calx.model.ProtocolVersion;
-import java.util.Map;
-import java.util.List;
-import org.calx.model.KeyTerms;
-import org.calx.model.KeyKind;
-import org.calx.core.event.ExchangeEvents;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.calx.core.event.ExchangeEvents;
+import org.calx.core.snapshot.SnapshotReader;
+import org.calx.core.snapshot.SnapshotWriter;
 import org.calx.model.ApiKey;
+import org.calx.model.KeyKind;
+import org.calx.model.KeyTerms;
+import org.calx.model.ProtocolVersion;
+import org.calx.model.PublicKey;
+import org.calx.model.RejectReason;
+
 /** The keys by which programs and people sign in. Each has a row, whose number orders snapshots and state images. Not on the order path. */
 public final class ApiKeys {
     /** Keys per account that {@code RegisterApiKey} has room for, on average over the venue. */
@@ -76,7 +77,9 @@ public final class ApiKeys {
      * @return -1 if the account has no such row
      */
     public int nextRow(int accountId, long nowMs) {
-        List<Integer> rows = rowsByAccount.of(accountId).stream().filter(termsByRow::containsKey).toList();
+        List<Integer> rows = rowsByAccount.of(accountId).stream()
+                .filter(termsByRow::containsKey)
+                .toList();
         if (rows.size() < (accountId == ApiKey.STAFF_ACCOUNT ? MAX_OF_STAFF : MAX_OF_ACCOUNT)) {
             return keys.size();
         }
@@ -110,7 +113,10 @@ public final class ApiKeys {
 
     /** An account's keys that are not revoked. */
     public List<ApiKey> of(int accountId) {
-        return rowsByAccount.of(accountId).stream().map(keys::get).filter(key -> !key.isRevoked()).toList();
+        return rowsByAccount.of(accountId).stream()
+                .map(keys::get)
+                .filter(key -> !key.isRevoked())
+                .toList();
     }
 
     /** How many rows there are. */
@@ -128,7 +134,13 @@ public final class ApiKeys {
         ApiKey key = keys.get(row);
         KeyTerms terms = key.isRevoked() ? null : termsByRow.get(row);
         if (terms != null) {
-            events.apiKeyTermsSet(terms.kind(), terms.verifier(), terms.expiresMs(), terms.personId(), key.keyId(), terms.allowedIps());
+            events.apiKeyTermsSet(
+                    terms.kind(),
+                    terms.verifier(),
+                    terms.expiresMs(),
+                    terms.personId(),
+                    key.keyId(),
+                    terms.allowedIps());
         }
         events.apiKeyRegistered(key);
         return terms == null ? 1 : 2;
@@ -177,7 +189,8 @@ public final class ApiKeys {
         for (int left = reader.readInt(); left > 0; left--) {
             int row = reader.readInt();
             KeyKind kind = KeyKind.of(reader.readInt());
-            PublicKey verifier = new PublicKey(reader.readLong(), reader.readLong(), reader.readLong(), reader.readLong());
+            PublicKey verifier =
+                    new PublicKey(reader.readLong(), reader.readLong(), reader.readLong(), reader.readLong());
             termsByRow.put(row, new KeyTerms(kind, verifier, reader.readLong(), reader.readInt(), reader.readText()));
         }
     }

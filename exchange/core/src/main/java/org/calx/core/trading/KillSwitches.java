@@ -1,10 +1,10 @@
 package org.calx.core.trading;
 
-import org.calx.model.RejectReason;
-import org.calx.model.AccountStatus;
 import org.calx.core.event.ExchangeEvents;
 import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
+import org.calx.model.AccountStatus;
+import org.calx.model.RejectReason;
 
 /**
  * Which accounts take no orders, and who has stopped them. The account and the venue each pull the switch for themselves: it stays

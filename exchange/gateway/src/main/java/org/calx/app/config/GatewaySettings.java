@@ -8,8 +8,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.calx.cluster.IdleMode;
 import org.calx.cluster.MemberAddress;
+import org.calx.gateway.auth.IpRanges;
 import org.calx.gateway.session.GatewayLimits;
 import org.calx.gateway.shape.VenueNotes;
+import org.calx.gateway.web.Exposure;
 import org.calx.gateway.web.TlsFiles;
 
 /**
@@ -128,6 +130,8 @@ public record GatewaySettings(
             "gateway-doors",
             "services",
             "tls",
+            "trusted-proxies",
+            "insecure-http",
             "maker-pages");
 
     /** The certificate that a file's section names, checked; empty without that section. @throws org.calx.app.UserError if it cannot be used */
@@ -144,6 +148,16 @@ public record GatewaySettings(
             throw config.wrong("tls", "cannot be used: " + e.getMessage());
         }
         return Optional.of(files);
+    }
+
+    /** The proxies and the rule for plain HTTP that a file sets. @throws org.calx.app.UserError if an address is wrong */
+    public static Exposure exposure(Path file) {
+        ConfigFile config = ConfigFile.readWithAnyKeys(file);
+        try {
+            return new Exposure(IpRanges.of(config.texts("trusted-proxies")), config.yes("insecure-http", false));
+        } catch (IllegalArgumentException e) {
+            throw config.wrong("trusted-proxies", "is wrong: " + e.getMessage());
+        }
     }
 
     /** The page that comes with this program; the launcher names its folder. */

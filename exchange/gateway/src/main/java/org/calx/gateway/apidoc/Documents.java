@@ -63,8 +63,8 @@ final class Documents {
                     case PUBLIC -> "Public";
                     case OPERATOR -> "Operators";
                     case SIGNED_IN -> "Any key or session";
- case REGULATOR -> "Role `regulator` or `compliance`";
- default -> "Scope `" + method.access().scope() + "`";
+                    case REGULATOR -> "Role `regulator` or `compliance`";
+                    default -> "Scope `" + method.access().scope() + "`";
                 };
         String rate = method.rate().name().toLowerCase(Locale.ROOT);
         return who + (method.webSocketOnly() ? ", WebSocket only" : "") + ". Rate limit: " + rate + ".";

@@ -1,12 +1,13 @@
 package org.calx.gateway.auth;
 
-import java.util.regex.Pattern;
-import java.util.Optional;
-import java.util.List;
-import org.calx.model.KeyTerms;
-import java.net.InetAddress;
-import java.util.stream.Collectors;
 import java.math.BigInteger;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.calx.model.KeyTerms;
+
 /** IPv4 and IPv6 addresses and CIDR ranges. Only literals are read, so nothing here ever asks DNS. */
 public final class IpRanges {
     /** No address at all. */
@@ -20,7 +21,9 @@ public final class IpRanges {
     private record Range(String text, int width, BigInteger address, int prefix) {
         boolean includes(Range other) {
             int hostBits = width - prefix;
-            return width == other.width && prefix <= other.prefix && address.shiftRight(hostBits).equals(other.address.shiftRight(hostBits));
+            return width == other.width
+                    && prefix <= other.prefix
+                    && address.shiftRight(hostBits).equals(other.address.shiftRight(hostBits));
         }
     }
 
@@ -37,7 +40,8 @@ public final class IpRanges {
     public static IpRanges of(List<String> entries) {
         return new IpRanges(entries.stream()
                 .map(entry -> range(entry.strip())
-                        .orElseThrow(() -> new IllegalArgumentException("\"" + entry + "\" is not an IP address or a CIDR range")))
+                        .orElseThrow(() ->
+                                new IllegalArgumentException("\"" + entry + "\" is not an IP address or a CIDR range")))
                 .toList());
     }
 
@@ -49,14 +53,18 @@ public final class IpRanges {
         return literal(parts[0]).map(InetAddress::getAddress).flatMap(bytes -> {
             int width = bytes.length * Byte.SIZE;
             int prefix = parts.length == 2 ? Integer.parseInt(parts[1]) : width;
-            return prefix > width ? Optional.empty() : Optional.of(new Range(text, width, new BigInteger(1, bytes), prefix));
+            return prefix > width
+                    ? Optional.empty()
+                    : Optional.of(new Range(text, width, new BigInteger(1, bytes), prefix));
         });
     }
 
     /** The address that a text spells out in full; empty for anything else, such as a host name. */
     public static Optional<InetAddress> literal(String text) {
         try {
-            return IPV4.matcher(text).matches() || IPV6.matcher(text).matches() ? Optional.of(InetAddress.ofLiteral(text)) : Optional.empty();
+            return IPV4.matcher(text).matches() || IPV6.matcher(text).matches()
+                    ? Optional.of(InetAddress.ofLiteral(text))
+                    : Optional.empty();
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
@@ -69,7 +77,10 @@ public final class IpRanges {
     /** Whether a client's address is in one of the ranges; false if it is no address. An IPv6 zone is ignored. */
     public boolean contains(String address) {
         int zone = address.indexOf('%');
-        return !isEmpty() && range(zone < 0 ? address : address.substring(0, zone)).filter(this::includes).isPresent();
+        return !isEmpty()
+                && range(zone < 0 ? address : address.substring(0, zone))
+                        .filter(this::includes)
+                        .isPresent();
     }
 
     /** Whether each of the other's ranges lies within one of these. */
@@ -84,7 +95,8 @@ public final class IpRanges {
     /** As a key's {@link KeyTerms#allowedIps()}. @throws IllegalArgumentException if it is too long for that */
     public String toAllowList() {
         if (toString().length() > KeyTerms.MAX_ALLOWED_IPS_LENGTH) {
-            throw new IllegalArgumentException("has more than " + KeyTerms.MAX_ALLOWED_IPS_LENGTH + " characters; use CIDR ranges");
+            throw new IllegalArgumentException(
+                    "has more than " + KeyTerms.MAX_ALLOWED_IPS_LENGTH + " characters; use CIDR ranges");
         }
         return toString();
     }

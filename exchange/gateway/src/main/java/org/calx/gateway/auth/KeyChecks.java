@@ -1,20 +1,21 @@
 package org.calx.gateway.auth;
 
 import java.nio.charset.StandardCharsets;
-import org.calx.api.client.SigningKey;
-import org.calx.service.Secrets;
-import org.calx.gateway.rpc.RpcException;
-import java.util.Optional;
 import java.security.MessageDigest;
-import java.util.Map;
-import java.util.Locale;
-import org.calx.model.KeyTerms;
 import java.time.InstantSource;
 import java.util.HexFormat;
-import org.calx.gateway.rpc.ErrorCode;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import org.calx.view.ApiKeys;
+import org.calx.api.client.SigningKey;
+import org.calx.gateway.rpc.ErrorCode;
+import org.calx.gateway.rpc.RpcException;
 import org.calx.model.ApiKey;
+import org.calx.model.KeyTerms;
+import org.calx.service.Secrets;
+import org.calx.view.ApiKeys;
+
 /**
  * The checks of an API key or session that every protocol shares: its secret or signature, revocation, expiry and IP allow-list. Thread-safe.
  *
@@ -37,12 +38,16 @@ public final class KeyChecks {
     /** Authenticates an HMAC key or a session by its secret. @throws RpcException {@link ErrorCode#INVALID_CREDENTIALS} */
     public Identity byPassword(String keyId, String secret) {
         KeyTerms terms = keys.terms(keyId).orElseThrow(KeyChecks::wrong);
-        boolean isRight = switch (terms.kind()) {
-            case HMAC -> store.secret(keyId).filter(expected -> Signatures.same(expected, secret)).isPresent();
-            case SESSION -> MessageDigest.isEqual(terms.verifier().bytes(), Secrets.sha256(secret));
-            case ED25519 -> false;
-            case null -> false;
-        };
+        boolean isRight =
+                switch (terms.kind()) {
+                    case HMAC ->
+                        store.secret(keyId)
+                                .filter(expected -> Signatures.same(expected, secret))
+                                .isPresent();
+                    case SESSION -> MessageDigest.isEqual(terms.verifier().bytes(), Secrets.sha256(secret));
+                    case ED25519 -> false;
+                    case null -> false;
+                };
         return identity(keyId, terms, isRight);
     }
 
@@ -55,13 +60,21 @@ public final class KeyChecks {
     public Identity bySignature(String keyId, String text, String signature) {
         KeyTerms terms = keys.terms(keyId).orElseThrow(KeyChecks::wrong);
         String hex = signature.toLowerCase(Locale.ROOT);
-        boolean isRight = switch (terms.kind()) {
-            case HMAC -> store.secret(keyId).filter(secret -> Signatures.same(Signatures.sign(secret, text), hex)).isPresent();
-            case ED25519 -> hex.matches("[0-9a-f]{128}")
-                    && SigningKey.isSignature(terms.verifier(), text.getBytes(StandardCharsets.UTF_8), HexFormat.of().parseHex(hex));
-            case SESSION -> false;
-            case null -> false;
-        };
+        boolean isRight =
+                switch (terms.kind()) {
+                    case HMAC ->
+                        store.secret(keyId)
+                                .filter(secret -> Signatures.same(Signatures.sign(secret, text), hex))
+                                .isPresent();
+                    case ED25519 ->
+                        hex.matches("[0-9a-f]{128}")
+                                && SigningKey.isSignature(
+                                        terms.verifier(),
+                                        text.getBytes(StandardCharsets.UTF_8),
+                                        HexFormat.of().parseHex(hex));
+                    case SESSION -> false;
+                    case null -> false;
+                };
         return identity(keyId, terms, isRight);
     }
 
@@ -72,7 +85,9 @@ public final class KeyChecks {
 
     /** Whether the key is neither revoked nor expired. */
     public boolean isLive(String keyId) {
-        return keys.terms(keyId).filter(terms -> !terms.isExpired(clock.millis())).isPresent();
+        return keys.terms(keyId)
+                .filter(terms -> !terms.isExpired(clock.millis()))
+                .isPresent();
     }
 
     /** The terms of a key that is live. @throws RpcException {@link ErrorCode#UNAUTHORIZED} if it is not */

@@ -1,13 +1,14 @@
 package org.calx.gateway.auth;
 
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.io.InputStream;
-import org.calx.model.PublicKey;
-import java.util.HexFormat;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Base64;
+import java.util.HexFormat;
+import org.calx.model.PublicKey;
+
 /** Reads the Ed25519 public keys that customers submit. */
 public final class PublicKeys {
     /** The DER of a SubjectPublicKeyInfo for Ed25519, up to the key itself (RFC 8410). */
@@ -20,7 +21,8 @@ public final class PublicKeys {
     /** Reads a file as {@link #parse} does; UTF-16, which Windows shells write, is read too. */
     public static PublicKey read(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            return parse(new String(in.readNBytes(MAX_FILE_BYTES), StandardCharsets.US_ASCII).replaceAll("[\\x00\\uFFFD]", ""));
+            return parse(new String(in.readNBytes(MAX_FILE_BYTES), StandardCharsets.US_ASCII)
+                    .replaceAll("[\\x00\\uFFFD]", ""));
         }
     }
 
@@ -30,7 +32,9 @@ public final class PublicKeys {
         if (bare.matches("\\p{XDigit}{64}")) {
             return PublicKey.ofHex(bare);
         }
-        String der = bare.matches("[A-Za-z0-9+/]{59}=") ? HexFormat.of().formatHex(Base64.getDecoder().decode(bare)) : "";
+        String der = bare.matches("[A-Za-z0-9+/]{59}=")
+                ? HexFormat.of().formatHex(Base64.getDecoder().decode(bare))
+                : "";
         if (!der.startsWith(DER_PREFIX)) {
             throw new IllegalArgumentException("must be an Ed25519 public key, in PEM or as 64 hexadecimal digits");
         }

@@ -1,8 +1,9 @@
 package org.calx.gateway.auth;
 
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
 import org.calx.model.ApiKey;
+
 /** The {@link ApiKey#scopes()} in the API's words: Deribit's where it has them, and the names of Calx's roles. */
 public final class ScopeNames {
     private static final List<Map.Entry<String, Integer>> ROLES = List.of(
@@ -20,7 +21,10 @@ public final class ScopeNames {
 
     /** The bit of a role's name; 0 for any other word. */
     static int role(String word) {
-        return ROLES.stream().filter(role -> role.getKey().equals(word)).mapToInt(Map.Entry::getValue).sum();
+        return ROLES.stream()
+                .filter(role -> role.getKey().equals(word))
+                .mapToInt(Map.Entry::getValue)
+                .sum();
     }
 
     /** Words separated by blanks. */
@@ -32,7 +36,8 @@ public final class ScopeNames {
                 .append(" trade:")
                 .append((scopes & ApiKey.TRADE) != 0 ? "read_write" : read)
                 .append((scopes & ApiKey.WITHDRAW) != 0 ? " wallet:read_write" : "");
-        ROLES.stream().filter(role -> (scopes & role.getValue()) != 0).forEach(role -> text.append(' ').append(role.getKey()));
+        ROLES.stream().filter(role -> (scopes & role.getValue()) != 0).forEach(role -> text.append(' ')
+                .append(role.getKey()));
         return text.toString();
     }
 }

@@ -1,50 +1,86 @@
 package org.calx.gateway.contract;
 
-import org.calx.service.method.RateClass;
-import java.util.Optional;
-import org.calx.service.method.MethodSpec;
 import java.util.List;
-import org.calx.service.method.Field;
+import java.util.Optional;
 import org.calx.service.method.Access;
+import org.calx.service.method.Field;
+import org.calx.service.method.MethodSpec;
+import org.calx.service.method.RateClass;
+
 /** Declarations of the methods under "API keys". */
 final class KeyApi {
     static final List<MethodSpec<?, ?>> METHODS = List.of(
-            MethodSpec.command("private/create_api_key", Access.MANAGE, "Creates an API key with at most the caller's own rights.")
+            MethodSpec.command(
+                            "private/create_api_key",
+                            Access.MANAGE,
+                            "Creates an API key with at most the caller's own rights.")
                     .params(NewKey.class)
                     .returns(ApiKeyInfo.class),
-            MethodSpec.query("private/list_api_keys", Access.MANAGE, "Lists the account's API keys, without their secrets.")
+            MethodSpec.query(
+                            "private/list_api_keys",
+                            Access.MANAGE,
+                            "Lists the account's API keys, without their secrets.")
                     .returnsList(ApiKeyInfo.class),
-            MethodSpec.command("private/reset_api_key", Access.MANAGE, "Rotates an API key: revokes it and returns a new one with the same terms.")
+            MethodSpec.command(
+                            "private/reset_api_key",
+                            Access.MANAGE,
+                            "Rotates an API key: revokes it and returns a new one with the same terms.")
                     .params(Rotation.class)
                     .returns(ApiKeyInfo.class)
                     .errors(Errors.NOT_FOUND),
-            MethodSpec.of("private/remove_api_key", Access.SIGNED_IN, RateClass.CANCEL, "Revokes an API key at every gateway. Any key may revoke itself; revoking another needs `account:read_write`.")
+            MethodSpec.of(
+                            "private/remove_api_key",
+                            Access.SIGNED_IN,
+                            RateClass.CANCEL,
+                            "Revokes an API key at every gateway. Any key may revoke itself; revoking another needs `account:read_write`.")
                     .params(Revocation.class)
                     .errors(Errors.NOT_FOUND));
 
     private KeyApi() {}
 
     record NewKey(
-            @Field("Its scopes, in the words of `public/auth`, such as `trade:read_write`.") String maxScope,
-            @Field("An Ed25519 public key, in PEM or as 64 hexadecimal digits. Without it the key gets an HMAC secret.") Optional<String> publicKey,
-            @Field(value = "When it stops working. Default: when the calling key does, or never.", unit = Units.TIMESTAMP) Optional<Long> expiresAt,
-            @Field("IP addresses and CIDR ranges that may use it. Default: the calling key's, or any.") Optional<List<String>> ipWhitelist) {}
+            @Field("Its scopes, in the words of `public/auth`, such as `trade:read_write`.")
+            String maxScope,
+
+            @Field("An Ed25519 public key, in PEM or as 64 hexadecimal digits. Without it the key gets an HMAC secret.")
+            Optional<String> publicKey,
+
+            @Field(
+                    value = "When it stops working. Default: when the calling key does, or never.",
+                    unit = Units.TIMESTAMP)
+            Optional<Long> expiresAt,
+
+            @Field("IP addresses and CIDR ranges that may use it. Default: the calling key's, or any.")
+            Optional<List<String>> ipWhitelist) {}
 
     record Rotation(
             @Field("The key's `client_id`.") String id,
-            @Field("The new public key, which an Ed25519 key needs.") Optional<String> publicKey) {}
+
+            @Field("The new public key, which an Ed25519 key needs.")
+            Optional<String> publicKey) {}
 
     record Revocation(
             @Field("The key's `client_id`.") String id,
-            @Field("Also cancel all of the account's open orders and pending withdrawals.") Optional<Boolean> cancel) {}
+
+            @Field("Also cancel all of the account's open orders and pending withdrawals.")
+            Optional<Boolean> cancel) {}
 
     record ApiKeyInfo(
             @Field("The same as `client_id`.") String id,
             @Field("The key's name in `public/auth`.") String clientId,
-            @Field("The HMAC secret. It is shown only when the key is created.") Optional<String> clientSecret,
-            @Field("The Ed25519 public key, in hexadecimal.") Optional<String> publicKey,
+
+            @Field("The HMAC secret. It is shown only when the key is created.")
+            Optional<String> clientSecret,
+
+            @Field("The Ed25519 public key, in hexadecimal.")
+            Optional<String> publicKey,
+
             @Field("Its scopes.") String maxScope,
             @Field("False once it has expired.") boolean enabled,
-            @Field(value = "When it stops working; absent for never.", unit = Units.TIMESTAMP) Optional<Long> expiresAt,
-            @Field("Addresses and ranges that may use it; empty for any.") List<String> ipWhitelist) {}
+
+            @Field(value = "When it stops working; absent for never.", unit = Units.TIMESTAMP)
+            Optional<Long> expiresAt,
+
+            @Field("Addresses and ranges that may use it; empty for any.")
+            List<String> ipWhitelist) {}
 }

@@ -1,10 +1,10 @@
 package org.calx.gateway.rpc;
 
-import org.calx.view.SenderView;
-import org.calx.service.method.Caller;
-import org.calx.service.method.Access;
 import org.calx.gateway.auth.Identity;
 import org.calx.gateway.session.Session;
+import org.calx.service.method.Access;
+import org.calx.service.method.Caller;
+import org.calx.view.SenderView;
 
 /** One call of a method. */
 public final class Call {
@@ -43,10 +43,18 @@ public final class Call {
             return Caller.ANONYMOUS.from(session.address());
         }
         if (access == Access.OPERATOR && operator != null) {
-            return Caller.operator(operator.senderId(), OverviewMethods.name(operator.role())).from(session.address());
+            return Caller.operator(operator.senderId(), OverviewMethods.name(operator.role()))
+                    .from(session.address());
         }
         String role = access == Access.OPERATOR ? "operator" : "";
-        return new Caller(identity.accountId(), identity.keyId(), 0, role, identity.scopes(), identity.signIn().personId(), session.address());
+        return new Caller(
+                identity.accountId(),
+                identity.keyId(),
+                0,
+                role,
+                identity.scopes(),
+                identity.signIn().personId(),
+                session.address());
     }
 
     /** The same caller with other parameters, for a method that is a special case of another. */

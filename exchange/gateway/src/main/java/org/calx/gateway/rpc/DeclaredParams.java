@@ -30,7 +30,8 @@ final class DeclaredParams implements Method.Handler {
     DeclaredParams(MethodSpec<?, ?> spec, Method.Handler handler) {
         this.spec = spec;
         this.handler = handler;
-        rejectsUnknown = (spec.access() == Access.TRADE || spec.access() == Access.MANAGE) && spec.rate() != RateClass.QUERY;
+        rejectsUnknown =
+                (spec.access() == Access.TRADE || spec.access() == Access.MANAGE) && spec.rate() != RateClass.QUERY;
     }
 
     @Override

@@ -26,6 +26,9 @@ public final class Dispatcher {
     private static final System.Logger LOG = System.getLogger(Dispatcher.class.getName());
 
     private static final String SIGN_IN = "public/auth";
+    private static final String NEEDS_TLS =
+            "this gateway accepts no keys or passwords, because it listens on a public address without TLS;"
+                    + " its operator must set tls, or insecure-http behind a proxy";
 
     /** How long a question may keep its caller's turn, milliseconds; one that is not answered by then waits for the exchange. */
     private static final long TURN_MS = 1_000;
@@ -36,6 +39,7 @@ public final class Dispatcher {
     private final Turns turns = new Turns();
     private final Guesses guesses;
     private final long answerWithinMs;
+    private volatile boolean refusesCredentials;
 
     public Dispatcher(MethodRegistry methods, RpcContext context, RateLimiter rates, GatewayLimits limits) {
         this.methods = methods;
@@ -43,6 +47,18 @@ public final class Dispatcher {
         this.rates = rates;
         guesses = new Guesses(System::nanoTime);
         answerWithinMs = limits.answerWithin().toMillis();
+    }
+
+    /** From now on serves public data only, and logs why. */
+    public void refuseCredentials() {
+        refusesCredentials = true;
+        LOG.log(System.Logger.Level.WARNING, NEEDS_TLS);
+    }
+
+    private void requireCredentialsAccepted() {
+        if (refusesCredentials) {
+            throw new RpcException(ErrorCode.FORBIDDEN, NEEDS_TLS);
+        }
     }
 
     /** All methods over a context, and those for a demonstration's clock and market maker. */
@@ -191,6 +207,7 @@ public final class Dispatcher {
 
     /** Whom a request over HTTP comes from; wrong credentials are counted before they are checked. */
     public Identity identify(Session session, String keyId, Supplier<Identity> check) {
+        requireCredentialsAccepted();
         try {
             return guesses.check(session.address(), keyId, check);
         } catch (RpcException e) {
@@ -215,6 +232,11 @@ public final class Dispatcher {
             throw new RpcException(ErrorCode.WEBSOCKET_ONLY, method.name() + " needs a WebSocket");
         }
         rates.count(caller(session, method, params), method.weight());
+        if (method.name().equals(SIGN_IN)
+                || method.name().startsWith("public/identity.")
+                || method.name().equals("public/calx.sign_in_operator")) {
+            requireCredentialsAccepted();
+        }
         if (method.access() == Method.Access.OPERATOR_WEBSOCKET) {
             OperatorMethods.requireOperator(session, context);
         }
@@ -235,7 +257,8 @@ public final class Dispatcher {
         }
         context.authenticator().checks().requireUsable(identity, session.address());
         if (!access.declared().isGrantedBy(identity.scopes())) {
-            throw new RpcException(ErrorCode.FORBIDDEN, "needs scope " + access.declared().scope());
+            throw new RpcException(
+                    ErrorCode.FORBIDDEN, "needs scope " + access.declared().scope());
         }
         return identity;
     }

@@ -1,25 +1,26 @@
 package org.calx.gateway.rpc;
 
-import java.util.function.Supplier;
-import org.calx.gateway.auth.ScopeNames;
-import org.calx.gateway.auth.PublicKeys;
-import org.calx.model.PublicKey;
-import org.calx.model.ProtocolVersion;
-import tools.jackson.databind.node.ObjectNode;
-import org.calx.model.KeyTerms;
-import org.calx.model.KeyKind;
-import org.calx.gateway.auth.KeyChecks;
-import tools.jackson.databind.JsonNode;
-import org.calx.gateway.json.Json;
-import org.calx.gateway.auth.IpRanges;
-import org.calx.gateway.auth.Identity;
-import org.calx.gateway.auth.DerivedKeys;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.calx.api.client.CommandOutcome;
-import tools.jackson.databind.node.ArrayNode;
+import org.calx.gateway.auth.DerivedKeys;
+import org.calx.gateway.auth.Identity;
+import org.calx.gateway.auth.IpRanges;
+import org.calx.gateway.auth.KeyChecks;
+import org.calx.gateway.auth.PublicKeys;
+import org.calx.gateway.auth.ScopeNames;
+import org.calx.gateway.json.Json;
 import org.calx.model.ApiKey;
+import org.calx.model.KeyKind;
+import org.calx.model.KeyTerms;
+import org.calx.model.ProtocolVersion;
+import org.calx.model.PublicKey;
 import org.calx.service.method.Access;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
 /**
  * Customers' own API keys. A key that a key creates is never stronger than its creator: not in scopes, lifetime or addresses. A person's
  * session bounds only the scopes.
@@ -91,7 +92,11 @@ final class KeyMethods {
     private CompletionStage<ArrayNode> list(Call call) {
         ArrayNode list = Json.array();
         for (ApiKey key : context.mirror().keys().of(call.identity().accountId())) {
-            context.mirror().keys().terms(key.keyId()).filter(terms -> terms.kind() != KeyKind.SESSION).ifPresent(terms -> list.add(shape(key, terms)));
+            context.mirror()
+                    .keys()
+                    .terms(key.keyId())
+                    .filter(terms -> terms.kind() != KeyKind.SESSION)
+                    .ifPresent(terms -> list.add(shape(key, terms)));
         }
         return CompletableFuture.completedStage(list);
     }
@@ -101,23 +106,42 @@ final class KeyMethods {
         ApiKey key = new ApiKey(DerivedKeys.newId(), call.identity().accountId(), scopes);
         ObjectNode answer = shape(key, terms);
         if (terms.kind() == KeyKind.HMAC) {
-            answer.put("client_secret", checks.secretOfNew(key.keyId())
-                    .orElseThrow(() -> RpcException.ofParam(ErrorCode.NOT_IMPLEMENTED, PUBLIC_KEY, "is required, as this gateway has no master key")));
+            answer.put(
+                    "client_secret",
+                    checks.secretOfNew(key.keyId())
+                            .orElseThrow(() -> RpcException.ofParam(
+                                    ErrorCode.NOT_IMPLEMENTED,
+                                    PUBLIC_KEY,
+                                    "is required, as this gateway has no master key")));
         }
-        return send(() -> context.client().createApiKey(key.accountId(), scopes, terms.kind(), terms.verifier(), terms.expiresMs(), 0, key.keyId(), terms.allowedIps()))
+        return send(() -> context.client()
+                        .createApiKey(
+                                key.accountId(),
+                                scopes,
+                                terms.kind(),
+                                terms.verifier(),
+                                terms.expiresMs(),
+                                0,
+                                key.keyId(),
+                                terms.allowedIps()))
                 .thenApply(_ -> answer);
     }
 
     private void requireWithin(Call call, int scopes, KeyTerms terms) {
         KeyTerms bounds = bounds(call);
         if ((scopes & ~call.identity().scopes()) != 0) {
-            throw RpcException.ofParam(ErrorCode.FORBIDDEN, SCOPE, "exceeds the caller's " + call.identity().scopeText());
+            throw RpcException.ofParam(
+                    ErrorCode.FORBIDDEN,
+                    SCOPE,
+                    "exceeds the caller's " + call.identity().scopeText());
         }
         if (bounds.expiresMs() != 0 && (terms.expiresMs() == 0 || terms.expiresMs() > bounds.expiresMs())) {
-            throw RpcException.ofParam(ErrorCode.FORBIDDEN, EXPIRES, "is later than the caller's " + bounds.expiresMs());
+            throw RpcException.ofParam(
+                    ErrorCode.FORBIDDEN, EXPIRES, "is later than the caller's " + bounds.expiresMs());
         }
         IpRanges wanted = IpRanges.parse(terms.allowedIps());
-        if (!bounds.allowedIps().isEmpty() && (wanted.isEmpty() || !IpRanges.parse(bounds.allowedIps()).containsAll(wanted))) {
+        if (!bounds.allowedIps().isEmpty()
+                && (wanted.isEmpty() || !IpRanges.parse(bounds.allowedIps()).containsAll(wanted))) {
             throw RpcException.ofParam(ErrorCode.FORBIDDEN, IPS, "is wider than the caller's " + bounds.allowedIps());
         }
     }
@@ -132,7 +156,8 @@ final class KeyMethods {
     }
 
     private CompletionStage<CommandOutcome> send(Supplier<CompletableFuture<CommandOutcome>> command) {
-        return commands.sendSince(ProtocolVersion.OPEN_VENUE, "customers manage their keys from protocol version 11 on", command)
+        return commands.sendSince(
+                        ProtocolVersion.OPEN_VENUE, "customers manage their keys from protocol version 11 on", command)
                 .thenApply(outcome -> {
                     commands.accepted(outcome);
                     return outcome;
@@ -140,7 +165,9 @@ final class KeyMethods {
     }
 
     private ApiKey find(Call call) {
-        return context.mirror().keys().find(call.params().text("id"))
+        return context.mirror()
+                .keys()
+                .find(call.params().text("id"))
                 .filter(key -> key.accountId() == call.identity().accountId())
                 .orElseThrow(KeyMethods::notFound);
     }

@@ -1,9 +1,9 @@
 package org.calx.gateway.rpc;
 
-import java.util.List;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

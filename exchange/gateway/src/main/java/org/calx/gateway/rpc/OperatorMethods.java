@@ -1,7 +1,5 @@
 package org.calx.gateway.rpc;
 
-import org.calx.service.method.Access;
-import org.calx.gateway.auth.Identity;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -9,11 +7,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.calx.api.client.SignedCommand;
 import org.calx.api.client.SigningKey;
+import org.calx.gateway.auth.Identity;
 import org.calx.gateway.json.Json;
 import org.calx.gateway.session.Session;
 import org.calx.gateway.shape.Prices;
 import org.calx.model.PublicKey;
 import org.calx.model.RejectReason;
+import org.calx.service.method.Access;
 import org.calx.view.SenderView;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -34,7 +34,9 @@ final class SessionMethods {
     }
 
     private void endExpired() {
-        endAll(signedIn.removeKeys(keyId -> !context.authenticator().checks().isLive(keyId)), "the API key has expired or was revoked");
+        endAll(
+                signedIn.removeKeys(keyId -> !context.authenticator().checks().isLive(keyId)),
+                "the API key has expired or was revoked");
     }
 
     private void endAll(List<Session> sessions, String reason) {

@@ -29,6 +29,7 @@ public final class FrameReader implements ServerConnection {
 
     private final ConnectionContext context;
     private final Connection connection;
+    private final String address;
     private final int maxCharacters;
     private final IncomingText text = new IncomingText();
     private boolean isInside;
@@ -38,6 +39,12 @@ public final class FrameReader implements ServerConnection {
 
     /** @param maxCharacters longest message */
     public FrameReader(ConnectionContext context, Connection connection, int maxCharacters) {
+        this(context, connection, maxCharacters, context.remotePeer().host());
+    }
+
+    /** @param address the client's, which a proxy may have named */
+    public FrameReader(ConnectionContext context, Connection connection, int maxCharacters, String address) {
+        this.address = address;
         this.context = context;
         this.connection = connection;
         this.maxCharacters = maxCharacters;
@@ -46,7 +53,7 @@ public final class FrameReader implements ServerConnection {
     @Override
     public void handle(Limit unlimited) throws InterruptedException {
         thread = Thread.currentThread();
-        if (!connection.open(context.remotePeer().host(), context.dataWriter())) {
+        if (!connection.open(address, context.dataWriter())) {
             return;
         }
         try {

@@ -34,12 +34,14 @@ public final class Door implements ServerConnectionSelector {
 
     private final ServerConnectionSelector http;
     private final Shares places;
+    private final WebSocketUpgrade webSockets;
 
     /**
      * @param webSockets turns a connection into a WebSocket
      * @param mostWebSockets how many of them there may be
      */
     public Door(WebSocketUpgrade webSockets, int mostWebSockets) {
+        this.webSockets = webSockets;
         places = new Shares(Math.max(FEWEST_PLACES, PLACES_FOR_EACH_WEB_SOCKET * (long) mostWebSockets));
         http = Http1ConnectionSelector.builder()
                 .config(Http1Config.builder().addReceiveListener(new Manners()).build())
@@ -64,7 +66,10 @@ public final class Door implements ServerConnectionSelector {
 
     @Override
     public ServerConnection connection(ConnectionContext context) {
-        String address = context.remotePeer().host();
+        String peer = context.remotePeer().host();
+        // A proxy's connections carry many clients, whose own shares apply once a request names them.
+        String address =
+                webSockets.isProxy(peer) ? peer + " " + context.remotePeer().port() : peer;
         return places.take(address, 1) ? new Inside(http.connection(context), address) : new Outside(context);
     }
 

@@ -16,10 +16,21 @@ import org.calx.view.VenueMirror;
  * ones too, so the routes hold nothing but this, and closing it lets go of the rest.
  */
 public final class Entrance implements AutoCloseable {
+    private final Exposure exposure;
     private volatile Inside inside;
 
     public Entrance(Inside inside) {
+        this(inside, Exposure.UNRESTRICTED);
+    }
+
+    /** One that may lie behind proxies. */
+    public Entrance(Inside inside, Exposure exposure) {
         this.inside = inside;
+        this.exposure = exposure;
+    }
+
+    Exposure exposure() {
+        return exposure;
     }
 
     /** What is inside. @throws RpcException {@link ErrorCode#UNAVAILABLE} when the gateway is closed */

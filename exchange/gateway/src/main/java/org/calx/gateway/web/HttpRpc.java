@@ -56,7 +56,8 @@ public final class HttpRpc implements HttpService {
             send(response, Dispatcher.error(e));
             return;
         }
-        Session session = new Session(request.remotePeer().host(), null);
+        Session session = new Session(
+                entrance.exposure().clientAddress(request.remotePeer().host(), request.headers()), null);
         Answer answer = answer(inside, session, request);
         int size = answer.text().length();
         if (inside.waiting().take(session.address(), size)) {

@@ -25,6 +25,14 @@ public final class WebSocketUpgrade extends WsUpgrader {
         ServerConnection agreed = super.upgrade(context, prologue, headers);
         return agreed == null
                 ? null
-                : new FrameReader(context, entrance.inside().connections().get(), maxMessage);
+                : new FrameReader(
+                        context,
+                        entrance.inside().connections().get(),
+                        maxMessage,
+                        entrance.exposure().clientAddress(context.remotePeer().host(), headers));
+    }
+
+    boolean isProxy(String address) {
+        return entrance.exposure().trustedProxies().contains(address);
     }
 }

@@ -4,21 +4,21 @@ import static org.calx.testkit.venue.SmallVenue.FIRST_DAY;
 import static org.calx.testkit.venue.SmallVenue.MAKER_ACCOUNT;
 import static org.calx.testkit.venue.SmallVenue.TRADER_ACCOUNT;
 
-import org.calx.model.PublicKey;
-import org.calx.model.KeyKind;
-import org.calx.model.ApiKey;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.OrderRequest;
 import org.calx.api.client.SigningKey;
 import org.calx.margin.ScenarioArray;
+import org.calx.model.ApiKey;
 import org.calx.model.BlockKind;
 import org.calx.model.BlockTerms;
 import org.calx.model.Currency;
 import org.calx.model.ExerciseStyle;
+import org.calx.model.KeyKind;
 import org.calx.model.MakerDuty;
 import org.calx.model.OptionType;
+import org.calx.model.PublicKey;
 import org.calx.model.Segregation;
 import org.calx.model.SenderRole;
 import org.calx.model.ShortText;
@@ -83,13 +83,21 @@ final class ExampleDay {
     }
 
     private void keys() {
-        venue.done(operator.createApiKey(TRADER_ACCOUNT, ApiKey.CUSTOMER_SCOPES, KeyKind.HMAC, PublicKey.NONE, 0, 0, "admin", ""));
+        venue.done(operator.createApiKey(
+                TRADER_ACCOUNT, ApiKey.CUSTOMER_SCOPES, KeyKind.HMAC, PublicKey.NONE, 0, 0, "admin", ""));
         venue.keys.put("admin", "secret");
         api.call("public/auth", "'grant_type':'client_credentials','client_id':'admin','client_secret':'secret'");
-        String key = "'public_key':'%s'".formatted(SigningKey.generate().publicKey().hex());
-        String id = api.call("private/create_api_key", key + ",'max_scope':'trade:read_write','ip_whitelist':['192.0.2.0/24']").get("id").asString();
+        String key =
+                "'public_key':'%s'".formatted(SigningKey.generate().publicKey().hex());
+        String id = api.call(
+                        "private/create_api_key",
+                        key + ",'max_scope':'trade:read_write','ip_whitelist':['192.0.2.0/24']")
+                .get("id")
+                .asString();
         api.each("private/list_api_keys");
-        String next = api.call("private/reset_api_key", "'id':'%s'," + key, id).get("id").asString();
+        String next = api.call("private/reset_api_key", "'id':'%s'," + key, id)
+                .get("id")
+                .asString();
         api.call("private/remove_api_key", "'id':'%s','cancel':true", next);
     }
 

@@ -1,6 +1,7 @@
 package org.calx.service.method;
 
 import org.calx.model.ApiKey;
+
 /** Who may call a method. The gateway enforces it. */
 public enum Access {
     /** Anyone, without signing in. */
@@ -37,17 +38,18 @@ public enum Access {
 
     /** Whether a key or session with these {@link ApiKey#scopes()} has this access. */
     public boolean isGrantedBy(int scopes) {
-        int sufficient = switch (this) {
-            case PUBLIC, SIGNED_IN -> -1;
-            case READ -> ApiKey.READ;
-            case TRADE -> ApiKey.TRADE;
-            case WITHDRAW -> ApiKey.WITHDRAW;
-            case MANAGE -> ApiKey.MANAGE;
-            case PROVIDER -> ApiKey.PROVIDER;
-            case OPERATOR -> ApiKey.OPERATOR;
-            case COMPLIANCE -> ApiKey.COMPLIANCE;
-            case REGULATOR -> ApiKey.REGULATOR | ApiKey.COMPLIANCE;
-        };
+        int sufficient =
+                switch (this) {
+                    case PUBLIC, SIGNED_IN -> -1;
+                    case READ -> ApiKey.READ;
+                    case TRADE -> ApiKey.TRADE;
+                    case WITHDRAW -> ApiKey.WITHDRAW;
+                    case MANAGE -> ApiKey.MANAGE;
+                    case PROVIDER -> ApiKey.PROVIDER;
+                    case OPERATOR -> ApiKey.OPERATOR;
+                    case COMPLIANCE -> ApiKey.COMPLIANCE;
+                    case REGULATOR -> ApiKey.REGULATOR | ApiKey.COMPLIANCE;
+                };
         return this == PUBLIC || (scopes & sufficient) != 0;
     }
 }

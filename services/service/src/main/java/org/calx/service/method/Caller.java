@@ -1,6 +1,7 @@
 package org.calx.service.method;
 
 import org.calx.model.ApiKey;
+
 /**
  * Who makes a call, as authenticated by the gateway.
  *
@@ -12,7 +13,8 @@ import org.calx.model.ApiKey;
  * @param personId the person whose session it is; 0 for a key
  * @param address the client's IP address; empty if the call did not come through a gateway
  */
-public record Caller(int accountId, String keyId, int operatorId, String operatorRole, int scopes, int personId, String address) {
+public record Caller(
+        int accountId, String keyId, int operatorId, String operatorRole, int scopes, int personId, String address) {
     /** The caller of a public method, whether signed in or not. */
     public static final Caller ANONYMOUS = new Caller(0, "", 0, "", 0, 0, "");
 

@@ -1,31 +1,33 @@
 package org.calx.acceptance.clearing;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.calx.view.VenueMirror;
-import org.junit.jupiter.api.Test;
-import org.calx.testkit.venue.SmallVenue;
-import org.calx.model.Side;
-import org.calx.api.client.SequencedClient;
-import org.calx.model.SenderRole;
-import org.calx.model.RejectReason;
-import org.calx.model.PublicKey;
-import org.calx.model.ProtocolVersion;
-import org.calx.model.PrivilegeSet;
-import org.calx.model.Privilege;
-import org.calx.api.client.OrderTerms;
-import org.calx.api.client.OrderRequest;
+
 import java.util.List;
-import org.calx.model.KeyKind;
-import org.calx.model.FixingStatus;
-import org.calx.model.Fixing;
-import org.calx.api.client.ExchangeClient;
-import org.calx.view.Detail;
-import org.calx.model.Currency;
 import java.util.concurrent.CompletableFuture;
 import org.calx.api.client.CommandOutcome;
-import org.calx.model.ApiKey;
-import org.calx.view.AccountView;
+import org.calx.api.client.ExchangeClient;
+import org.calx.api.client.OrderRequest;
+import org.calx.api.client.OrderTerms;
+import org.calx.api.client.SequencedClient;
 import org.calx.model.AccountStatus;
+import org.calx.model.ApiKey;
+import org.calx.model.Currency;
+import org.calx.model.Fixing;
+import org.calx.model.FixingStatus;
+import org.calx.model.KeyKind;
+import org.calx.model.Privilege;
+import org.calx.model.PrivilegeSet;
+import org.calx.model.ProtocolVersion;
+import org.calx.model.PublicKey;
+import org.calx.model.RejectReason;
+import org.calx.model.SenderRole;
+import org.calx.model.Side;
+import org.calx.testkit.venue.SmallVenue;
+import org.calx.view.AccountView;
+import org.calx.view.Detail;
+import org.calx.view.VenueMirror;
+import org.junit.jupiter.api.Test;
+
 /** Service privileges, account status and the key table, through the wire format. */
 class AccessTest {
     private static final int SERVICE = 20;
@@ -65,7 +67,10 @@ class AccessTest {
     }
 
     private RejectReason order(Side side, long ticks, boolean reduceOnly) {
-        return result(gateway, gateway.submitOrder(OrderRequest.limit(TRADER, 1, side, ticks, 1).with(OrderTerms.NONE.withReduceOnly(reduceOnly))));
+        return result(
+                gateway,
+                gateway.submitOrder(OrderRequest.limit(TRADER, 1, side, ticks, 1)
+                        .with(OrderTerms.NONE.withReduceOnly(reduceOnly))));
     }
 
     private RejectReason withdraw() {
@@ -73,12 +78,14 @@ class AccessTest {
     }
 
     private RejectReason createKey(int account, int scopes, String id, long expiresMs) {
-        return result(gateway, gateway.createApiKey(account, scopes, KeyKind.HMAC, PublicKey.NONE, expiresMs, 0, id, ""));
+        return result(
+                gateway, gateway.createApiKey(account, scopes, KeyKind.HMAC, PublicKey.NONE, expiresMs, 0, id, ""));
     }
 
     @Test
     void aServiceHasExactlyItsListedPrivileges() {
-        venue.done(operator.setPrivileges(SERVICE, PrivilegeSet.of(List.of(Privilege.METER_DELIVERY, Privilege.CERTIFY_CAPACITY))));
+        venue.done(operator.setPrivileges(
+                SERVICE, PrivilegeSet.of(List.of(Privilege.METER_DELIVERY, Privilege.CERTIFY_CAPACITY))));
         venue.done(operator.registerSender(SERVICE, SenderRole.SERVICE, 0));
         venue.done(operator.registerSender(SERVICE + 1, SenderRole.OPERATOR, 0));
         ExchangeClient meter = venue.client(SERVICE);
@@ -91,15 +98,18 @@ class AccessTest {
         CompletableFuture<CommandOutcome> certified = meter.certifyCapacity(TRADER, 1, 8);
         assertThat(result(meter, certified)).isEqualTo(RejectReason.NONE);
         assertThat(certified.join().reference()).as("no proposal").isZero();
-        assertThat(venue.image().senders().privileges(SERVICE).orElseThrow().toList()).hasSize(2);
+        assertThat(venue.image().senders().privileges(SERVICE).orElseThrow().toList())
+                .hasSize(2);
     }
 
     @Test
     void paymentsAndKeysOfOperatorsCannotBeGranted() {
         for (Privilege privilege : List.of(Privilege.DEPOSIT, Privilege.WITHDRAW, Privilege.SET_OPERATOR_KEY)) {
-            assertThat(result(operator, operator.setPrivileges(SERVICE, PrivilegeSet.of(List.of(privilege))))).isEqualTo(RejectReason.INVALID_PARAMETER);
+            assertThat(result(operator, operator.setPrivileges(SERVICE, PrivilegeSet.of(List.of(privilege)))))
+                    .isEqualTo(RejectReason.INVALID_PARAMETER);
         }
-        assertThat(result(operator, operator.setPrivileges(GATEWAY, PrivilegeSet.of(List.of())))).isEqualTo(RejectReason.INVALID_PARAMETER);
+        assertThat(result(operator, operator.setPrivileges(GATEWAY, PrivilegeSet.of(List.of()))))
+                .isEqualTo(RejectReason.INVALID_PARAMETER);
     }
 
     @Test
@@ -110,7 +120,8 @@ class AccessTest {
         Fixture old = new Fixture(ProtocolVersion.MEMBERS_AND_DELIVERY);
         ExchangeClient oldGateway = old.client(GATEWAY);
         old.done(old.operator.setKillSwitch(TRADER, true));
-        assertThat(result(oldGateway, oldGateway.requestWithdrawal(TRADER, Currency.USD, USD, "x"))).isEqualTo(RejectReason.NONE);
+        assertThat(result(oldGateway, oldGateway.requestWithdrawal(TRADER, Currency.USD, USD, "x")))
+                .isEqualTo(RejectReason.NONE);
     }
 
     @Test
@@ -119,7 +130,10 @@ class AccessTest {
         venue.done(operator.setAccountStatus(TRADER, AccountStatus.FROZEN));
         assertThat(result(gateway, gateway.setKillSwitch(TRADER, false))).isEqualTo(RejectReason.NONE);
 
-        assertThat(List.of(order(Side.BUY, 240, false), withdraw(), result(operator, operator.withdraw(TRADER, Currency.USD, USD))))
+        assertThat(List.of(
+                        order(Side.BUY, 240, false),
+                        withdraw(),
+                        result(operator, operator.withdraw(TRADER, Currency.USD, USD))))
                 .containsOnly(RejectReason.ACCOUNT_FROZEN);
         AccountView account = venue.image().accounts().find(TRADER).orElseThrow();
         assertThat(account.status()).isEqualTo(AccountStatus.FROZEN);
@@ -127,6 +141,22 @@ class AccessTest {
 
         venue.done(operator.setAccountStatus(TRADER, AccountStatus.ACTIVE));
         assertThat(withdraw()).isEqualTo(RejectReason.NONE);
+    }
+
+    @Test
+    void aServiceCannotHoldTheCashOfAFrozenAccount() {
+        venue.done(operator.registerSender(SERVICE, SenderRole.SERVICE, 0));
+        ExchangeClient service = venue.client(SERVICE);
+        assertThat(result(gateway, gateway.setAllowance(TRADER, SERVICE, USD, Currency.USD)))
+                .isEqualTo(RejectReason.NONE);
+        venue.done(operator.setAccountStatus(TRADER, AccountStatus.FROZEN));
+
+        assertThat(result(service, service.holdFunds(TRADER, USD, Currency.USD, 1)))
+                .isEqualTo(RejectReason.ACCOUNT_FROZEN);
+        assertThat(result(gateway, gateway.setAllowance(TRADER, SERVICE, 2 * USD, Currency.USD)))
+                .isEqualTo(RejectReason.ACCOUNT_FROZEN);
+        assertThat(result(gateway, gateway.setAllowance(TRADER, SERVICE, 0, Currency.USD)))
+                .isEqualTo(RejectReason.NONE);
     }
 
     @Test
@@ -143,7 +173,8 @@ class AccessTest {
     void onlyAnEmptyAccountClosesAndItStaysClosed() {
         assertThat(withdraw()).isEqualTo(RejectReason.NONE);
         venue.done(operator.withdraw(TRADER, Currency.USD, 99_999 * USD));
-        assertThat(result(operator, operator.setAccountStatus(TRADER, AccountStatus.CLOSED))).isEqualTo(RejectReason.ACCOUNT_NOT_EMPTY);
+        assertThat(result(operator, operator.setAccountStatus(TRADER, AccountStatus.CLOSED)))
+                .isEqualTo(RejectReason.ACCOUNT_NOT_EMPTY);
         venue.done(operator.settleWithdrawal(TRADER, 1, true, 0, ""));
         venue.done(operator.setAccountStatus(TRADER, AccountStatus.CLOSED));
 
@@ -171,8 +202,10 @@ class AccessTest {
         }
         assertThat(createKey(TRADER, ApiKey.READ, "more", 0)).isEqualTo(RejectReason.TOO_MANY_API_KEYS);
         assertThat(createKey(SmallVenue.MAKER_ACCOUNT, ApiKey.READ, "other", 0)).isEqualTo(RejectReason.NONE);
-        assertThat(result(gateway, gateway.revokeApiKey(TRADER, false, "other"))).isEqualTo(RejectReason.UNKNOWN_API_KEY);
-        assertThat(result(gateway, gateway.revokeApiKey(TRADER, false, "live7"))).isEqualTo(RejectReason.NONE);
+        assertThat(result(gateway, gateway.revokeApiKey(TRADER, false, "other")))
+                .isEqualTo(RejectReason.UNKNOWN_API_KEY);
+        assertThat(result(gateway, gateway.revokeApiKey(TRADER, false, "live7")))
+                .isEqualTo(RejectReason.NONE);
         assertThat(createKey(TRADER, ApiKey.READ, "more", 0)).isEqualTo(RejectReason.NONE);
         assertThat(venue.image().keys().of(TRADER)).hasSize(64 + 2);
     }

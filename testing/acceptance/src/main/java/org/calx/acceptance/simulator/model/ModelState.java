@@ -55,6 +55,8 @@ final class ModelState {
 
     /** From version 11 on, no money leaves an account whose kill switch is active. */
     boolean isStoppedFromPaying(int accountId) {
-        return isOpenVenue && accounts.containsKey(accountId) && accounts.get(accountId).isStopped();
+        return isOpenVenue
+                && accounts.containsKey(accountId)
+                && accounts.get(accountId).isStopped();
     }
 }
