@@ -61,8 +61,8 @@ final class ExampleDay {
         exercise();
         endOfDay();
         defaultAuction();
-        operators();
         keys();
+        operators();
     }
 
     private void session() {
