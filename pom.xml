@@ -30,6 +30,7 @@
     <module>analytics/pricing</module>
     <module>analytics/risk</module>
     <module>analytics/files</module>
+    <module>analytics/fleet</module>
     <module>trading/maker</module>
     <module>exchange/gateway</module>
     <module>services/operations</module>
@@ -105,6 +106,7 @@
       <dependency><groupId>org.calx</groupId><artifactId>pricing</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>risk</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>files</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.calx</groupId><artifactId>fleet</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>maker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>operations</artifactId><version>${project.version}</version></dependency>

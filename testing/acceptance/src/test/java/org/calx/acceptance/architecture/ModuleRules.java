@@ -36,6 +36,7 @@ final class ModuleRules {
             entry("pricing", List.of("model")),
             entry("risk", List.of("model", "margin", "pricing", "api", "view", "service")),
             entry("files", List.of("model", "table", "margin", "api", "view", "service", "pricing", "risk", "index")),
+            entry("fleet", List.of("table", "service")),
             entry("maker", List.of("model", "pricing", "api", "view", "service")),
             entry("venue", List.of("model", "table", "api", "view", "service", "risk", "index", "files", "operations")),
             entry("operations", List.of("model", "table", "api", "view", "service"))));
