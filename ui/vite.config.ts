@@ -1,9 +1,14 @@
+import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import { build, type Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 
 /** Where `npm run dev` finds the exchange; the built page is served by the exchange itself. */
 const exchangeUrl = process.env.CALX_URL ?? 'http://127.0.0.1:8090';
+
+/** The SDK is built from its sources beside the page. */
+const sdk = fileURLToPath(new URL('../sdk/typescript/src/', import.meta.url));
+const resolve = { alias: { 'calx-exchange': `${sdk}index.ts` } };
 
 const output = { target: 'es2022', assetsInlineLimit: 0, chunkSizeWarningLimit: 300 };
 
@@ -16,6 +21,7 @@ const makerPage: Plugin = {
     await build({
       configFile: false,
       root,
+      resolve,
       logLevel: 'warn',
       plugins: [react()],
       build: { ...output, outDir: `${dir}/maker`, rolldownOptions: { input: `${root}/maker.html` } },
@@ -25,9 +31,11 @@ const makerPage: Plugin = {
 
 export default defineConfig({
   plugins: [react(), makerPage],
+  resolve,
   build: output,
   server: {
     port: 5173,
+    fs: { allow: ['.', sdk] },
     proxy: { '/ws': { target: exchangeUrl, ws: true }, '/api': { target: exchangeUrl } },
   },
   test: {

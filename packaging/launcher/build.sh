@@ -145,7 +145,7 @@ build_ui() {
     return 0
   fi
   is_newer "$state/ui.stamp" ui/package.json ui/package-lock.json ui/index.html ui/maker.html ui/vite.config.ts ui/tsconfig.json \
-    ui/public ui/src || [ ! -f "$root/ui/dist/index.html" ] || return 0
+    ui/public ui/src sdk/typescript/src || [ ! -f "$root/ui/dist/index.html" ] || return 0
   : >"$state/ui.log"
   install_ui || return 1
   say "building the web page"

@@ -45,6 +45,8 @@ select_by_class() {
 select_by_file() {
   case $1 in
     ui/*) page_selected=yes && return ;;
+    sdk/typescript/*) page_selected=yes ;;
+    sdk/java/*) select_by_name acceptance ;;
     pom.xml) everything=yes && return ;;
     exchange/catalogue/*) select_by_name api && select_by_name core && select_by_name cluster && return ;;
   esac

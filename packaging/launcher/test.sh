@@ -45,6 +45,7 @@ run_checks() {
 run_page_checks() {
   check page-lint $priority npm --prefix "$root/ui" run lint
   check page-types $priority npm --prefix "$root/ui" run typecheck
+  check sdk-lint $priority npm --prefix "$root/ui" run lint:sdk
 }
 
 check() {

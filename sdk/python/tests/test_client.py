@@ -1,33 +1,31 @@
-"""Runs against the gateway that CALX_URL, CLIENT_ID and CLIENT_SECRET name; the gateway's PythonSdkTest provides one."""
+"""Runs against the venue that the environment names; PythonSdkTest provides one."""
 
+import asyncio
+import contextlib
+import io
+import json
 import os
-import threading
+import runpy
+import sys
 import unittest
 import urllib.request
 from decimal import Decimal
-from http.server import BaseHTTPRequestHandler, HTTPServer
+from pathlib import Path
+from unittest.mock import patch
 
 import calx
+from calx.api import exchange
 
 URL, KEY, SECRET = (os.environ[name] for name in ("CALX_URL", "CLIENT_ID", "CLIENT_SECRET"))
-FUTURE = "H100-31DEC26"
+FUTURE, NEXT_FUTURE = "H100-31DEC26", "H100-29JAN27"
+EXAMPLES = Path(__file__).parent.parent / "examples"
 
 
-class LossyProxy(BaseHTTPRequestHandler):
-    """Forwards every request to the gateway, and loses the first answer."""
-
-    forwarded = 0
-
-    def do_POST(self) -> None:
-        body = self.rfile.read(int(self.headers["Content-Length"]))
-        request = urllib.request.Request(URL + self.path, body, {"Authorization": self.headers["Authorization"]})
-        with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request) as response:
-            answer = response.read()
-        LossyProxy.forwarded += 1
-        if LossyProxy.forwarded > 1:
-            self.send_response(200)
-            self.end_headers()
-            self.wfile.write(answer)
+def act(action: str) -> int:
+    """Has the test venue do something."""
+    opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+    with opener.open(f"{os.environ['CONTROL_URL']}/{action}") as response:
+        return int(response.read())
 
 
 class ClientTest(unittest.TestCase):
@@ -35,14 +33,6 @@ class ClientTest(unittest.TestCase):
         self.client = calx.Client(URL, KEY, SECRET)
         self.addCleanup(self.client.close)
         self.addCleanup(self.client.cancel_all)
-
-    def lossy_client(self) -> calx.Client:
-        LossyProxy.forwarded = 0
-        proxy = HTTPServer(("127.0.0.1", 0), LossyProxy)
-        threading.Thread(target=proxy.serve_forever, daemon=True).start()
-        self.addCleanup(proxy.server_close)
-        self.addCleanup(proxy.shutdown)
-        return calx.Client(f"http://127.0.0.1:{proxy.server_port}", KEY, SECRET)
 
     def test_an_order_rests_with_its_exact_price_until_it_is_cancelled(self) -> None:
         self.assertIn(FUTURE, [each["instrument_name"] for each in self.client.instruments()])
@@ -69,13 +59,116 @@ class ClientTest(unittest.TestCase):
             stranger.open_orders()
         self.assertEqual("invalid_credentials", raised.exception.name)
 
-    def test_an_order_whose_answer_is_lost_is_entered_once(self) -> None:
-        with self.lossy_client() as lossy:
-            order = lossy.buy(FUTURE, 1, price="2.40")["order"]
-        self.assertEqual(2, LossyProxy.forwarded)
-        self.assertEqual([order["order_id"]], [each["order_id"] for each in self.client.open_orders()])
+    def test_a_whole_price_is_a_decimal_too(self) -> None:
+        order = self.client.buy(FUTURE, 1, price="2.40")["order"]
+        self.assertEqual(
+            (Decimal, 0, int), (type(order["average_price"]), order["average_price"], type(order["amount"]))
+        )
 
-    def test_a_request_that_is_unsafe_to_repeat_is_not_repeated(self) -> None:
-        with self.lossy_client() as lossy, self.assertRaises(calx.OutcomeUnknown):
-            lossy.call("private/buy", instrument_name=FUTURE, amount=1, price="2.40")
-        self.assertEqual(1, len(self.client.open_orders()))
+    def test_pages_of_trades_hold_each_trade_once(self) -> None:
+        self.client.buy(FUTURE, 25)  # Several trades with one timestamp.
+        self.client.sell(FUTURE, 25)
+        whole = self.client.call("private/get_user_trades_by_currency", count=1000, sorting="asc")["trades"]
+        self.assertEqual(whole, list(self.client.trades(page_size=1)))
+        self.assertEqual(list(self.client.orders()), list(self.client.orders(page_size=2)))
+
+    def test_quotes_replace_each_other(self) -> None:
+        self.client.call(
+            "private/set_mmp_config", index_name="H100", mmp_group="desk", interval=60, frozen_time=0, quantity_limit=50
+        )
+        for bid in ("2.40", "2.41"):
+            self.client.quote("desk", {FUTURE: ((bid, 2), ("2.60", 2))})
+        self.assertEqual([Decimal("2.41"), Decimal("2.6")], sorted(each["price"] for each in self.client.open_orders()))
+
+    def test_an_order_whose_answer_is_lost_is_entered_once(self) -> None:
+        act("lose-answer")
+        order = self.client.buy(FUTURE, 1, price="2.40")["order"]
+        self.assertEqual([order["order_id"]], [each["order_id"] for each in self.client.open_orders()])
+        self.assertEqual(1, act("lose-answer"))
+        with self.assertRaises(calx.OutcomeUnknown):
+            self.client.send(exchange.buy(instrument_name=FUTURE, amount=1, price="2.40"))
+        self.assertEqual(2, len(self.client.open_orders()))
+
+    def test_a_local_book_equals_the_exchanges_through_drops_duplicates_and_a_restart(self) -> None:
+        faults = 0
+        with self.client.watch_book(FUTURE) as books:
+            for action in ("storm", "restart", "storm"):
+                faults += act(action)
+                expected = act("digest")
+                while not (book := books.get(0.05)) or not book.is_live or book.digest != expected:
+                    faults += 0 if book else act("stir")  # A dropped message shows only when the next one comes.
+        self.assertGreater(faults, 0)
+        assert book
+        self.assertEqual(self.client.order_book(FUTURE)["bids"][:3], [list(level) for level in book.levels("bids")[:3]])
+
+
+class AsyncClientTest(unittest.IsolatedAsyncioTestCase):
+    async def asyncSetUp(self) -> None:
+        self.client = calx.AsyncClient(URL, KEY, SECRET)
+        self.addAsyncCleanup(self.client.close)
+        self.addAsyncCleanup(self.client.cancel_all)
+
+    async def test_an_order_whose_answer_is_lost_is_entered_once(self) -> None:
+        act("lose-answer")
+        order = (await self.client.buy(FUTURE, 1, price="2.40"))["order"]
+        self.assertEqual([order], await self.client.open_orders())
+        self.assertEqual(1, act("stir"))
+
+    async def test_orders_wait_at_a_rate_limit(self) -> None:
+        act("throttle")
+        await asyncio.gather(*(self.client.buy(FUTURE, 1, price="2.40") for _ in range(8)))
+        act("unthrottle")
+        self.assertEqual(8, len(await self.client.open_orders()))
+
+    async def test_a_trade_while_the_gateway_is_down_is_reported_once(self) -> None:
+        account, tape = await self.client.watch_account(), await self.client.subscribe("trades.any.any.raw")
+        trades = (trade["order_id"] async for changes in account for trade in changes["trades"])
+        resting = (await self.client.buy(FUTURE, 1, price="2.50"))["order"]
+        act("sell-while-down")
+        self.assertEqual(resting["order_id"], await anext(trades))
+        self.assertEqual(calx.Gap("trades.any.any.raw"), await anext(tape))
+        closing = (await self.client.sell(FUTURE, 1))["order"]
+        self.assertEqual(closing["order_id"], await anext(trades))
+        self.assertEqual(closing["order_id"], [each async for each in self.client.trades()][-1]["order_id"])
+
+    async def test_a_second_book_of_one_instrument_gets_its_snapshot(self) -> None:
+        for _ in range(2):
+            books = await self.client.watch_book(NEXT_FUTURE)
+            self.assertTrue((await anext(books)).is_live)
+
+    async def test_an_unknown_channel_and_a_wrong_key_are_rejected(self) -> None:
+        with self.assertRaisesRegex(calx.ApiError, "no.such"):
+            await self.client.subscribe("calx.venue", "no.such")
+        async with calx.AsyncClient(URL, KEY, "wrong") as stranger:
+            with self.assertRaisesRegex(calx.ApiError, "invalid_credentials"):
+                await stranger.open_orders()
+
+
+class ExamplesTest(unittest.TestCase):
+    def run_example(self, *command: str) -> None:
+        with patch.object(sys, "argv", list(command)):
+            runpy.run_path(str(EXAMPLES / command[0]), run_name="__main__")
+
+    def test_a_fleet_is_hedged_once_and_rolled(self) -> None:
+        act("quote-spread")
+        with calx.Client(URL, KEY, SECRET) as client:
+            for _ in range(2):
+                self.run_example("hedge_fleet.py", "H100", "8", "1")
+            self.assertEqual({FUTURE: -8}, {each["instrument_name"]: each["size"] for each in client.positions()})
+            self.run_example("roll_position.py", FUTURE, NEXT_FUTURE)
+            held = {each["instrument_name"]: each["size"] for each in client.positions() if each["size"]}
+            self.assertEqual({NEXT_FUTURE: -8}, held)
+
+    def test_the_notebook_runs_inside_an_event_loop_as_in_jupyter(self) -> None:
+        cells = json.loads((EXAMPLES / "follow_index.ipynb").read_text())["cells"]
+
+        async def run() -> None:
+            exec("\n".join("".join(cell["source"]) for cell in cells if cell["cell_type"] == "code"), {})  # noqa: S102
+
+        with contextlib.redirect_stdout(io.StringIO()) as printed:
+            asyncio.run(run())
+        self.assertEqual("H100 fixed at 2.49\n", printed.getvalue())
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { backoffMs } from '../../src/services/rpc/backoff';
+import { backoffMs } from 'calx-exchange';
 import { ChannelHub } from '../../src/services/rpc/ChannelHub';
 import { RpcClient, SILENCE_LIMIT_MS, type LinkState } from '../../src/services/rpc/RpcClient';
 import { NOT_CONNECTED, RpcError } from '../../src/services/rpc/RpcError';

@@ -1,6 +1,23 @@
 """Client of the Calx exchange. Prices and money are exact decimals; amounts are whole lots."""
 
+from calx.async_client import AsyncClient
+from calx.book import Book
 from calx.client import Client
-from calx.errors import ApiError, CalxError, OutcomeUnknown
+from calx.errors import ApiError, CalxError, OutcomeUnknown, Unreachable
+from calx.frames import frame
+from calx.request import Request
+from calx.streams import Gap, Message
 
-__all__ = ["ApiError", "CalxError", "Client", "OutcomeUnknown"]
+__all__ = [
+    "ApiError",
+    "AsyncClient",
+    "Book",
+    "CalxError",
+    "Client",
+    "Gap",
+    "Message",
+    "OutcomeUnknown",
+    "Request",
+    "Unreachable",
+    "frame",
+]

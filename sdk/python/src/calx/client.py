@@ -1,104 +1,164 @@
-"""The methods that most programs need. Results are the API's JSON objects, with decimals for its fractions."""
+"""The blocking client."""
 
-import secrets
-from collections.abc import Iterator
-from decimal import Decimal
-from typing import Any
+import asyncio
+import threading
+import time
+from collections.abc import Coroutine, Iterator
+from ssl import SSLContext
+from typing import Any, Generic
 
+from typing_extensions import Self
+
+from calx.api import exchange
+from calx.async_client import AsyncClient
+from calx.book import Book
+from calx.errors import CalxError
+from calx.gateway import Gateway
+from calx.operations import Operations
+from calx.paging import turn_page
+from calx.request import R, Request
+from calx.retry import Retry
+from calx.streams import Gap, Message, Stream
 from calx.transport import Transport
 
-Row = dict[str, Any]
-Price = Decimal | str | int | float
 
+class Client(Operations):
+    """A client of one gateway. Without a key it can call the public methods. Threads that share it take turns.
 
-class Client:
-    """A client of one gateway, for one thread. Without a key it can call the public methods.
-
-    Every method raises `ApiError` if the venue rejects the request, and `OutcomeUnknown` if no answer comes within
-    `timeout_s`.
+    Every method raises `ApiError` if the venue rejects the request, `OutcomeUnknown` if no answer comes, and
+    `Unreachable` if no connection can be made within `timeout_s`. Calls use HTTP, and streams a WebSocket on a
+    background thread, so the client also works in a notebook.
     """
 
     def __init__(
-        self, url: str, client_id: str | None = None, client_secret: str | None = None, *, timeout_s: float = 30
+        self,
+        url: str,
+        client_id: str | None = None,
+        client_secret: str | None = None,
+        *,
+        timeout_s: float = 30,
+        ssl: SSLContext | None = None,
     ) -> None:
-        self._transport = Transport(url, client_id, client_secret, timeout_s)
+        self._transport = Transport(Gateway(url, client_id, client_secret, ssl), timeout_s)
+        self._timeout_s = timeout_s
+        self._turn = threading.Lock()
+        self._streams = AsyncClient(url, client_id, client_secret, timeout_s=timeout_s, ssl=ssl)
+        self._background = _Background()
 
-    def call(self, method: str, **params: Any) -> Any:
-        """Calls any method, such as `public/get_index_price`. Parameters that are None are left out."""
-        return self._transport.call(method, {name: value for name, value in params.items() if value is not None})
-
-    def instruments(self, currency: str = "any", kind: str = "any") -> list[Row]:
-        """Live instruments of a product (`H100`) or a settlement currency (`USD`)."""
-        return list(self.call("public/get_instruments", currency=currency, kind=kind))
-
-    def ticker(self, name: str) -> Row:
-        """Best prices, mark, index and price band of an instrument."""
-        return dict(self.call("public/ticker", instrument_name=name))
-
-    def order_book(self, name: str, depth: int | None = None) -> Row:
-        """Bids and asks as `[price, lots]`, best first."""
-        return dict(self.call("public/get_order_book", instrument_name=name, depth=depth))
-
-    def buy(self, name: str, amount: int, price: Price | None = None, **terms: Any) -> Row:
-        """Buys `amount` lots, at the market if there is no price. Returns `order` and its `trades`.
-
-        `terms` are further parameters of `private/buy`, such as `post_only=True`.
-        """
-        return self._order("private/buy", name, amount, price, terms)
-
-    def sell(self, name: str, amount: int, price: Price | None = None, **terms: Any) -> Row:
-        """Like `buy`."""
-        return self._order("private/sell", name, amount, price, terms)
-
-    def _order(self, method: str, name: str, amount: int, price: Price | None, terms: Row) -> Row:
-        defaults = {"type": "market" if price is None else "limit", "client_order_id": secrets.token_hex(8)}
-        return dict(self.call(method, instrument_name=name, amount=amount, price=price, **(defaults | terms)))
-
-    def edit(self, order_id: str, amount: int, price: Price) -> Row:
-        """Amends an order. `amount` includes what is already filled."""
-        return dict(self.call("private/edit", order_id=order_id, amount=amount, price=price))
-
-    def cancel(self, order_id: str) -> Row:
-        """Cancels an order and returns it."""
-        return dict(self.call("private/cancel", order_id=order_id))
-
-    def cancel_all(self, name: str | None = None) -> int:
-        """Cancels all orders, or those in one instrument. Returns their number."""
-        return int(self.call("private/cancel_all", instrument_name=name))
-
-    def open_orders(self, currency: str = "any") -> list[Row]:
-        """Open orders, oldest first."""
-        return list(self.call("private/get_open_orders", currency=currency))
-
-    def positions(self, currency: str = "any") -> list[Row]:
-        """Open positions; `size` is in lots, and negative if short."""
-        return list(self.call("private/get_positions", currency=currency))
-
-    def account(self, currency: str = "USD") -> Row:
-        """Balance, equity and margin in a settlement currency."""
-        return dict(self.call("private/get_account_summary", currency=currency))
-
-    def margin(self, name: str, amount: int, price: Price) -> Row:
-        """The margin that an order would add, as `buy` and `sell`."""
-        return dict(self.call("private/get_margins", instrument_name=name, amount=amount, price=price))
-
-    def transactions(self, currency: str = "any", page_size: int = 1000) -> Iterator[Row]:
-        """All changes of cash and positions that the gateway keeps, newest first, fetched page by page."""
-        continuation = None
+    def send(self, request: Request[R]) -> R:
+        """Sends a request from `calx.api`."""
+        retry = Retry(request, self._timeout_s)
         while True:
-            page = self.call(
-                "private/get_transaction_log", currency=currency, count=page_size, continuation=continuation
-            )
-            yield from page["logs"]
-            continuation = page["continuation"]
-            if continuation is None:
-                return
+            try:
+                with self._turn:
+                    result: R = self._transport.send(request)
+                    return result
+            except (CalxError, OSError) as error:
+                time.sleep(retry.delay_s(error))
+
+    def history(self, first_page: Request[Any]) -> Iterator[Any]:
+        """The rows of a paged method. Each page is fetched when it is needed."""
+        request: Request[Any] | None = first_page
+        while request:
+            rows, request = turn_page(request, self.send(request))
+            yield from rows
+
+    def subscribe(self, *channels: str) -> "BlockingStream[Message | Gap]":
+        """Subscribes at once. The stream yields a `Message` for each notification, and a `Gap` after a reconnection."""
+        return BlockingStream(self._background, self._background.run(self._streams.subscribe(*channels)))
+
+    def watch_book(self, name: str) -> "BlockingStream[Book]":
+        """The local book of an instrument. It resynchronises after a gap, a wrong digest or a reconnection."""
+        return BlockingStream(self._background, self._background.run(self._streams.watch_book(name)))
+
+    def watch_account(self, since: int | None = None) -> "BlockingStream[exchange.Changes]":
+        """The account's changes from now on, or after the `sequence` of an earlier item."""
+        return BlockingStream(self._background, self._background.run(self._streams.watch_account(since)))
 
     def close(self) -> None:
-        """Closes the connection."""
+        """Ends the streams and closes the connections."""
         self._transport.close()
+        if self._background.is_running:
+            self._background.run(self._streams.close())
+            self._background.stop()
 
-    def __enter__(self) -> "Client":  # noqa: PYI034 - typing.Self needs Python 3.11
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.close()
+
+
+class _Background:
+    """An event loop on a thread that starts with the first stream."""
+
+    def __init__(self) -> None:
+        self._loop: asyncio.AbstractEventLoop | None = None
+        self._lock = threading.Lock()
+
+    @property
+    def is_running(self) -> bool:
+        return self._loop is not None
+
+    def run(self, work: Coroutine[Any, Any, R]) -> R:
+        with self._lock:
+            if self._loop is None:
+                self._loop = asyncio.new_event_loop()
+                threading.Thread(target=self._serve, args=[self._loop], name="calx-streams", daemon=True).start()
+            future = asyncio.run_coroutine_threadsafe(work, self._loop)
+        try:
+            return future.result()
+        finally:
+            future.cancel()  # After Ctrl-C, so that it does not take the next item.
+
+    def stop(self) -> None:
+        with self._lock:
+            if self._loop:
+                self._loop.call_soon_threadsafe(self._loop.stop)
+            self._loop = None
+
+    @staticmethod
+    def _serve(loop: asyncio.AbstractEventLoop) -> None:
+        loop.run_forever()
+        # Readers on other threads still wait to hear that their stream has ended.
+        while tasks := asyncio.all_tasks(loop):
+            loop.run_until_complete(asyncio.wait(tasks))
+        loop.run_until_complete(asyncio.sleep(0))
+        loop.close()
+
+
+class BlockingStream(Generic[R]):
+    """Use it with `for`. It ends when it or its client is closed."""
+
+    def __init__(self, background: _Background, stream: Stream[R]) -> None:
+        self._background = background
+        self._stream = stream
+
+    def get(self, timeout_s: float | None = None) -> R | None:
+        """The next item, or None if none comes in time or the stream has ended."""
+
+        async def take() -> R | None:
+            try:
+                return await asyncio.wait_for(self._stream.__anext__(), timeout_s)
+            except (asyncio.TimeoutError, StopAsyncIteration):
+                return None
+
+        return self._background.run(take()) if self._background.is_running else None
+
+    def close(self) -> None:
+        if self._background.is_running:
+            self._background.run(self._stream.close())
+
+    def __iter__(self) -> Self:
+        return self
+
+    def __next__(self) -> R:
+        item = self.get()
+        if item is None:
+            raise StopIteration
+        return item
+
+    def __enter__(self) -> Self:
         return self
 
     def __exit__(self, *_: object) -> None:

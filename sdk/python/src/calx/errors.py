@@ -27,3 +27,7 @@ class OutcomeUnknown(CalxError):
         super().__init__(f"{method} got no answer: {cause}")
         self.method = method
         self.params = params
+
+
+class Unreachable(CalxError):
+    """No connection to the gateway could be made, so the request was not executed."""

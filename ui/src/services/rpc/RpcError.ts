@@ -1,22 +1,10 @@
+import { NOT_CONNECTED, RpcError as SdkError } from 'calx-exchange';
 import { isWire, num, str, type Wire } from '../wire';
 
-/** Codes below -1 and above -100 are this client's own; all others come from the exchange. */
-export const NOT_CONNECTED = -2;
-export const TIMED_OUT = -3;
-export const TOO_MANY_REQUESTS = -4;
+export { NOT_CONNECTED, TIMED_OUT, TOO_MANY_REQUESTS } from 'calx-exchange';
 
 /** A refusal by the exchange, kept word for word, or a failure to reach it. */
-export class RpcError extends Error {
-  readonly code: number;
-  readonly data: unknown;
-
-  constructor(code: number, message: string, data?: unknown) {
-    super(message);
-    this.name = 'RpcError';
-    this.code = code;
-    this.data = data;
-  }
-
+export class RpcError extends SdkError {
   private get particulars(): Wire {
     return isWire(this.data) ? this.data : {};
   }

@@ -1,12 +1,35 @@
 package org.calx.sdk;
 
+import java.math.BigDecimal;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Map;
+import java.util.Spliterator;
+import java.util.Spliterators;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.calx.sdk.api.AccountApi;
+import org.calx.sdk.api.Changes;
+import org.calx.sdk.api.ExtendedSummary;
+import org.calx.sdk.api.Instrument;
+import org.calx.sdk.api.MarketDataApi;
+import org.calx.sdk.api.MarketMakingApi;
+import org.calx.sdk.api.MassQuoteResult;
+import org.calx.sdk.api.Order;
+import org.calx.sdk.api.OrderByOrderBook;
+import org.calx.sdk.api.OrderResult;
+import org.calx.sdk.api.Position;
+import org.calx.sdk.api.Ticker;
+import org.calx.sdk.api.TradingApi;
+import org.calx.sdk.api.Transaction;
+import org.calx.sdk.api.TwoSidedQuote;
+import org.calx.sdk.api.UserTrade;
+import org.calx.sdk.api.WhatIf;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A client of one gateway. It is thread-safe, and its calls block.
@@ -16,9 +39,11 @@ import tools.jackson.databind.node.ObjectNode;
  * backoff. After a lost answer only queries and idempotent requests are.
  */
 public final class CalxClient implements AutoCloseable {
-    private static final Pattern QUERY = Pattern.compile("\\w+/(\\w+\\.)?(get|list)_\\w+");
+    private static final int PAGE_SIZE = 1_000;
 
     private final HttpTransport transport;
+    private final Streams streams;
+    private final Duration subscribeTimeout;
 
     /** A client of the public methods, for a gateway such as {@code https://HOST:PORT}. */
     public CalxClient(String url) {
@@ -38,6 +63,8 @@ public final class CalxClient implements AutoCloseable {
                         .connectTimeout(Duration.ofSeconds(10))
                         .build();
         transport = new HttpTransport(http, builder.gateway, builder.credentials, builder.retryFor);
+        streams = new Streams(http, builder.gateway, builder.credentials);
+        subscribeTimeout = builder.retryFor.plus(HttpTransport.ANSWER_TIMEOUT);
     }
 
     /** @throws IllegalArgumentException unless the URL is like {@code https://HOST:PORT} */
@@ -51,13 +78,12 @@ public final class CalxClient implements AutoCloseable {
      * @param params a record, a map or a JSON object, or null; names become snake case, and absent values are left out
      */
     public JsonNode call(String method, Object params) {
-        ObjectNode tree = Json.params(params);
-        return transport.call(method, tree, QUERY.matcher(method).matches() || tree.hasNonNull("client_order_id"));
+        return call(method, params, JsonNode.class);
     }
 
     /** Calls any method and reads its result as a record of the caller's. Fields that the record lacks are skipped. */
     public <R> R call(String method, Object params, Class<R> result) {
-        return Json.MAPPER.treeToValue(call(method, params), result);
+        return send(Request.of(method, result).withAll(params));
     }
 
     /** Calls a method whose result is a list. */
@@ -70,9 +96,139 @@ public final class CalxClient implements AutoCloseable {
         return Json.MAPPER.treeToValue(transport.call(method, Json.params(params), true), result);
     }
 
+    /** Sends a request from {@link org.calx.sdk.api}. */
+    public <R> R send(Request<R> request) {
+        return request.read(transport.call(request.method, request.params, request.isIdempotent()));
+    }
+
+    /** The rows of a paged method. Each page is fetched when it is needed. */
+    public <T> Stream<T> history(Request<?> firstPage, Class<T> row) {
+        Iterator<JsonNode> rows = new Pages(firstPage.params, params -> transport.call(firstPage.method, params, true));
+        return StreamSupport.stream(Spliterators.spliteratorUnknownSize(rows, Spliterator.ORDERED), false)
+                .map(json -> Json.MAPPER.treeToValue(json, row));
+    }
+
+    /** All live instruments. */
+    public List<Instrument> instruments() {
+        return send(MarketDataApi.getInstruments());
+    }
+
+    /** Best prices, mark, index and price band. */
+    public Ticker ticker(String name) {
+        return send(MarketDataApi.ticker(name));
+    }
+
+    /** Buys at a limit, or at the market if the price is null. */
+    public OrderResult buy(String name, long lots, BigDecimal price) {
+        return place(TradingApi.buy(name).with("amount", lots).with("price", price));
+    }
+
+    /** Sells at a limit, or at the market if the price is null. */
+    public OrderResult sell(String name, long lots, BigDecimal price) {
+        return place(TradingApi.sell(name).with("amount", lots).with("price", price));
+    }
+
+    /** Enters an order with any terms. It gets a {@code client_order_id} unless it has one, so it is never entered twice. */
+    public OrderResult place(Request<OrderResult> order) {
+        return send(order.with("type", order.params.has("price") ? "limit" : "market")
+                .with("client_order_id", Credentials.randomId())
+                .withAll(order.params));
+    }
+
+    /** Amends an order. The lots include what is already filled. */
+    public OrderResult edit(String orderId, long lots, BigDecimal price) {
+        return send(TradingApi.edit(orderId).with("amount", lots).with("price", price));
+    }
+
+    public Order cancel(String orderId) {
+        return send(TradingApi.cancel(orderId));
+    }
+
+    /** Cancels all orders and returns their number. */
+    public long cancelAll() {
+        return send(TradingApi.cancelAll());
+    }
+
+    /** Replaces quotes in a group made with {@code set_mmp_config}. */
+    public MassQuoteResult quote(String group, List<TwoSidedQuote> quotes) {
+        return send(MarketMakingApi.massQuote(group).with("quotes", quotes).with("detailed", true));
+    }
+
+    public List<Order> openOrders() {
+        return send(TradingApi.getOpenOrders());
+    }
+
+    public List<Position> positions() {
+        return send(AccountApi.getPositions());
+    }
+
+    /** Balance, equity and margin in a settlement currency. */
+    public ExtendedSummary account(String currency) {
+        return send(AccountApi.getAccountSummary(currency));
+    }
+
+    /** The account's margin with further positions, in lots by instrument name. */
+    public WhatIf whatIf(Map<String, Long> positions) {
+        return send(AccountApi.whatIf().with("simulated_positions", positions));
+    }
+
+    /** All changes of cash and positions, newest first. */
+    public Stream<Transaction> transactions() {
+        return history(
+                AccountApi.getTransactionLog().with("currency", "any").with("count", PAGE_SIZE), Transaction.class);
+    }
+
+    /** The account's trades, oldest first. */
+    public Stream<UserTrade> trades() {
+        return history(
+                TradingApi.getUserTradesByCurrency().with("sorting", "asc").with("count", PAGE_SIZE), UserTrade.class);
+    }
+
+    /**
+     * Follows a channel, also across reconnections, and returns once the gateway has accepted it.
+     *
+     * @param type of a message's data; an array type such as {@code Trade[]} if that is a list
+     */
+    public <T> Subscription subscribe(String channel, Class<T> type, Listener<T> listener) {
+        return streams.subscribe(channel, new TypedListener<>(type, listener), subscribeTimeout);
+    }
+
+    /**
+     * Keeps an instrument's book, and resynchronises it after a gap, a wrong digest or a reconnection.
+     *
+     * @param onChange is a {@link Listener}; it must copy what other threads are to read
+     */
+    public Subscription watchBook(String name, Consumer<LocalBook> onChange) {
+        Instrument instrument = send(MarketDataApi.getInstrument(name));
+        String channel = "calx.orders." + instrument.instrumentName();
+        LocalBook book = new LocalBook(instrument.tickSize());
+        BookListener listener = new BookListener(book, () -> streams.resubscribe(channel), onChange);
+        boolean isShared = streams.has(channel);
+        Subscription subscription = subscribe(channel, OrderByOrderBook.class, listener);
+        if (isShared) {
+            // Only a new subscription starts with a snapshot.
+            streams.resubscribe(channel);
+        }
+        return subscription;
+    }
+
+    /** Reports changed orders, new trades and all positions from now on. Each trade comes once, even across a reconnection. */
+    public Subscription watchAccount(Consumer<Changes> onChanges) {
+        return watchAccount(send(TradingApi.getChanges(Long.MAX_VALUE)).sequence(), onChanges);
+    }
+
+    /** The same, after the {@code sequence} of an earlier report. */
+    public Subscription watchAccount(long since, Consumer<Changes> onChanges) {
+        AccountListener listener = new AccountListener(this, since, onChanges);
+        Subscription subscription = streams.subscribe("user.changes.any.any.100ms", listener, subscribeTimeout);
+        streams.deliver(listener::onGap);
+        return subscription;
+    }
+
+    /** Ends the subscriptions. */
     @Override
     public void close() {
-        // HTTP connections close when they are idle.
+        streams.close();
     }
 
     /** The settings of a client. */

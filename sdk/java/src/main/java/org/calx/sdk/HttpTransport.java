@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
 /** Signed JSON-RPC requests over HTTP, with retries that never execute a request twice. */
 final class HttpTransport {
     /** The venue has not executed the request, so any request may be sent again. */
-    static final Set<String> NOT_EXECUTED = Set.of(
+    private static final Set<String> NOT_EXECUTED = Set.of(
             "too_many_requests", "matching_engine_queue_full", "retry", "system_maintenance", "service_unavailable");
 
     private static final Set<String> UNANSWERED = Set.of("timed_out", "internal_server_error");
@@ -34,6 +34,11 @@ final class HttpTransport {
         this.endpoint = gateway.resolve(PATH);
         this.credentials = credentials;
         this.retryFor = retryFor;
+    }
+
+    /** Whether the same request can succeed later. */
+    static boolean isTransient(RejectedException error) {
+        return NOT_EXECUTED.contains(error.name()) || UNANSWERED.contains(error.name());
     }
 
     JsonNode call(String method, JsonNode params, boolean idempotent) {

@@ -1,0 +1,16 @@
+package org.calx.sdk.api;
+
+import java.math.BigDecimal;
+
+/** Generated; the API reference describes its fields. */
+public record BlockFill(
+        String instrumentName,
+        String direction,
+        BigDecimal price,
+        long amount,
+        boolean exchangeForPhysical,
+        Long swapMonths,
+        String tradeId,
+        String blockTradeId,
+        BigDecimal fee,
+        long timestamp) {}

@@ -1,0 +1,7 @@
+package org.calx.sdk.api;
+
+import java.util.List;
+
+/** Generated; the API reference describes its fields. */
+public record InstrumentChanges(
+        String instrumentName, List<Order> orders, List<UserTrade> trades, List<Position> positions) {}

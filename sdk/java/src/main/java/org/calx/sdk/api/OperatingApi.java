@@ -1,0 +1,49 @@
+package org.calx.sdk.api;
+
+import java.util.List;
+import org.calx.sdk.Request;
+import tools.jackson.core.type.TypeReference;
+
+/** Generated requests: Operating the venue. */
+public final class OperatingApi {
+    private OperatingApi() {}
+
+    /** Submits an operator's signed command. Optional: reason, reason_signature. */
+    public static Request<CommandReceipt> operate(String command) {
+        return Request.of("public/calx.operate", CommandReceipt.class).with("command", command);
+    }
+
+    /** Signs an operator in on this WebSocket. */
+    public static Request<Operator> signInOperator(String publicKey, long timestamp, String nonce, String signature) {
+        return Request.of("public/calx.sign_in_operator", Operator.class)
+                .with("public_key", publicKey)
+                .with("timestamp", timestamp)
+                .with("nonce", nonce)
+                .with("signature", signature);
+    }
+
+    /** Lists all accounts' balances and positions, highest margin use first. Optional: count. */
+    public static Request<List<AccountRisk>> getAccounts() {
+        return Request.of("private/calx.get_accounts", new TypeReference<List<AccountRisk>>() {});
+    }
+
+    /** Lists commands that await four-eyes approval, oldest first. */
+    public static Request<List<Proposal>> getProposals() {
+        return Request.of("private/calx.get_proposals", new TypeReference<List<Proposal>>() {});
+    }
+
+    /** Lists who may send commands to the exchange. */
+    public static Request<List<Sender>> getSenders() {
+        return Request.of("private/calx.get_senders", new TypeReference<List<Sender>>() {});
+    }
+
+    /** Returns the next instrument id and each product's months, as needed to list a month. */
+    public static Request<Listings> getListings() {
+        return Request.of("private/calx.get_listings", Listings.class);
+    }
+
+    /** Lists cluster nodes and gateways with their state and lag. */
+    public static Request<List<ProcessStatus>> getProcesses() {
+        return Request.of("private/calx.get_processes", new TypeReference<List<ProcessStatus>>() {});
+    }
+}

@@ -1,0 +1,17 @@
+package org.calx.sdk.api;
+
+import java.math.BigDecimal;
+
+/** Generated; the API reference describes its fields. */
+public record Withdrawal(
+        long id,
+        String currency,
+        BigDecimal amount,
+        BigDecimal fee,
+        long priority,
+        String address,
+        String state,
+        String transactionId,
+        long createdTimestamp,
+        long updatedTimestamp,
+        Long confirmedTimestamp) {}

@@ -1,0 +1,34 @@
+"""Moves a position to a later month with one calendar spread order, so that neither leg trades alone.
+
+Usage: roll_position.py NEAR FAR, with CALX_URL, CLIENT_ID and CLIENT_SECRET in the environment.
+"""
+
+import asyncio
+import os
+import sys
+
+import calx
+from calx.api import exchange
+
+
+async def roll(near: str, far: str) -> None:
+    async with calx.AsyncClient(os.environ["CALX_URL"], os.environ["CLIENT_ID"], os.environ["CLIENT_SECRET"]) as client:
+        position, combos = await asyncio.gather(
+            client.send(exchange.get_position(instrument_name=near)), client.send(exchange.get_combos())
+        )
+        spreads = [each["id"] for each in combos if [leg["instrument_name"] for leg in each["legs"]] == [near, far]]
+        if not spreads or position["size"] == 0:
+            sys.exit(f"there is no position in {near}, or no spread from it to {far}")
+
+        # Buying the spread buys the near month and sells the far one.
+        ticker = await client.ticker(spreads[0])
+        is_short = position["size"] < 0
+        enter, price = (client.buy, ticker["best_ask_price"]) if is_short else (client.sell, ticker["best_bid_price"])
+        if price is None:
+            sys.exit(f"{spreads[0]} is not quoted")
+        order = (await enter(spreads[0], abs(position["size"]), price, time_in_force="immediate_or_cancel"))["order"]
+        print(f"rolled {order['filled_amount']} of {order['amount']} lots at a spread of {order['average_price']}")
+
+
+if __name__ == "__main__":
+    asyncio.run(roll(sys.argv[1], sys.argv[2]))

@@ -1,0 +1,1 @@
+"""Generated from the API's declarations by GeneratedSdkTest. Do not edit."""

@@ -1,0 +1,80 @@
+"""The client for asyncio."""
+
+from collections.abc import AsyncIterator
+from ssl import SSLContext
+from typing import Any
+
+from typing_extensions import Self
+
+from calx.api import exchange
+from calx.book import BookBuilder
+from calx.connection import Connection
+from calx.gateway import Gateway
+from calx.operations import Operations
+from calx.paging import turn_page
+from calx.request import R, Request
+from calx.streams import AccountStream, BookStream, MessageStream
+
+_AFTER_EVERY_EVENT = 2**53 - 1
+
+
+class AsyncClient(Operations):
+    """Has the methods of `Client` as coroutines. Calls and streams share one WebSocket, which opens on first use."""
+
+    def __init__(
+        self,
+        url: str,
+        client_id: str | None = None,
+        client_secret: str | None = None,
+        *,
+        timeout_s: float = 30,
+        ssl: SSLContext | None = None,
+    ) -> None:
+        self._connection = Connection(Gateway(url, client_id, client_secret, ssl), timeout_s)
+
+    async def send(self, request: Request[R]) -> R:
+        """Sends a request from `calx.api`."""
+        result: R = await self._connection.send(request)
+        return result
+
+    async def history(self, first_page: Request[Any]) -> AsyncIterator[Any]:
+        """The rows of a paged method. Each page is fetched when it is needed."""
+        request: Request[Any] | None = first_page
+        while request:
+            rows, request = turn_page(request, await self.send(request))
+            for row in rows:
+                yield row
+
+    async def subscribe(self, *channels: str) -> MessageStream:
+        """Subscribes at once. The stream yields a `Message` for each notification, and a `Gap` after a reconnection."""
+        stream = MessageStream(self._connection)
+        await self._connection.listen(set(channels), stream)
+        return stream
+
+    async def watch_book(self, name: str) -> BookStream:
+        """The local book of an instrument. It resynchronises after a gap, a wrong digest or a reconnection."""
+        instrument = await self.send(exchange.get_instrument(instrument_name=name))
+        stream = BookStream(self._connection, BookBuilder(name, instrument["tick_size"]))
+        channel = f"calx.orders.{instrument['instrument_name']}"
+        # Only a new subscription starts with a snapshot, and another stream may have this one already.
+        self._connection.resubscribe(channel)
+        await self._connection.listen([channel], stream)
+        return stream
+
+    async def watch_account(self, since: int | None = None) -> AccountStream:
+        """The account's changes from now on, or after the `sequence` of an earlier item."""
+        if since is None:
+            since = (await self.send(exchange.get_changes(since=_AFTER_EVERY_EVENT)))["sequence"]
+        stream = AccountStream(self._connection, since)
+        await self._connection.listen(["user.changes.any.any.100ms"], stream)
+        return stream
+
+    async def close(self) -> None:
+        """Ends the streams and closes the connection for good."""
+        await self._connection.close()
+
+    async def __aenter__(self) -> Self:
+        return self
+
+    async def __aexit__(self, *_: object) -> None:
+        await self.close()

@@ -1,0 +1,53 @@
+"""Where a gateway is, and how requests to it are signed."""
+
+import hashlib
+import hmac
+import secrets
+import time
+from ssl import SSLContext
+from typing import Any
+from urllib.parse import urlsplit
+
+HTTP_PATH = "/api/v2"
+# The gateway answers within ten seconds, if only with `timed_out`.
+ANSWER_TIMEOUT_S = 15
+
+
+class Gateway:
+    """A gateway's address and an optional key. Signatures keep the secret off the wire and outlive a restart."""
+
+    def __init__(self, url: str, client_id: str | None, client_secret: str | None, ssl: SSLContext | None) -> None:
+        parts = urlsplit(url)
+        if parts.scheme not in ("http", "https") or not parts.hostname:
+            raise ValueError(f"the URL must be like https://HOST:PORT, not {url!r}")
+        if (client_id is None) != (client_secret is None):
+            raise ValueError("give both client_id and client_secret, or neither")
+        self.url = url
+        self.host, self.port = parts.hostname, parts.port
+        self.is_secure = parts.scheme == "https"
+        self.websocket_url = f"{'wss' if self.is_secure else 'ws'}://{parts.netloc}/ws/api/v2"
+        self.ssl = ssl
+        self.client_id = client_id
+        self._secret = client_secret or ""
+
+    def authorization(self, body: str) -> str:
+        """The `Authorization` header of a POST."""
+        timestamp_ms, nonce, signature = self._sign(f"POST\n{HTTP_PATH}\n{body}\n")
+        return f"deri-hmac-sha256 id={self.client_id},ts={timestamp_ms},nonce={nonce},sig={signature}"
+
+    def login(self) -> dict[str, Any]:
+        """The parameters of `public/auth`."""
+        timestamp_ms, nonce, signature = self._sign("")
+        return {
+            "grant_type": "client_signature",
+            "client_id": self.client_id,
+            "timestamp": timestamp_ms,
+            "nonce": nonce,
+            "data": "",
+            "signature": signature,
+        }
+
+    def _sign(self, data: str) -> tuple[int, str, str]:
+        timestamp_ms, nonce = time.time_ns() // 1_000_000, secrets.token_hex(8)
+        signed = f"{timestamp_ms}\n{nonce}\n{data}".encode()
+        return timestamp_ms, nonce, hmac.new(self._secret.encode(), signed, hashlib.sha256).hexdigest()

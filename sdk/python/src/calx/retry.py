@@ -1,0 +1,51 @@
+"""When a failed request is sent again."""
+
+import random
+import time
+from collections.abc import Iterator
+from ssl import SSLCertVerificationError
+from typing import Any
+
+from calx.errors import ApiError, CalxError, OutcomeUnknown, Unreachable
+from calx.request import Request
+
+_NOT_EXECUTED = frozenset(
+    {"too_many_requests", "matching_engine_queue_full", "retry", "system_maintenance", "service_unavailable"}
+)
+_UNANSWERED = frozenset({"timed_out", "internal_server_error"})
+
+
+def backoff_s() -> Iterator[float]:
+    """Delays that double from 50 ms to 2 s, each cut by up to half so that clients do not return together."""
+    ceiling_s = 0.05
+    while True:
+        yield random.uniform(ceiling_s / 2, ceiling_s)
+        ceiling_s = min(2 * ceiling_s, 2.0)
+
+
+def is_transient(error: BaseException) -> bool:
+    """Whether the same request can succeed later."""
+    if isinstance(error, ApiError):
+        return error.name in _NOT_EXECUTED or error.name in _UNANSWERED
+    return not isinstance(error.__cause__, SSLCertVerificationError)
+
+
+class Retry:
+    """The attempts of one request. None of them can execute it a second time."""
+
+    def __init__(self, request: Request[Any], timeout_s: float) -> None:
+        self._request = request
+        self._deadline = time.monotonic() + timeout_s
+        self._delays = backoff_s()
+        self._lost: Exception | None = None
+
+    def delay_s(self, error: CalxError | OSError) -> float:
+        """How long to wait before the next attempt. Raises if there is to be none."""
+        if not is_transient(error):
+            raise error
+        if not (isinstance(error, Unreachable) or (isinstance(error, ApiError) and error.name in _NOT_EXECUTED)):
+            self._lost = error
+        delay_s = next(self._delays)
+        if (self._lost and not self._request.is_idempotent) or time.monotonic() + delay_s > self._deadline:
+            raise OutcomeUnknown(self._request.method, self._request.params, self._lost) if self._lost else error
+        return delay_s
