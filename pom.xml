@@ -34,6 +34,7 @@
     <module>trading/maker</module>
     <module>exchange/gateway</module>
     <module>services/operations</module>
+    <module>services/records</module>
     <module>services/venue</module>
     <module>services/grid</module>
     <module>testing/testkit-gateway</module>
@@ -110,6 +111,7 @@
       <dependency><groupId>org.calx</groupId><artifactId>maker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>operations</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.calx</groupId><artifactId>records</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>venue</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>grid</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>lab</artifactId><version>${project.version}</version></dependency>

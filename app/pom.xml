@@ -18,6 +18,7 @@
     <dependency><groupId>org.calx</groupId><artifactId>view</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>service</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>operations</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>records</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>venue</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>grid</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>lab</artifactId></dependency>

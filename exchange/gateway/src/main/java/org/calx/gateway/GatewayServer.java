@@ -26,6 +26,7 @@ import org.calx.gateway.guard.Guards;
 import org.calx.gateway.guard.SessionCounts;
 import org.calx.gateway.loop.ExchangeLoop;
 import org.calx.gateway.rpc.Dispatcher;
+import org.calx.gateway.rpc.HistoryMethods;
 import org.calx.gateway.rpc.MethodRegistry;
 import org.calx.gateway.rpc.RpcContext;
 import org.calx.gateway.session.Connection;
@@ -100,6 +101,7 @@ public final class GatewayServer implements AutoCloseable {
         services = new Services(config.services(), limits.answerWithin().dividedBy(2));
         hub.announce(services.status());
         methods = Dispatcher.methods(context, config.notes().get()).withServices(services);
+        new HistoryMethods(context, services).wrap(methods);
         Dispatcher dispatcher = new Dispatcher(methods, context, rates, limits);
         if (!config.acceptsCredentials()) {
             dispatcher.refuseCredentials();

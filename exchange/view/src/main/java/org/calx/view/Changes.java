@@ -25,6 +25,7 @@ public final class Changes {
     final Set<OrderView> orders = new LinkedHashSet<>();
     final Set<AccountView> accounts = new LinkedHashSet<>();
     final Map<AccountView, Map<InstrumentView, PositionView>> positions = new LinkedHashMap<>();
+    final List<SettlementView> settlements = new ArrayList<>();
     final List<Fixing> fixings = new ArrayList<>();
     boolean venue;
     long sequence;
@@ -60,6 +61,7 @@ public final class Changes {
         orders.clear();
         accounts.clear();
         positions.clear();
+        settlements.clear();
         fixings.clear();
         venue = false;
         valued.clear();
@@ -131,6 +133,11 @@ public final class Changes {
     /** The positions of an account that changed, as they are now. */
     public Collection<PositionView> positionsOf(AccountView account) {
         return positions.getOrDefault(account, Map.of()).values();
+    }
+
+    /** Daily settlements and expiries. */
+    public List<SettlementView> settlements() {
+        return settlements;
     }
 
     public List<Fixing> fixings() {

@@ -17,6 +17,7 @@ import org.calx.model.ShortText;
 /** The orders: applies their events to books and owners. Events of orders that came before the mirror began are ignored. */
 public final class Orders {
     private final Map<Long, OrderView> byId = new HashMap<>();
+    private final List<OrderView> forgotten = new ArrayList<>();
     private final Listings listings;
     private final Accounts accounts;
     private final Trades trades;
@@ -359,10 +360,8 @@ public final class Orders {
     }
 
     private void close(OrderView order) {
-        OrderView forgotten = accounts.get(order.accountId).close(order);
-        if (forgotten != null) {
-            byId.remove(forgotten.orderId);
-        }
+        // Forgotten only when the command ends: the trades of a spread's legs follow the fill that closes its order.
+        Optional.ofNullable(accounts.get(order.accountId).close(order)).ifPresent(forgotten::add);
         touch(order);
     }
 
@@ -374,6 +373,8 @@ public final class Orders {
 
     /** Notes, for the command that ends here, which orders it touched and how many its mass cancellation cancelled. */
     void endCommand(long sequence) {
+        forgotten.forEach(order -> byId.remove(order.orderId));
+        forgotten.clear();
         Map<Integer, Long> cancelled = new HashMap<>();
         for (OrderView order : changes.orders) {
             order.fromImage &= order.changedSequence == 0;

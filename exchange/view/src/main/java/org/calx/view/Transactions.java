@@ -135,6 +135,7 @@ final class Transactions {
                 timestampNs,
                 sequence);
         listings.add(settlement);
+        changes.settlements.add(settlement);
         trade = null;
         last = null;
     }

@@ -46,6 +46,7 @@ public final class VenueMirror implements EventReader {
     private boolean started;
     private boolean imageRuns;
     private long knownSequence;
+    private long knownFromNs;
     private long lastSequence;
     private long readNanoTime;
     private volatile boolean ready;
@@ -109,7 +110,7 @@ public final class VenueMirror implements EventReader {
             return;
         }
         apply(sequence, timestampNs, event);
-        followImage(sequence, event);
+        followImage(sequence, timestampNs, event);
         if (lastOfCommand) {
             endCommand(sequence, timestampNs);
         }
@@ -152,11 +153,12 @@ public final class VenueMirror implements EventReader {
         }
     }
 
-    private void followImage(long sequence, ExchangeEvent event) {
+    private void followImage(long sequence, long timestampNs, ExchangeEvent event) {
         switch (event) {
             case ExchangeEvent.ImageBegin _ -> imageRuns = true;
             case ExchangeEvent.VenueOpened _ -> ready |= !imageRuns;
             case ExchangeEvent.ImageEnd _ -> {
+                knownFromNs = ready ? knownFromNs : timestampNs;
                 imageRuns = false;
                 knownSequence = Math.min(knownSequence, sequence);
                 ready = true;
@@ -185,6 +187,11 @@ public final class VenueMirror implements EventReader {
     /** It knows all that happened after this event, and of what was before only what was left of it. */
     public long knownSequence() {
         return knownSequence;
+    }
+
+    /** The log time of {@link #knownSequence}; 0 if it began with the venue's opening. */
+    public long knownFromNs() {
+        return knownFromNs;
     }
 
     /** Number of the last event of the last command that it holds, 0 before the first. */

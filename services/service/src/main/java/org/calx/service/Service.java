@@ -2,6 +2,7 @@ package org.calx.service;
 
 import java.util.Map;
 import org.calx.api.event.ExchangeEvent;
+import org.calx.app.ops.Metrics;
 import org.calx.service.store.Transaction;
 
 /**
@@ -26,6 +27,37 @@ public interface Service {
      * @param timestampNs log time, nanoseconds since 1970-01-01
      */
     default void onEvent(Transaction transaction, long sequence, long timestampNs, ExchangeEvent event) {}
+
+    /** The same with the end of each command marked, as a view of the service's own needs it. */
+    default void onEvent(
+            Transaction transaction, long sequence, long timestampNs, boolean lastOfCommand, ExchangeEvent event) {
+        onEvent(transaction, sequence, timestampNs, event);
+    }
+
+    /** The events of this transaction have all been delivered; the place to write what was collected from them. */
+    default void beforeCommit(Transaction transaction) {}
+
+    /**
+     * The process has taken the store, before any event. A service that rebuilds state in memory returns an earlier number than the
+     * cursor, and gets the events in between through {@link #onReplay}.
+     *
+     * @param cursor the last event stored
+     * @return the event after which the feed begins, at most the cursor
+     */
+    default long resume(Transaction transaction, long cursor) {
+        return cursor;
+    }
+
+    /** Takes an event that is stored already; see {@link #resume}. */
+    default void onReplay(long sequence, long timestampNs, boolean lastOfCommand, ExchangeEvent event) {}
+
+    /** The nodes keep the events after this number. It must not be above what {@link #resume} would return. */
+    default long neededAfter(long cursor) {
+        return cursor;
+    }
+
+    /** Adds the service's own figures to {@code /metrics}, which reads them on another thread. */
+    default void addMetrics(Metrics metrics) {}
 
     /** For a service with a store: takes the result of a command from the outbox, exactly once. @param tag as it was enqueued */
     default void onResult(Transaction transaction, String tag, ExchangeEvent.CommandResult result) {}

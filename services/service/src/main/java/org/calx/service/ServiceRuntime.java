@@ -1,5 +1,6 @@
 package org.calx.service;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -81,6 +82,7 @@ public final class ServiceRuntime implements Executor, AutoCloseable {
         if (stream != null) {
             process.metrics().counter("calx.service.cursor", "Number of the last event stored", stream::cursor);
         }
+        service.addMetrics(process.metrics());
         process.loop(standby, this::doWork);
     }
 
@@ -179,6 +181,11 @@ public final class ServiceRuntime implements Executor, AutoCloseable {
             throw new NotActiveException();
         }
         return stream.transact(work);
+    }
+
+    /** Reads the store from any thread, without delaying the service; see {@link Store#read}. */
+    public <T> T read(Duration timeout, Function<Transaction, T> work) {
+        return stream.store().read(timeout, work);
     }
 
     /**

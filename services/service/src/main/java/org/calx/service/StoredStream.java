@@ -26,6 +26,10 @@ import org.calx.service.store.Transaction;
  */
 final class StoredStream implements AutoCloseable {
     private static final int BATCHES_PER_POLL = 64;
+
+    /** While it catches up, a transaction takes about so many events: a commit costs as much as hundreds of rows. */
+    private static final int EVENTS_PER_COMMIT = 20_000;
+
     private static final long RETAIN_EVERY_NS = TimeUnit.MINUTES.toNanos(1);
     private static final long RETAIN_FOR_NS = TimeUnit.DAYS.toNanos(7);
     private static final List<String> MIGRATIONS = List.of("""
@@ -33,7 +37,7 @@ final class StoredStream implements AutoCloseable {
         INSERT INTO calx_cursor (owner) VALUES (0);
         """ + Outbox.TABLE);
 
-    private record Event(long sequence, long timestampNs, ExchangeEvent event) {}
+    private record Event(long sequence, long timestampNs, boolean lastOfCommand, ExchangeEvent event) {}
 
     private final Store store;
     private final Connection connection;
@@ -93,7 +97,7 @@ final class StoredStream implements AutoCloseable {
             return transaction.number("SELECT COALESCE(last_event, -1) FROM calx_cursor");
         });
         cursor = stored < 0 ? connection.firstEvent() - 1 : stored;
-        feed = connection.feed(cursor);
+        feed = connection.feed(store.transact(transaction -> service.resume(transaction, cursor)));
         outbox.begin(standby.epoch());
         retainAtNs = nowNs;
     }
@@ -113,13 +117,18 @@ final class StoredStream implements AutoCloseable {
     }
 
     private int follow(long nowNs) {
-        int work = feed.poll(this::onEvent, BATCHES_PER_POLL);
+        int work = 0;
+        int polled;
+        do {
+            polled = feed.poll(this::onEvent, BATCHES_PER_POLL);
+            work += polled;
+        } while (polled > 0 && Math.max(work, unstored.size()) < EVENTS_PER_COMMIT);
         if (wholeEvents > 0) {
             storeWholeCommands();
         }
         if (nowNs - retainAtNs >= 0) {
             retainAtNs = nowNs + RETAIN_EVERY_NS;
-            client.retainEvents(cursor, RETAIN_FOR_NS);
+            client.retainEvents(service.neededAfter(cursor), RETAIN_FOR_NS);
             work++;
         }
         if (isCaughtUp() && outbox.mayHaveDue()) {
@@ -129,7 +138,11 @@ final class StoredStream implements AutoCloseable {
     }
 
     private void onEvent(long sequence, long timestampNs, boolean lastOfCommand, ExchangeEvent event) {
-        unstored.add(new Event(sequence, timestampNs, event));
+        if (sequence <= cursor) {
+            service.onReplay(sequence, timestampNs, lastOfCommand, event);
+            return;
+        }
+        unstored.add(new Event(sequence, timestampNs, lastOfCommand, event));
         if (lastOfCommand) {
             wholeEvents = unstored.size();
         }
@@ -140,11 +153,12 @@ final class StoredStream implements AutoCloseable {
         long last = whole.getLast().sequence();
         transact(transaction -> {
             for (Event each : whole) {
-                service.onEvent(transaction, each.sequence(), each.timestampNs(), each.event());
+                service.onEvent(transaction, each.sequence(), each.timestampNs(), each.lastOfCommand(), each.event());
                 if (each.event() instanceof ExchangeEvent.CommandResult result) {
                     outbox.remove(transaction, result).ifPresent(tag -> service.onResult(transaction, tag, result));
                 }
             }
+            service.beforeCommit(transaction);
             return transaction.update("UPDATE calx_cursor SET last_event = ?", last);
         });
         cursor = last;
@@ -162,6 +176,10 @@ final class StoredStream implements AutoCloseable {
             }
             return work.apply(transaction);
         });
+    }
+
+    Store store() {
+        return store;
     }
 
     void enqueue(Transaction transaction, String tag, EncodedCommand command) {

@@ -59,6 +59,11 @@ public final class Services implements AutoCloseable {
         return end < 0 ? Optional.empty() : Optional.ofNullable(links.get(method.substring(start, end)));
     }
 
+    /** The service of this name, if the gateway is configured with it. */
+    public Optional<ServiceLink> named(String name) {
+        return Optional.ofNullable(links.get(name));
+    }
+
     /** What the services have declared so far. */
     public List<ServiceDeclaration> declarations() {
         return links.values().stream()

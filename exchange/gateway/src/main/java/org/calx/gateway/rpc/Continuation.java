@@ -21,9 +21,14 @@ record Continuation(int count, long before) {
 
     /** Reads {@code count} and {@code continuation}. */
     static Continuation of(Params params, int defaultCount) {
-        boolean ended = params.optionalText(NAME).filter(NONE::equals).isPresent();
-        long before = ended ? Long.MIN_VALUE : params.optionalWhole(NAME).orElse(Long.MAX_VALUE);
+        long before =
+                hasEnded(params) ? Long.MIN_VALUE : params.optionalWhole(NAME).orElse(Long.MAX_VALUE);
         return new Continuation(params.count("count", defaultCount, MOST), before);
+    }
+
+    /** Whether the call passes back the continuation of a last page. */
+    static boolean hasEnded(Params params) {
+        return params.optionalText(NAME).filter(NONE::equals).isPresent();
     }
 
     /** The rows of this part. @param number of a row, lower the older it is */

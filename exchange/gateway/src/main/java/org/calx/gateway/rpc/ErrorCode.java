@@ -41,6 +41,10 @@ public enum ErrorCode {
             20_103,
             "unknown_refusal",
             "The exchange rejected the command with a reason that this gateway does not know yet."),
+    HISTORY_UNAVAILABLE(
+            20_110,
+            "history_unavailable",
+            "The history asked for is not known, or cannot be read now. The reason says which."),
     SERVICE_UNAVAILABLE(
             ApiError.SERVICE_UNAVAILABLE.code(),
             ApiError.SERVICE_UNAVAILABLE.message(),

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import org.calx.gateway.contract.Declarations;
 import org.calx.gateway.forward.Services;
 import org.calx.gateway.rpc.Method.Access;
@@ -48,6 +49,11 @@ public final class MethodRegistry {
     /** Does the work that no request triggers, such as ending the connections of expired keys. Call it about once a second. */
     public void runPeriodic() {
         periodic.forEach(Runnable::run);
+    }
+
+    /** Puts another handler around that of a bound method. */
+    void wrap(String name, UnaryOperator<Handler> wrapper) {
+        bind(name, wrapper.apply(methods.remove(name).handler()));
     }
 
     /** The method, or null. */

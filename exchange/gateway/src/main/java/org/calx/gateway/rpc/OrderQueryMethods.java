@@ -13,8 +13,8 @@ import tools.jackson.databind.node.ArrayNode;
 
 /** Working and closed orders, and own trades. */
 final class OrderQueryMethods {
-    private static final int DEFAULT_ORDERS = 20;
-    private static final int DEFAULT_TRADES = 10;
+    static final int DEFAULT_ORDERS = 20;
+    static final int DEFAULT_TRADES = 10;
 
     private final RpcContext context;
 

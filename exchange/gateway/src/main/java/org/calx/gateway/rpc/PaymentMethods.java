@@ -21,7 +21,7 @@ final class PaymentMethods {
     private static final String CURRENCY = "currency";
     private static final String AMOUNT = "amount";
     private static final String ADDRESS = "address";
-    private static final int DEFAULT_COUNT = 10;
+    static final int DEFAULT_COUNT = 10;
     private static final int MOST = 1_000;
 
     private final RpcContext context;

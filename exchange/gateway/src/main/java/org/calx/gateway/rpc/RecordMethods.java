@@ -18,8 +18,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** What has moved accounts' money, and settlements. */
 final class RecordMethods {
-    private static final int DEFAULT_TRANSACTIONS = 100;
-    private static final int DEFAULT_SETTLEMENTS = 20;
+    static final int DEFAULT_TRANSACTIONS = 100;
+    static final int DEFAULT_SETTLEMENTS = 20;
     private static final Set<String> TYPES = Set.of("settlement", "delivery", "bankruptcy");
 
     private final RpcContext context;
@@ -96,11 +96,17 @@ final class RecordMethods {
         });
     }
 
-    private static Predicate<SettlementView> wanted(Params params, Predicate<InstrumentView> instruments) {
+    /** The type of settlement asked for, empty for all. */
+    static String type(Params params) {
         String type = params.optionalText("type").orElse("").toLowerCase(Locale.ROOT);
         if (!type.isEmpty() && !TYPES.contains(type)) {
             throw RpcException.invalid("type", "must be settlement, delivery or bankruptcy");
         }
+        return type;
+    }
+
+    private static Predicate<SettlementView> wanted(Params params, Predicate<InstrumentView> instruments) {
+        String type = type(params);
         long toMs = params.optionalWhole("search_start_timestamp").orElse(Long.MAX_VALUE);
         return settlement -> instruments.test(settlement.instrument())
                 && (type.isEmpty() || type.equals(TransactionShape.type(settlement)))

@@ -9,7 +9,7 @@ import tools.jackson.databind.node.ArrayNode;
 
 /** Questions that Deribit does not know: the venue's clock and calendar, and the history of the indices. */
 final class VenueMethods {
-    private static final int DEFAULT_FIXINGS = 100;
+    static final int DEFAULT_FIXINGS = 100;
 
     private final RpcContext context;
 

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
 import java.util.function.Function;
@@ -29,10 +30,12 @@ public final class Store implements AutoCloseable {
     private final Connection connection;
     private final String name;
     private final String begin;
+    private final Readers readers;
     private boolean inTransaction;
 
-    private Store(Connection connection, String name, String begin) {
-        this.connection = connection;
+    private Store(Readers.Connector connector, String name, String begin, String beginReading) throws SQLException {
+        connection = connector.connect();
+        readers = new Readers(connector, beginReading);
         this.name = name;
         this.begin = begin;
     }
@@ -65,7 +68,10 @@ public final class Store implements AutoCloseable {
             Files.createDirectories(file.toAbsolutePath().getParent());
             // As a URI, since the driver would take a question mark in a plain path for the start of its options.
             return new Store(
-                    DriverManager.getConnection("jdbc:sqlite:" + file.toUri(), settings), name, "BEGIN IMMEDIATE");
+                    () -> DriverManager.getConnection("jdbc:sqlite:" + file.toUri(), settings),
+                    name,
+                    "BEGIN IMMEDIATE",
+                    "BEGIN");
         } catch (IOException | SQLException e) {
             throw new UserError(ExitCode.UNAVAILABLE, name + " cannot be opened: " + e.getMessage(), e);
         }
@@ -89,7 +95,11 @@ public final class Store implements AutoCloseable {
                             .formatted(LOCK_TIMEOUT_MS, IDLE_TIMEOUT_MS)
                     + " SET LOCAL search_path = \"%s\"; DO 'BEGIN PERFORM pg_advisory_xact_lock(%d); END'"
                             .formatted(schema, checksum(schema));
-            store = new Store(DriverManager.getConnection(url), name, begin);
+            store = new Store(
+                    () -> DriverManager.getConnection(url),
+                    name,
+                    begin,
+                    "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SET LOCAL search_path = \"" + schema + "\"");
             store.transact(
                     transaction -> transaction.number("SELECT COUNT(*) FROM pg_namespace WHERE nspname = ?", schema) > 0
                             ? 0
@@ -157,6 +167,15 @@ public final class Store implements AutoCloseable {
         return result;
     }
 
+    /**
+     * Runs queries on one committed state of the store, on a connection of their own. Any thread may call it, and writers do not wait.
+     *
+     * @throws StoreException if a query fails, or has not ended within the timeout
+     */
+    public <T> T read(Duration timeout, Function<Transaction, T> work) {
+        return readers.read(timeout, work);
+    }
+
     /** White space does not count, so that a formatter cannot change it. */
     private static long checksum(String text) {
         CRC32C crc = new CRC32C();
@@ -172,6 +191,6 @@ public final class Store implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietClose(connection);
+        CloseHelper.quietCloseAll(readers, connection);
     }
 }

@@ -4,8 +4,10 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,7 +27,9 @@ public final class Transaction {
     private final Connection connection;
     private final List<Runnable> afterCommit = new ArrayList<>();
     private StoreException failure;
-    private boolean ended;
+    private volatile boolean ended;
+    private volatile boolean cancelled;
+    private volatile Statement running;
 
     Transaction(Connection connection) {
         this.connection = connection;
@@ -35,6 +39,21 @@ public final class Transaction {
     public int update(String sql, Object... arguments) {
         try (PreparedStatement statement = prepare(sql)) {
             return bind(statement, arguments).executeUpdate();
+        } catch (SQLException e) {
+            throw failed(sql, e);
+        }
+    }
+
+    /** Runs one statement once for each list of arguments, much faster than one by one. */
+    public void batch(String sql, Collection<Object[]> rows) {
+        if (rows.isEmpty()) {
+            return;
+        }
+        try (PreparedStatement statement = prepare(sql)) {
+            for (Object[] arguments : rows) {
+                bind(statement, arguments).addBatch();
+            }
+            statement.executeBatch();
         } catch (SQLException e) {
             throw failed(sql, e);
         }
@@ -99,6 +118,18 @@ public final class Transaction {
         }
     }
 
+    /** Makes the running statement and all later ones fail. Called by another thread. */
+    void cancel() {
+        cancelled = true;
+        try {
+            if (running != null && !ended) {
+                running.cancel();
+            }
+        } catch (SQLException finished) {
+            // It has ended meanwhile.
+        }
+    }
+
     void runAfterCommit() {
         afterCommit.forEach(Runnable::run);
     }
@@ -107,7 +138,12 @@ public final class Transaction {
         if (ended) {
             throw new IllegalStateException("the transaction has ended");
         }
-        return connection.prepareStatement(sql);
+        if (cancelled) {
+            throw new SQLTimeoutException("the time for reading is up");
+        }
+        PreparedStatement statement = connection.prepareStatement(sql);
+        running = statement;
+        return statement;
     }
 
     private static PreparedStatement bind(PreparedStatement statement, Object... arguments) throws SQLException {

@@ -33,6 +33,7 @@ final class ModuleRules {
             entry("gateway", List.of("model", "margin", "api", "view", "service")),
             entry("index", List.of("model", "table", "api", "view", "service")),
             entry("grid", List.of("model", "table", "api", "view", "service", "fleet")),
+            entry("records", List.of("model", "table", "api", "view", "service", "gateway")),
             entry("pricing", List.of("model")),
             entry("risk", List.of("model", "margin", "pricing", "api", "view", "service")),
             entry("files", List.of("model", "table", "margin", "api", "view", "service", "pricing", "risk", "index")),

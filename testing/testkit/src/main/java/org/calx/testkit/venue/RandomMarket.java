@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.OrderRequest;
@@ -157,6 +158,11 @@ public final class RandomMarket {
         }
         done += command.join().reason() == RejectReason.NONE ? 1 : 0;
         return command.join();
+    }
+
+    /** Sends a command of the test's own as the operator, and waits for its outcome. */
+    public CommandOutcome send(Function<ExchangeClient, CompletableFuture<CommandOutcome>> command) {
+        return outcome(command.apply(operator));
     }
 
     /** Commands that were not refused. */

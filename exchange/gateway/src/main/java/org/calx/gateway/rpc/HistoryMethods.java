@@ -1,0 +1,259 @@
+package org.calx.gateway.rpc;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+import static org.calx.gateway.rpc.HistoryRequests.byCurrency;
+import static org.calx.gateway.rpc.HistoryRequests.byName;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.calx.gateway.forward.ServiceLink;
+import org.calx.gateway.forward.Services;
+import org.calx.gateway.history.HistoryQuery;
+import org.calx.gateway.json.Json;
+import org.calx.service.method.Caller;
+import org.calx.service.method.Wire;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Answers the history methods from the {@code records} service, where the venue has one.
+ *
+ * <p>While that service is down, the gateway answers from memory only if its memory has all that was asked for. Without the service it
+ * answers with what it has, but not with an empty list where rows may have been lost. Otherwise the answer is {@code history_unavailable}.
+ */
+public final class HistoryMethods {
+    private static final String ROWS = "rows";
+    private static final String CONTINUATION = "continuation";
+    private static final String COMPLETE_FROM = "complete_from";
+    private static final int TRADES_OF_ORDER = 1_000;
+
+    private final RpcContext context;
+    private final ServiceLink records;
+    private MethodRegistry methods;
+
+    /** Uses the service if it is among these. */
+    public HistoryMethods(RpcContext context, Services services) {
+        this.context = context;
+        records = services.named(HistoryQuery.SERVICE).orElse(null);
+    }
+
+    /** Wraps the handlers that answer from memory. */
+    public void wrap(MethodRegistry bound) {
+        methods = bound;
+        Function<Params, ObjectNode> trades =
+                params -> HistoryRequests.trades(params, OrderQueryMethods.DEFAULT_TRADES);
+        for (String ending : List.of("", "_and_time")) {
+            byInstruments("public/get_last_trades", ending, trades, HistoryMethods::trades);
+            byInstruments("private/get_user_trades", ending, trades, HistoryMethods::trades);
+        }
+        byInstruments("private/get_order_history", "", HistoryRequests::orders, page -> page.get(ROWS));
+        byInstruments("private/get_settlement_history", "", HistoryRequests::settlements, HistoryMethods::settlements);
+        byInstruments("public/get_last_settlements", "", HistoryRequests::settlements, HistoryMethods::settlements);
+        history(
+                "private/get_user_trades_by_order",
+                params -> HistoryRequests.trades(params, TRADES_OF_ORDER).put("order_id", params.orderId()),
+                page -> page.get(ROWS));
+        history(
+                "public/get_tradingview_chart_data",
+                params -> byName(HistoryRequests.candles(params), params),
+                HistoryMethods::candles);
+        history("private/get_transaction_log", HistoryRequests::transactions, HistoryMethods::transactions);
+        for (String subject : List.of("deposits", "withdrawals", "transfers")) {
+            history(
+                    "private/get_" + subject,
+                    params -> HistoryRequests.payments(subject, params, context),
+                    page -> Json.object()
+                            .put("count", page.get("total").longValue())
+                            .set("data", page.get(ROWS)));
+        }
+        if (records != null) {
+            methods.wrap(
+                    "public/calx.get_index_history",
+                    memory -> call -> ask(call, false, HistoryRequests.fixings(call.params(), context))
+                            .<JsonNode>thenApply(page -> Json.array()
+                                    .addAll(page.get(ROWS)
+                                            .valueStream()
+                                            .toList()
+                                            .reversed()))
+                            .exceptionallyCompose(_ -> run(memory, call)));
+            lookUp("private/get_order_state", params -> HistoryRequests.of("orders")
+                    .put("order_id", params.orderId()));
+            lookUp("public/get_instrument", params -> byName(HistoryRequests.of("instruments"), params));
+        }
+    }
+
+    private void byInstruments(
+            String name, String ending, Function<Params, ObjectNode> query, Function<JsonNode, JsonNode> answer) {
+        history(name + "_by_instrument" + ending, params -> byName(query.apply(params), params), answer);
+        history(name + "_by_currency" + ending, params -> byCurrency(query.apply(params), params), answer);
+    }
+
+    private void history(String name, Function<Params, ObjectNode> request, Function<JsonNode, JsonNode> answer) {
+        boolean isPrivate = name.startsWith("private/");
+        methods.wrap(name, memory -> call -> {
+            if (records == null) {
+                return run(memory, call)
+                        .thenCompose(result -> isEmpty(result)
+                                ? ifComplete(
+                                        call,
+                                        isPrivate,
+                                        request.apply(call.params()),
+                                        result,
+                                        "this venue keeps no records")
+                                : completedFuture(result));
+            }
+            ObjectNode query = request.apply(call.params());
+            return either(ask(call, isPrivate, query), (page, error) -> {
+                if (error == null) {
+                    return completedFuture(withGap(answer.apply(page), page));
+                }
+                if (is(error, ErrorCode.NOT_FOUND) || isDown(error)) {
+                    String why =
+                            ((RpcException) error).toJson().at("/data/reason").asString();
+                    // From memory an unknown instrument gets the same error as in every other method.
+                    return run(memory, call).thenCompose(result -> ifComplete(call, isPrivate, query, result, why));
+                }
+                return failedFuture(error);
+            });
+        });
+    }
+
+    /** One order or instrument: from memory, which is always current, and from the records if memory no longer has it. */
+    private void lookUp(String name, Function<Params, ObjectNode> request) {
+        methods.wrap(
+                name,
+                memory -> call -> either(run(memory, call), (result, unknown) -> {
+                    if (unknown == null) {
+                        return completedFuture(result);
+                    }
+                    if (!is(unknown, ErrorCode.NOT_FOUND) && !is(unknown, ErrorCode.ORDER_NOT_FOUND)) {
+                        return failedFuture(unknown);
+                    }
+                    return either(
+                            ask(call, name.startsWith("private/"), request.apply(call.params())), (page, error) -> {
+                                if (error != null && isDown(error)) {
+                                    return failedFuture(new RpcException(
+                                            ErrorCode.HISTORY_UNAVAILABLE,
+                                            "the gateway does not know it, and records are unavailable now"));
+                                }
+                                return error != null || page.get(ROWS).isEmpty()
+                                        ? failedFuture(unknown)
+                                        : completedFuture(page.get(ROWS).get(0));
+                            });
+                }));
+    }
+
+    /** Asks for an answer that includes all that this gateway has seen, so a caller reads its own writes. */
+    private CompletionStage<JsonNode> ask(Call call, boolean isPrivate, ObjectNode query) {
+        Caller caller = isPrivate
+                ? Caller.account(call.identity().accountId(), call.identity().keyId())
+                : Caller.ANONYMOUS;
+        String method = isPrivate ? HistoryQuery.PRIVATE_METHOD : HistoryQuery.PUBLIC_METHOD;
+        return context.read(() -> Json.object()
+                        .put("event", context.mirror().lastSequence())
+                        .put("name", isPrivate ? context.account(call.identity()).name : ""))
+                // Not on the loop's thread: sending may open a connection.
+                .thenComposeAsync(
+                        now -> records.call(new Wire.Call(
+                                        method, caller, query.deepCopy().set("after_event", now.get("event"))))
+                                .thenApply(page -> ((ObjectNode) page).set("username", now.get("name"))),
+                        Thread::startVirtualThread);
+    }
+
+    private CompletionStage<JsonNode> ifComplete(
+            Call call, boolean isPrivate, ObjectNode query, JsonNode result, String why) {
+        return context.read(() -> {
+            long fromMs =
+                    Memory.completeFromMs(context.mirror(), isPrivate ? context.account(call.identity()) : null, query);
+            if (query.path("start_timestamp").asLong(Long.MIN_VALUE) < fromMs
+                    && !Continuation.hasEnded(call.params())) {
+                throw unavailable(why + "; the gateway has this history only from ", fromMs);
+            }
+            return result;
+        });
+    }
+
+    /** An empty page that reaches back before the records is an error, since it would say that nothing happened. */
+    private static JsonNode withGap(JsonNode answer, JsonNode page) {
+        if (page.has(COMPLETE_FROM) && page.get(ROWS).isEmpty()) {
+            throw unavailable(
+                    "the records have this history only from ",
+                    page.get(COMPLETE_FROM).longValue());
+        }
+        return answer;
+    }
+
+    private static RpcException unavailable(String text, long fromMs) {
+        return new RpcException(
+                ErrorCode.HISTORY_UNAVAILABLE, text + Instant.ofEpochMilli(fromMs) + " (" + fromMs + ")");
+    }
+
+    private static JsonNode trades(JsonNode page) {
+        return Json.object().set("trades", page.get(ROWS)).put("has_more", page.has(CONTINUATION));
+    }
+
+    private static JsonNode settlements(JsonNode page) {
+        Long next = next(page);
+        return Json.object()
+                .set("settlements", page.get(ROWS))
+                .put(CONTINUATION, next == null ? Continuation.NONE : next.toString());
+    }
+
+    private static JsonNode transactions(JsonNode page) {
+        page.get(ROWS).forEach(row -> ((ObjectNode) row).set("username", page.get("username")));
+        return Json.object().set("logs", page.get(ROWS)).put(CONTINUATION, next(page));
+    }
+
+    /** Within one account the event's number alone orders these rows, and it is what these methods have always given. */
+    private static Long next(JsonNode page) {
+        return page.has(CONTINUATION)
+                ? Long.valueOf(page.get(CONTINUATION).asString().split(":")[0])
+                : null;
+    }
+
+    private static JsonNode candles(JsonNode page) {
+        ObjectNode json = Json.object();
+        List<JsonNode> oldestFirst = page.get(ROWS).valueStream().toList().reversed();
+        for (String field : List.of("tick", "open", "high", "low", "close", "volume", "cost")) {
+            ArrayNode values = json.putArray("tick".equals(field) ? "ticks" : field);
+            oldestFirst.forEach(candle -> values.add(candle.get(field)));
+        }
+        return json.put("status", oldestFirst.isEmpty() ? "no_data" : "ok");
+    }
+
+    private static boolean isEmpty(JsonNode result) {
+        return result.isArray()
+                ? result.isEmpty()
+                : result.valueStream().filter(JsonNode::isArray).allMatch(JsonNode::isEmpty);
+    }
+
+    private static boolean isDown(Throwable error) {
+        return is(error, ErrorCode.SERVICE_UNAVAILABLE) || is(error, ErrorCode.TIMEOUT);
+    }
+
+    private static boolean is(Throwable error, ErrorCode code) {
+        return error instanceof RpcException known && known.code() == code.code();
+    }
+
+    private static CompletionStage<JsonNode> run(Method.Handler handler, Call call) {
+        try {
+            return handler.handle(call).thenApply(result -> result);
+        } catch (RpcException e) {
+            return failedFuture(e);
+        }
+    }
+
+    /** Goes on with a result and null, or with null and the failure. */
+    private static CompletionStage<JsonNode> either(
+            CompletionStage<JsonNode> stage, BiFunction<JsonNode, Throwable, CompletionStage<JsonNode>> next) {
+        return stage.handle((result, failure) ->
+                        next.apply(result, failure instanceof CompletionException ? failure.getCause() : failure))
+                .thenCompose(Function.identity());
+    }
+}

@@ -1,0 +1,101 @@
+package org.calx.gateway.rpc;
+
+import java.util.Iterator;
+import java.util.function.ToLongFunction;
+import org.calx.gateway.shape.Prices;
+import org.calx.view.AccountView;
+import org.calx.view.CandleSeries;
+import org.calx.view.InstrumentView;
+import org.calx.view.Listings;
+import org.calx.view.OrderView;
+import org.calx.view.Resolution;
+import org.calx.view.SettlementView;
+import org.calx.view.TradeTape;
+import org.calx.view.TradeView;
+import org.calx.view.VenueMirror;
+import tools.jackson.databind.JsonNode;
+
+/** How far back the gateway's own view has the history that a query asks for. Used on the loop's thread. */
+final class Memory {
+    /** The view has all of it. */
+    static final long COMPLETE = Long.MIN_VALUE;
+
+    private Memory() {}
+
+    /**
+     * The time from which no row is missing, in milliseconds since 1970-01-01, or {@link #COMPLETE}.
+     *
+     * @param account null for the market's history
+     */
+    static long completeFromMs(VenueMirror venue, AccountView account, JsonNode query) {
+        long startMs = venue.knownSequence() == 0 ? COMPLETE : Prices.ms(venue.knownFromNs());
+        String subject = query.get("subject").asString();
+        return Math.max(
+                startMs, account == null ? ofMarket(venue.listings(), subject, query) : ofAccount(account, subject));
+    }
+
+    private static long ofAccount(AccountView account, String subject) {
+        return switch (subject) {
+            case "orders" -> dropped(account.closedNewestFirst(), AccountView.MAX_CLOSED_ORDERS, OrderView::updatedNs);
+            case "trades" ->
+                dropped(account.tradesNewestFirst(), AccountView.MAX_TRADES, own -> own.trade()
+                        .timestampNs());
+            case "settlements" ->
+                dropped(account.settlementsNewestFirst(), AccountView.MAX_SETTLEMENTS, row -> row.timestampNs);
+            case "withdrawals" -> COMPLETE;
+            default -> dropped(account.transactionsNewestFirst(), AccountView.MAX_TRANSACTIONS, row -> row.timestampNs);
+        };
+    }
+
+    private static long ofMarket(Listings listings, String subject, JsonNode query) {
+        InstrumentView named =
+                listings.bySymbol(query.path("instrument_name").asString("")).orElse(null);
+        return switch (subject) {
+            case "trades" ->
+                named != null
+                        ? ofTape(named)
+                        : listings.instruments().stream()
+                                .mapToLong(Memory::ofTape)
+                                .max()
+                                .orElse(COMPLETE);
+            case "settlements" ->
+                named != null
+                        ? dropped(
+                                named.settlementsNewestFirst(),
+                                InstrumentView.MAX_SETTLEMENTS,
+                                SettlementView::timestampNs)
+                        : dropped(
+                                listings.settlementsNewestFirst(),
+                                Listings.MAX_SETTLEMENTS,
+                                SettlementView::timestampNs);
+            case "candles" ->
+                named == null
+                        ? COMPLETE
+                        : dropped(
+                                named.candles(Resolution.of(
+                                                        query.get("resolution").asString())
+                                                .orElse(Resolution.DAY))
+                                        .newestFirst(),
+                                CandleSeries.MAX_CANDLES,
+                                candle -> candle.startMs * 1_000_000);
+            default -> COMPLETE;
+        };
+    }
+
+    private static long ofTape(InstrumentView instrument) {
+        TradeView last = instrument.tape.last();
+        return last == null || last.tradeNumber() <= TradeTape.MAX_TRADES
+                ? COMPLETE
+                : dropped(instrument.tape.newestFirst(), 1, TradeView::timestampNs);
+    }
+
+    /** A list that is full has dropped rows up to the time of its oldest. */
+    private static <T> long dropped(Iterator<T> newestFirst, int capacity, ToLongFunction<T> timestampNs) {
+        T oldest = null;
+        int size = 0;
+        for (; newestFirst.hasNext(); size++) {
+            oldest = newestFirst.next();
+        }
+        return size < capacity ? COMPLETE : Prices.ms(timestampNs.applyAsLong(oldest)) + 1;
+    }
+}

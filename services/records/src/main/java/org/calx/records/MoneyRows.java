@@ -1,0 +1,92 @@
+package org.calx.records;
+
+import java.util.Locale;
+import org.calx.api.event.ExchangeEvent;
+import org.calx.gateway.json.Json;
+import org.calx.gateway.shape.PaymentShape;
+import org.calx.gateway.shape.Prices;
+import org.calx.gateway.shape.TransactionShape;
+import org.calx.view.Changes;
+import org.calx.view.SettlementView;
+import org.calx.view.Transaction;
+import org.calx.view.WithdrawalView;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Records journal entries, what they meant to each account, settlements and payments. */
+final class MoneyRows {
+    private static final String JOURNAL = Tables.JOURNAL.insert();
+    private static final String TRANSACTION = Tables.TRANSACTIONS.insert();
+    private static final String SETTLEMENT = Tables.SETTLEMENTS.insert();
+
+    /** An image repeats withdrawals, which must not touch their rows. */
+    private static final String PAYMENT =
+            Tables.PAYMENTS.upsert("account_id, type, payment_id") + " WHERE payments.state <> excluded.state";
+
+    private MoneyRows() {}
+
+    static void add(Batch batch, Changes changes) {
+        for (SettlementView settlement : changes.settlements()) {
+            addSettlement(batch, TransactionShape.settlement(settlement), 0, settlement.eventSequence());
+        }
+        for (Transaction each : changes.transactions()) {
+            int account = each.account.accountId;
+            // The name may be personal data, which history must not keep for good.
+            batch.add(
+                    TRANSACTION,
+                    Tables.TRANSACTIONS.split(TransactionShape.transaction(each).without("username")));
+            long id = each.eventSequence;
+            switch (each.kind) {
+                case DEPOSIT -> addPayment(batch, "deposit", PaymentShape.deposit(each), account, id, id);
+                case TRANSFER -> addPayment(batch, "transfer", PaymentShape.transfer(each), account, id, id);
+                case SETTLEMENT, EXPIRY -> {
+                    if (each.settlement() != null) {
+                        addSettlement(batch, TransactionShape.settlement(each), account, id);
+                    }
+                }
+                default -> {}
+            }
+        }
+    }
+
+    static void add(Batch batch, WithdrawalView withdrawal, long sequence) {
+        addPayment(
+                batch,
+                "withdrawal",
+                PaymentShape.withdrawal(withdrawal),
+                withdrawal.accountId(),
+                withdrawal.withdrawalId(),
+                sequence);
+    }
+
+    static void add(Batch batch, ExchangeEvent.Posted entry, long sequence, long timestampNs) {
+        batch.add(
+                JOURNAL,
+                Tables.JOURNAL.split(Json.object()
+                        .put("event_sequence", sequence)
+                        .put("timestamp", Prices.ms(timestampNs))
+                        .put("journal_id", entry.journalId())
+                        .put(
+                                "kind",
+                                entry.kind() == null
+                                        ? "unknown"
+                                        : entry.kind().name().toLowerCase(Locale.ROOT))
+                        .put("debit_account_id", entry.debitAccountId())
+                        .put("credit_account_id", entry.creditAccountId())
+                        .put("currency", entry.currency().name())
+                        .put("amount", Json.micros(entry.amountMicros()))));
+    }
+
+    private static void addSettlement(Batch batch, ObjectNode json, int account, long sequence) {
+        batch.add(
+                SETTLEMENT,
+                Tables.SETTLEMENTS.split(json.put("account_id", account).put("event_sequence", sequence)));
+    }
+
+    private static void addPayment(Batch batch, String type, ObjectNode json, int account, long id, long sequence) {
+        json.put("payment_type", type)
+                .put("account_id", account)
+                .put("payment_id", id)
+                .put("event_sequence", sequence);
+        batch.add(PAYMENT, Tables.PAYMENTS.split(json));
+    }
+}

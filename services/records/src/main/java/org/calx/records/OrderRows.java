@@ -1,0 +1,118 @@
+package org.calx.records;
+
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.calx.gateway.json.Json;
+import org.calx.gateway.shape.OrderShape;
+import org.calx.model.Decimals;
+import org.calx.service.store.Transaction;
+import org.calx.view.OrderState;
+import org.calx.view.OrderView;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Keeps one row for each order, in its latest state. An order that changes often within a transaction is written once.
+ *
+ * <p>After a restart the view knows working orders from a state image, which has neither their fill prices nor their original type. The stored
+ * row has both, and what it knows better is carried over into later versions of the row.
+ */
+final class OrderRows {
+    private static final String UPSERT =
+            Tables.ORDERS.upsert("order_id", "account_id", "instrument_name", "created_ms");
+    private static final String SELECT = "SELECT " + Tables.ORDERS.names() + " FROM orders WHERE order_id = ?";
+
+    /** Fields that an image can lack, and that no longer change once an order is in the book. */
+    private static final List<String> SETTLED_FIELDS = List.of(
+            "order_type",
+            "original_order_type",
+            "reject_post_only",
+            "trigger",
+            "trigger_price",
+            "trigger_offset",
+            "triggered",
+            "is_secondary_oto",
+            "primary_order_id");
+
+    private final Set<OrderView> changed = new LinkedHashSet<>();
+    private final Map<Long, Long> missingValueMicros = new HashMap<>();
+    private final Map<Long, ObjectNode> missingFields = new HashMap<>();
+
+    void add(OrderView order) {
+        changed.add(order);
+    }
+
+    /** Compares a working order of the rebuilt view with its row. */
+    void resume(Transaction transaction, OrderView order) {
+        transaction.first(SELECT, Tables.ORDERS::read, order.orderId).ifPresent(cells -> {
+            long missing = (Long) Tables.ORDERS.cell(cells, "filled_value_micros") - valueMicros(order);
+            if (missing != 0) {
+                missingValueMicros.put(order.orderId, missing);
+            }
+            ObjectNode fields = Tables.ORDERS.join(cells, false).retain(SETTLED_FIELDS);
+            ObjectNode known = OrderShape.order(order);
+            fields.properties()
+                    .removeIf(field -> known.has(field.getKey())
+                            && Json.write(field.getValue()).equals(Json.write(known.get(field.getKey()))));
+            if (!fields.isEmpty()) {
+                missingFields.put(order.orderId, fields);
+            }
+        });
+    }
+
+    /** A fill of the order got another price. Its row must have been written. @param moreMicros change of price times lots */
+    void adjust(Transaction transaction, long orderId, long moreMicros) {
+        long closed = transaction.number(
+                "UPDATE orders SET filled_value_micros = filled_value_micros + ? WHERE order_id = ? RETURNING closed",
+                moreMicros,
+                orderId);
+        if (closed == 0) {
+            missingValueMicros.merge(orderId, moreMicros, Math::addExact);
+        }
+    }
+
+    /** Corrects the type in a fill of an order that the view knows from an image. */
+    void correctType(OrderView order, ObjectNode fill) {
+        ObjectNode fields = missingFields.get(order.orderId);
+        if (fields != null && fields.path("order_type").asString("").endsWith("market")) {
+            fill.put("order_type", "market");
+        }
+    }
+
+    void flush(Batch batch) {
+        for (OrderView order : changed) {
+            boolean closed = order.state() == OrderState.FILLED || order.state() == OrderState.CANCELLED;
+            long valueMicros = valueMicros(order) + missingValueMicros.getOrDefault(order.orderId, 0L);
+            ObjectNode json = OrderShape.order(order)
+                    .put("event_sequence", order.changedSequence())
+                    .put("account_id", order.accountId)
+                    .put("closed", closed ? 1 : 0)
+                    .put("filled_value", Json.micros(valueMicros));
+            json.remove("average_price");
+            if (missingFields.containsKey(order.orderId)) {
+                json.setAll(missingFields.get(order.orderId));
+            }
+            batch.add(UPSERT, Tables.ORDERS.split(json));
+            if (closed) {
+                missingValueMicros.remove(order.orderId);
+                missingFields.remove(order.orderId);
+            }
+        }
+        changed.clear();
+    }
+
+    /** A stored order as the API shows it. */
+    static ObjectNode json(Object[] cells) {
+        long lots = (Long) Tables.ORDERS.cell(cells, "filled_amount");
+        long valueMicros = (Long) Tables.ORDERS.cell(cells, "filled_value_micros");
+        return Tables.ORDERS
+                .join(cells, false)
+                .put("average_price", Json.micros(lots == 0 ? 0 : Decimals.divideHalfUp(valueMicros, lots)));
+    }
+
+    private static long valueMicros(OrderView order) {
+        return Math.multiplyExact(order.filledCostTicks(), order.instrument.product.spec.tickMicros());
+    }
+}

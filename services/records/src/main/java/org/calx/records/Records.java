@@ -1,0 +1,109 @@
+package org.calx.records;
+
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.calx.api.event.ExchangeEvent;
+import org.calx.model.DayEndStep;
+import org.calx.service.Service;
+import org.calx.service.ServiceRuntime;
+import org.calx.service.method.ServiceApi;
+import org.calx.service.store.Transaction;
+
+/** The service: records events, collects statements, and keeps the replay after a restart short. */
+final class Records implements Service {
+    private static final System.Logger LOG = System.getLogger("org.calx.records");
+    private static final long LOOK_EVERY_NS = TimeUnit.MINUTES.toNanos(1);
+
+    /** A restart replays about so many events at most, unless state images are so large that they would fill the stream. */
+    private static final long EVENTS_BETWEEN_IMAGES = 1_000_000;
+
+    private static final int MIN_STREAM_PER_IMAGE = 10;
+
+    private final ServiceRuntime runtime;
+    private final Statements statements;
+    private final Cursor cursor = new Cursor();
+
+    private Recorder recorder;
+    private long lastSequence;
+    private long imageRequestedAt;
+    private boolean isLookDue = true;
+    private long lookedNs;
+
+    Records(ServiceRuntime runtime, ServiceApi api, Path statementFolder) {
+        this.runtime = runtime;
+        statements = new Statements(statementFolder);
+        new RecordsApi(runtime, cursor).declare(api);
+    }
+
+    @Override
+    public long resume(Transaction transaction, long stored) {
+        recorder = new Recorder(transaction, stored);
+        cursor.set(stored);
+        return recorder.replayAfter();
+    }
+
+    @Override
+    public long neededAfter(long stored) {
+        return recorder.replayAfter();
+    }
+
+    @Override
+    public void onReplay(long sequence, long timestampNs, boolean lastOfCommand, ExchangeEvent event) {
+        recorder.replay(sequence, timestampNs, lastOfCommand, event);
+    }
+
+    @Override
+    public void onEvent(
+            Transaction transaction, long sequence, long timestampNs, boolean lastOfCommand, ExchangeEvent event) {
+        recorder.record(transaction, sequence, timestampNs, lastOfCommand, event);
+        lastSequence = sequence;
+        isLookDue |= event instanceof ExchangeEvent.DayStepFinished step && step.step() == DayEndStep.STATEMENTS;
+    }
+
+    @Override
+    public void beforeCommit(Transaction transaction) {
+        recorder.flush(transaction);
+        transaction.afterCommit(() -> cursor.set(lastSequence));
+    }
+
+    @Override
+    public int doWork(long nowNs) {
+        return requestImage() + collectStatements(nowNs);
+    }
+
+    private int requestImage() {
+        long since = lastSequence - Math.max(recorder.replayAfter(), imageRequestedAt);
+        if (since < Math.max(EVENTS_BETWEEN_IMAGES, MIN_STREAM_PER_IMAGE * recorder.imageEvents())) {
+            return 0;
+        }
+        // From the present, not the cursor: while the store is behind, one image is enough.
+        imageRequestedAt = Math.max(lastSequence, runtime.client().lastEventSequence());
+        runtime.client().requestImage();
+        return 1;
+    }
+
+    private int collectStatements(long nowNs) {
+        boolean looks = !statements.hasDue();
+        if (looks && !isLookDue && nowNs - lookedNs < LOOK_EVERY_NS) {
+            return 0;
+        }
+        try {
+            runtime.transact(transaction -> {
+                if (looks) {
+                    isLookDue = false;
+                    lookedNs = nowNs;
+                    statements.look(transaction);
+                } else {
+                    statements.copy(transaction);
+                }
+                return null;
+            });
+        } catch (UncheckedIOException e) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "statements cannot be read, and are tried again in a minute: " + e.getCause());
+        }
+        return 1;
+    }
+}

@@ -1,0 +1,38 @@
+package org.calx.records;
+
+import java.util.List;
+import java.util.Set;
+import org.calx.app.config.ConfigFile;
+import org.calx.service.Service;
+import org.calx.service.ServiceProvider;
+import org.calx.service.ServiceRuntime;
+import org.calx.service.method.ServiceApi;
+
+/** Registers the {@code records} service. */
+public final class RecordsProvider implements ServiceProvider {
+
+    @Override
+    public String name() {
+        return "records";
+    }
+
+    @Override
+    public String summary() {
+        return "keep orders, trades, the ledger and statements for good, and answer the history methods";
+    }
+
+    @Override
+    public Set<String> configKeys() {
+        return Set.of("statements");
+    }
+
+    @Override
+    public List<String> migrations() {
+        return Schema.MIGRATIONS;
+    }
+
+    @Override
+    public Service create(ServiceRuntime runtime, ServiceApi api, ConfigFile config) {
+        return new Records(runtime, api, config.beside(config.text("statements", "../statements")));
+    }
+}

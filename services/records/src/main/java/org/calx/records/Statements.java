@@ -1,0 +1,139 @@
+package org.calx.records;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+import org.calx.service.store.Transaction;
+
+/**
+ * Copies the day runner's statements, {@code DATE/ACCOUNT.txt} and {@code .csv}, into the store. The day runner replaces a file by renaming,
+ * which changes its folder's time, so a date is copied again whenever that time has changed.
+ */
+final class Statements {
+    private static final int FILES_PER_STEP = 200;
+
+    /** A folder that changed more recently may change again within the same tick of the file system's clock. */
+    private static final long SETTLED_MS = 2_000;
+
+    private record Day(String date, long modifiedMs, Deque<Path> files) {}
+
+    private final Path folder;
+    private final Deque<Day> due = new ArrayDeque<>();
+
+    Statements(Path folder) {
+        this.folder = folder;
+    }
+
+    boolean hasDue() {
+        return !due.isEmpty();
+    }
+
+    /** Finds the dates that are new or have changed. @throws UncheckedIOException if the folder cannot be read */
+    void look(Transaction transaction) {
+        List<String> copied = transaction.query(
+                "SELECT business_date, modified_ms FROM statement_days", row -> row.getString(1) + row.getLong(2));
+        Set<String> known = Set.copyOf(copied);
+        try {
+            for (Path day : list(folder, "\\d{4}-\\d\\d-\\d\\d")) {
+                String date = day.getFileName().toString();
+                long modifiedMs = Files.getLastModifiedTime(day).toMillis();
+                if (!known.contains(date + modifiedMs)) {
+                    boolean isSettled = Math.abs(System.currentTimeMillis() - modifiedMs) > SETTLED_MS;
+                    due.add(new Day(
+                            date, isSettled ? modifiedMs : 0, new ArrayDeque<>(list(day, "\\d{1,9}\\.(txt|csv)"))));
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Copies some of the files that are due. */
+    void copy(Transaction transaction) {
+        Day day = due.remove();
+        List<Object[]> rows = new ArrayList<>();
+        while (!day.files.isEmpty() && rows.size() < FILES_PER_STEP) {
+            Path file = day.files.remove();
+            String[] name = file.getFileName().toString().split("\\.");
+            rows.add(new Object[] {Long.valueOf(name[0]), day.date, name[1], packed(file)});
+        }
+        transaction.batch(
+                "INSERT INTO statements VALUES (?, ?, ?, ?) ON CONFLICT (account_id, business_date, format)"
+                        + " DO UPDATE SET content = excluded.content",
+                rows);
+        if (day.files.isEmpty()) {
+            transaction.update(
+                    "INSERT INTO statement_days VALUES (?, ?) ON CONFLICT (business_date) DO UPDATE SET modified_ms = excluded.modified_ms",
+                    day.date,
+                    day.modifiedMs);
+        } else {
+            transaction.afterCommit(() -> due.addFirst(day));
+        }
+    }
+
+    /** The dates of an account's statements before this one, newest first. */
+    static List<LocalDate> dates(Transaction transaction, int account, LocalDate before, int limit) {
+        return transaction.query(
+                "SELECT DISTINCT business_date FROM statements WHERE account_id = ? AND business_date < ? ORDER BY business_date DESC LIMIT ?",
+                row -> LocalDate.parse(row.getString(1)),
+                account,
+                before.toString(),
+                limit);
+    }
+
+    static Optional<String> read(Transaction transaction, int account, LocalDate date, String format) {
+        return transaction
+                .first(
+                        "SELECT content FROM statements WHERE account_id = ? AND business_date = ? AND format = ?",
+                        row -> row.getBytes(1),
+                        account,
+                        date.toString(),
+                        format)
+                .map(Statements::unpacked);
+    }
+
+    private static List<Path> list(Path parent, String pattern) throws IOException {
+        if (!Files.isDirectory(parent)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(parent)) {
+            return files.filter(file -> file.getFileName().toString().matches(pattern))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    private static byte[] packed(Path file) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (OutputStream gzip = new GZIPOutputStream(bytes)) {
+            Files.copy(file, gzip);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes.toByteArray();
+    }
+
+    private static String unpacked(byte[] packed) {
+        try (InputStream gzip = new GZIPInputStream(new ByteArrayInputStream(packed))) {
+            return new String(gzip.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package org.calx.records;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.calx.gateway.json.Json;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Splits the API's JSON for a row into columns, and joins it again.
+ *
+ * <p>A field without a column goes into the column {@code extra}, unless it has its usual value or repeats another field. So a field that the
+ * gateway gains is recorded without a migration, and most rows have no {@code extra}.
+ *
+ * @param key the columns that order its rows, oldest first
+ * @param usual fields with the value that they mostly have; stored rows depend on them, so they never change
+ * @param repeats fields that mostly repeat another, by name; they never change either
+ */
+record Table(String name, List<String> key, List<Column> columns, ObjectNode usual, Map<String, String> repeats) {
+
+    /** @param usual as JSON with single quotes */
+    static Table of(String name, String key, String usual, Map<String, String> repeats, Column... columns) {
+        return new Table(
+                name,
+                List.of(key.split(", ")),
+                List.of(columns),
+                (ObjectNode) Json.parse(usual.replace('\'', '"')),
+                repeats);
+    }
+
+    /** The names of the cells of {@link #split}, in their order. */
+    String names() {
+        return columns.stream().map(Column::name).collect(Collectors.joining(", ", "", ", extra"));
+    }
+
+    String insert() {
+        return "INSERT INTO %s (%s) VALUES (%s)"
+                .formatted(name, names(), String.join(", ", Collections.nCopies(columns.size() + 1, "?")));
+    }
+
+    /** An insert that replaces the row with the same values in these columns. */
+    String upsert(String unique, String... kept) {
+        return insert() + " ON CONFLICT (" + unique + ") DO UPDATE SET "
+                + List.of(names().split(", ")).stream()
+                        .filter(column -> !List.of(unique.split(", ")).contains(column)
+                                && !List.of(kept).contains(column))
+                        .map(column -> column + " = excluded." + column)
+                        .collect(Collectors.joining(", "));
+    }
+
+    /** The cells of a row. Takes the JSON apart in doing so. */
+    Object[] split(ObjectNode json) {
+        repeats.forEach((field, source) -> {
+            JsonNode value = json.get(field);
+            if (value != null && value.equals(json.get(source))) {
+                json.remove(field);
+            }
+        });
+        Object[] cells = new Object[columns.size() + 1];
+        for (int i = 0; i < columns.size(); i++) {
+            cells[i] = columns.get(i).cell(json.remove(columns.get(i).field()));
+        }
+        for (Map.Entry<String, JsonNode> field : usual.properties()) {
+            if (field.getValue().equals(json.get(field.getKey()))) {
+                json.remove(field.getKey());
+            }
+        }
+        cells[columns.size()] = json.isEmpty() ? null : Json.write(json);
+        return cells;
+    }
+
+    /** The cells of the current row of a result that selects {@link #names}. */
+    Object[] read(ResultSet row) throws SQLException {
+        Object[] cells = new Object[columns.size() + 1];
+        for (int i = 0; i < columns.size(); i++) {
+            cells[i] = columns.get(i).read(row, i + 1);
+        }
+        cells[columns.size()] = row.getString(columns.size() + 1);
+        return cells;
+    }
+
+    /** The JSON of a row. @param withHidden whether it also has the fields that the API leaves out */
+    ObjectNode join(Object[] cells, boolean withHidden) {
+        ObjectNode json = Json.object();
+        for (int i = 0; i < columns.size(); i++) {
+            if (cells[i] != null && (withHidden || columns.get(i).isShown())) {
+                columns.get(i).put(json, cells[i]);
+            }
+        }
+        repeats.forEach((field, source) -> {
+            if (json.has(source)) {
+                json.set(field, json.get(source));
+            }
+        });
+        usual.properties().forEach(field -> json.putIfAbsent(field.getKey(), field.getValue()));
+        return cells[columns.size()] instanceof String extra ? json.setAll((ObjectNode) Json.parse(extra)) : json;
+    }
+
+    /** The cell of a column. */
+    Object cell(Object[] cells, String column) {
+        return cells[columns.indexOf(column(column))];
+    }
+
+    Column column(String column) {
+        return columns.stream()
+                .filter(each -> each.name().equals(column))
+                .findFirst()
+                .orElseThrow();
+    }
+}

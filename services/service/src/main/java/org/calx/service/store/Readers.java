@@ -1,0 +1,86 @@
+package org.calx.service.store;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.agrona.CloseHelper;
+
+/** The connections on which a store is read beside its writer. They are opened on first use. */
+final class Readers implements AutoCloseable {
+    private static final int MAX_CONNECTIONS = 4;
+
+    /** Opens a connection to the store. */
+    @FunctionalInterface
+    interface Connector {
+        Connection connect() throws SQLException;
+    }
+
+    private final Connector connector;
+    private final String begin;
+    private final Semaphore free = new Semaphore(MAX_CONNECTIONS, true);
+    private final Queue<Connection> idle = new ConcurrentLinkedQueue<>();
+    private volatile boolean closed;
+
+    Readers(Connector connector, String begin) {
+        this.connector = connector;
+        this.begin = begin;
+    }
+
+    <T> T read(Duration timeout, Function<Transaction, T> work) {
+        try {
+            if (!free.tryAcquire(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+                throw new StoreException("all " + MAX_CONNECTIONS + " readers are busy", null);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new StoreException("interrupted while waiting for a reader", null);
+        }
+        Connection connection = idle.poll();
+        try {
+            connection = connection == null ? connector.connect() : connection;
+            T result = read(new Transaction(connection), timeout, work);
+            idle.add(connection);
+            connection = null;
+            return result;
+        } catch (SQLException e) {
+            throw new StoreException("no reader can be opened: " + e.getSQLState(), e);
+        } finally {
+            // After a failure the connection may be broken, so it is not used again.
+            CloseHelper.quietClose(connection);
+            free.release();
+            if (closed) {
+                close();
+            }
+        }
+    }
+
+    private <T> T read(Transaction transaction, Duration timeout, Function<Transaction, T> work) {
+        CompletableFuture<Void> done =
+                new CompletableFuture<Void>().orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        done.exceptionally(late -> {
+            transaction.cancel();
+            return null;
+        });
+        try {
+            transaction.script(begin);
+            return work.apply(transaction);
+        } finally {
+            done.complete(null);
+            transaction.end();
+        }
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        for (Connection each = idle.poll(); each != null; each = idle.poll()) {
+            CloseHelper.quietClose(each);
+        }
+    }
+}
