@@ -42,7 +42,7 @@ public enum ErrorCode {
             "unknown_refusal",
             "The exchange rejected the command with a reason that this gateway does not know yet."),
     HISTORY_UNAVAILABLE(
-            20_110,
+            29_001,
             "history_unavailable",
             "The history asked for is not known, or cannot be read now. The reason says which."),
     SERVICE_UNAVAILABLE(
