@@ -178,6 +178,7 @@
             <validValue name="ACCOUNT_NOT_EMPTY" description="The account still has orders, positions, deliveries, money or collateral.">106</validValue>
             <validValue name="UNKNOWN_API_KEY" description="The account has no such API key, or it is already revoked.">107</validValue>
             <validValue name="TOO_MANY_API_KEYS" description="The account has its max number of API keys and sessions.">108</validValue>
+            <validValue name="INSTRUMENT_IN_USE" description="The instrument has not expired, or another instrument, a delivery or a parameter set still refers to it.">109</validValue>
         </enum>
         <enum name="CancelReason" encodingType="uint8" description="Why an order left the book unfilled, whole or in part.">
             <validValue name="REQUESTED" description="Its owner cancelled it.">0</validValue>
@@ -315,6 +316,7 @@
             <validValue name="SET_HEDGER" description="Recognises an account as a hedger in a product.">60</validValue>
             <validValue name="SET_ACCOUNT_STATUS" description="Restricts, freezes or reactivates an account.">61</validValue>
             <validValue name="CLOSE_ACCOUNT" description="Closes an empty account permanently.">62</validValue>
+            <validValue name="RAISE_LIMITS" description="Raises the venue's capacities.">63</validValue>
         </enum>
         <enum name="ParameterStatus" encodingType="uint8" description="What became of a staged set of margin parameters.">
             <validValue name="APPROVED" description="Two operators have ordered it: it waits for its date.">0</validValue>
@@ -521,7 +523,7 @@
         </composite>
         <composite name="VenueLimits" description="The capacities that shape the exchange's tables." calx:text="accounts={maxAccounts} instruments={maxInstruments} orders={maxOrders} ordersPerAccount={maxOrdersPerAccount} fillsPerCommand={maxFillsPerCommand} commandWindow={commandWindow} clientOrderIdWindow={clientOrderIdWindow}">
             <type name="maxAccounts" primitiveType="int32" description="Most accounts."/>
-            <type name="maxInstruments" primitiveType="int32" description="Most instruments listed over the venue's life."/>
+            <type name="maxInstruments" primitiveType="int32" description="Max instruments at a time, including expired ones until they are removed."/>
             <type name="maxOrders" primitiveType="int32" description="Most working orders at any time."/>
             <type name="maxOrdersPerAccount" primitiveType="int32" description="Most working orders of one account."/>
             <type name="maxFillsPerCommand" primitiveType="int32" description="Most fills of one command."/>
@@ -2444,5 +2446,25 @@
         <field name="allowanceMicros" id="5" type="int64"/>
         <field name="heldMicros" id="6" type="int64"/>
         <field name="reference" id="7" type="int64" description="As in the command; 0 for an allowance and in state images."/>
+    </sbe:message>
+    <sbe:message name="RemoveInstrument" id="360" sinceVersion="12" description="Removes an expired instrument, so that its id can be listed again." calx:operator="true" calx:home="ClearingOrder" calx:protocol="OPEN_VENUE">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="instrumentId" id="2" type="int32"/>
+    </sbe:message>
+    <sbe:message name="InstrumentRemoved" id="361" sinceVersion="12" description="An expired instrument was removed. A later listing with its id is another instrument.">
+        <field name="envelope" id="1" type="eventEnvelope"/>
+        <field name="instrumentId" id="2" type="int32"/>
+    </sbe:message>
+    <sbe:message name="RaiseLimits" id="362" sinceVersion="12" description="Raises the capacities of a running venue." calx:operator="true" calx:home="ClearingOrder" calx:protocol="OPEN_VENUE">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="maxAccounts" id="2" type="int32"/>
+        <field name="maxInstruments" id="3" type="int32"/>
+        <field name="maxOrders" id="4" type="int32"/>
+        <field name="maxOrdersPerAccount" id="5" type="int32"/>
+        <field name="maxFillsPerCommand" id="6" type="int32"/>
+    </sbe:message>
+    <sbe:message name="LimitsRaised" id="363" sinceVersion="12" description="The venue's capacities were raised." calx:text="{limits}">
+        <field name="envelope" id="1" type="eventEnvelope"/>
+        <field name="limits" id="2" type="VenueLimits"/>
     </sbe:message>
 </sbe:messageSchema>

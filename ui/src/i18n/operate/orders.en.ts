@@ -13,6 +13,7 @@ export const orders = {
     SetAccountStatus: 'Sets account {accountId} to {status}',
     SetHedger: 'Sets the hedger status of account {accountId} in {productId}',
     ApproveFinalSettlement: 'Lets {instrumentId} settle finally on {fixings} fixings',
+    RaiseLimits: 'Raises capacity to {maxAccounts} accounts, {maxInstruments} instruments and {maxOrders} orders',
     RegisterSender: 'Registers sender {newSenderId} with role {role}',
     SetProductParameters: 'Sets the parameters of {productId}',
     Withdraw: 'Pays {amountMicros} {currency} out of account {accountId}',

@@ -15,6 +15,7 @@ export const orders: typeof en = {
     SetAccountStatus: '将账户 {accountId} 的状态设为{status}',
     SetHedger: '设定账户 {accountId} 是否为 {productId} 的套期保值者',
     ApproveFinalSettlement: '批准 {instrumentId} 按 {fixings} 个定盘价进行最终结算',
+    RaiseLimits: '将容量提高到 {maxAccounts} 个账户、{maxInstruments} 个合约和 {maxOrders} 笔订单',
     RegisterSender: '允许发送方 {newSenderId} 发送指令，角色：{role}',
     SetProductParameters: '设定 {productId} 的品种参数',
     Withdraw: '从账户 {accountId} 出金 {amountMicros} {currency}',

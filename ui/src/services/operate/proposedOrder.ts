@@ -102,6 +102,10 @@ export const ORDERS = {
   SetAccountStatus: [332, 'accountId:int32 status:AccountStatus'],
   SetHedger: [300, 'accountId:int32 productId:int32 hedger:BooleanType'],
   ApproveFinalSettlement: [307, 'instrumentId:int32 fixings:int32'],
+  RaiseLimits: [
+    362,
+    'maxAccounts:int32 maxInstruments:int32 maxOrders:int32 maxOrdersPerAccount:int32 maxFillsPerCommand:int32',
+  ],
 } as const satisfies Record<string, readonly [template: number, fields: string]>;
 
 export type OrderName = keyof typeof ORDERS;

@@ -189,4 +189,34 @@ public sealed interface ClearingOrder extends OperatorCommand.OfClearing {
             return Privilege.SET_SETTLEMENT_PRICE;
         }
     }
+
+    /** Removes an instrument that expired before the current business date. Its id can then be listed again. */
+    record RemoveInstrument(int instrumentId) implements ClearingOrder {
+        @Override
+        public Privilege privilege() {
+            return Privilege.EXPIRE_INSTRUMENT;
+        }
+    }
+
+    /** Raises the {@link VenueLimits} of the same names. None can be lowered. */
+    record RaiseLimits(
+            int maxAccounts, int maxInstruments, int maxOrders, int maxOrdersPerAccount, int maxFillsPerCommand)
+            implements ClearingOrder {
+        @Override
+        public Privilege privilege() {
+            return Privilege.RAISE_LIMITS;
+        }
+
+        /** The limits afterwards: the windows stay as they are. */
+        public VenueLimits applyTo(VenueLimits current) {
+            return new VenueLimits(
+                    maxAccounts,
+                    maxInstruments,
+                    maxOrders,
+                    maxOrdersPerAccount,
+                    maxFillsPerCommand,
+                    current.commandWindow(),
+                    current.clientOrderIdWindow());
+        }
+    }
 }

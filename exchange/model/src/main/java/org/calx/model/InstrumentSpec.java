@@ -4,7 +4,7 @@ package org.calx.model;
  * A listed month future, an option on one, a quarter or year of them, a spread between two, or a perpetual. One lot is {@code unitsPerLot} units of the underlying, so one tick of one lot is worth
  * {@code tickMicros * unitsPerLot}: 0.01 USD on 730 GPU-hours is 7.30 USD.
  *
- * @param instrumentId 1 or above, never used again
+ * @param instrumentId 1 or above; it can be used again after the instrument was removed
  * @param symbol name by the grammar of {@link InstrumentNames}, such as {@code H100-31DEC26}
  * @param productId its product
  * @param firstFixingDay first day of the contract month, days since 1970-01-01
@@ -181,5 +181,16 @@ public record InstrumentSpec(
     /** Whether it is an option. */
     public boolean isOption() {
         return option != null;
+    }
+
+    /** The ids of its underlying, legs or parts. */
+    public int[] referencedIds() {
+        return switch (kind()) {
+            case MONTH_OPTION -> new int[] {option.underlyingId()};
+            case SPREAD -> new int[] {spread.firstLegId(), spread.secondLegId()};
+            case QUARTER_FUTURE -> quarter.monthIds();
+            case YEAR_FUTURE -> year.quarterIds();
+            case MONTH_FUTURE, PERPETUAL -> new int[0];
+        };
     }
 }

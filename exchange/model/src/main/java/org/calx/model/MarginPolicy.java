@@ -120,6 +120,24 @@ public record MarginPolicy(
                 other);
     }
 
+    /** The same without the terms of one contract. */
+    public MarginPolicy without(int instrumentId) {
+        List<Contract> others = contracts.stream()
+                .filter(each -> each.instrumentId() != instrumentId)
+                .toList();
+        return new MarginPolicy(
+                productId,
+                kind,
+                shortOptionMinimumMicros,
+                shortOptionMethod,
+                scenarios,
+                rateBps,
+                largerSide,
+                lockedBps,
+                others,
+                adjustments);
+    }
+
     /** Scanning without a short-option minimum. */
     public static MarginPolicy defaults(int productId) {
         return span(productId, 0, ShortOptionMethod.SUM);

@@ -132,7 +132,9 @@ public enum Privilege {
     /** Restricts, freezes or reactivates an account. */
     SET_ACCOUNT_STATUS(1, SenderRole.OPERATOR),
     /** Closes an empty account permanently. */
-    CLOSE_ACCOUNT(2, SenderRole.OPERATOR);
+    CLOSE_ACCOUNT(2, SenderRole.OPERATOR),
+    /** Raises the venue's capacities. */
+    RAISE_LIMITS(2, SenderRole.OPERATOR);
 
     private static final Privilege[] VALUES = values();
 

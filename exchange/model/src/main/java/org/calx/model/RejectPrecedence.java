@@ -40,6 +40,7 @@ public final class RejectPrecedence {
             RejectReason.ACCOUNT_NOT_EMPTY,
             RejectReason.UNKNOWN_API_KEY,
             RejectReason.TOO_MANY_API_KEYS,
+            RejectReason.INSTRUMENT_IN_USE,
             RejectReason.KILL_SWITCH,
             RejectReason.INSTRUMENT_EXPIRED,
             RejectReason.INSTRUMENT_NOT_TRADING,

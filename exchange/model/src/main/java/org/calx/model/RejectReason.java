@@ -242,7 +242,10 @@ public enum RejectReason {
     /** The account has no such API key, or it is already revoked. */
     UNKNOWN_API_KEY("The account has no such API key, or it is already revoked."),
     /** The account has its max number of API keys and sessions. */
-    TOO_MANY_API_KEYS("The account has its max number of API keys and sessions.");
+    TOO_MANY_API_KEYS("The account has its max number of API keys and sessions."),
+    /** The instrument has not expired, or another instrument, a delivery or a parameter set still refers to it. */
+    INSTRUMENT_IN_USE(
+            "The instrument has not expired, or another instrument, a delivery or a parameter set still refers to it.");
 
     private static final RejectReason[] VALUES = values();
 

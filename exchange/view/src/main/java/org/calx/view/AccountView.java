@@ -180,7 +180,14 @@ public final class AccountView {
     }
 
     void setPosition(PositionView position) {
-        positions.put(position.instrument().spec.instrumentId(), position);
+        if (positions.put(position.instrument().spec.instrumentId(), position) == null) {
+            position.instrument().holders.add(this);
+        }
+    }
+
+    void removeInstrument(int instrumentId) {
+        positions.remove(instrumentId);
+        fundings.remove(instrumentId);
     }
 
     void setBalance(Currency currency, long micros) {
@@ -287,7 +294,7 @@ public final class AccountView {
         return settlements.descendingIterator();
     }
 
-    /** Positions by instrument id; what was closed stays with zero lots. */
+    /** Positions by instrument id; what was closed stays with zero lots until its instrument is removed. */
     public Collection<PositionView> positions() {
         return positions.values();
     }

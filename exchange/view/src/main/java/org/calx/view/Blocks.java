@@ -41,6 +41,10 @@ public final class Blocks {
                         block -> traded.add(block.tradeId() == e.tradeId() ? block.at(e.newPriceTicks()) : block));
                 return false;
             }
+            case ExchangeEvent.InstrumentRemoved e -> {
+                waiting.values().removeIf(block -> block.instrument().spec.instrumentId() == e.instrumentId());
+                return false;
+            }
             default -> {
                 return false;
             }

@@ -1,6 +1,7 @@
 package org.calx.view;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.List;
@@ -45,7 +46,7 @@ public final class InstrumentView {
     /** What holders of a perpetual have paid each other; nothing of anything else. */
     public final FundingHistory fundings = new FundingHistory();
 
-    private final Map<Resolution, CandleSeries> candles = new EnumMap<>(Resolution.class);
+    final Map<Resolution, CandleSeries> candles = new EnumMap<>(Resolution.class);
     private final ArrayDeque<SettlementView> settlements = new ArrayDeque<>();
     private final int settlementsKept;
     private long valuationMicros;
@@ -63,6 +64,7 @@ public final class InstrumentView {
     private volatile boolean expired;
     private InstrumentView underlying;
     private InstrumentView wholeMonth;
+    final List<AccountView> holders = new ArrayList<>();
     ExerciseStyle exerciseStyle;
     boolean finalSettlementApproved;
     ExchangeEvent.DeliveryTermsSet deliveryTerms;

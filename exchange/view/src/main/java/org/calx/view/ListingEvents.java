@@ -42,6 +42,7 @@ final class ListingEvents {
             case ExchangeEvent.FundingPaid e -> touch(e.instrumentId()).fundings.add(e);
             case ExchangeEvent.InstrumentExpired e ->
                 listings.expire(touch(e.instrumentId()), e.businessDay(), e.priceMicros(), e.fixings());
+            case ExchangeEvent.InstrumentRemoved e -> listings.remove(e.instrumentId());
             case ExchangeEvent.FixingPublished e -> fix(e.fixing(), timestampNs);
             case ExchangeEvent.MarketDefined e -> {
                 listings.define(e.market());

@@ -48,8 +48,7 @@ public final class Listings {
     }
 
     /**
-     * While the first state image runs, an instrument can be listed before those that it is made of are known. It then waits for them, and
-     * a future on the rest of a month finds its month when the image repeats its listing.
+     * While the first state image runs, an instrument can be listed before those that it is made of are known. It then waits for them.
      */
     void list(InstrumentSpec spec, long timestampNs) {
         InstrumentView known = instruments.get(spec.instrumentId());
@@ -60,9 +59,6 @@ public final class Listings {
             } else {
                 waiting.put(spec.instrumentId(), spec);
             }
-        } else if (known.isWholeMonth()) {
-            InstrumentView month = wholeMonth(spec);
-            known.setWholeMonth(month != null && month.spec.instrumentId() < spec.instrumentId() ? month : null);
         }
     }
 
@@ -81,6 +77,7 @@ public final class Listings {
         view.setUnderlying(underlying);
         if (spec.kind() == InstrumentKind.MONTH_FUTURE) {
             view.setWholeMonth(wholeMonth(spec));
+            adoptRests(view);
         }
         if (spec.spread() != null) {
             view.setLegs(first, second);
@@ -101,13 +98,49 @@ public final class Listings {
         instrument.expire(businessDay, finalMicros, fixings);
     }
 
+    /** A state image goes by id, so a future on the rest of a month can come before its month. */
+    private void adoptRests(InstrumentView month) {
+        for (InstrumentView rest : instruments.values()) {
+            if (month.isWholeMonth()
+                    && rest.spec.kind() == InstrumentKind.MONTH_FUTURE
+                    && rest.deliveryTerms == null
+                    && isRestOf(rest.spec, month)) {
+                rest.setWholeMonth(month);
+            }
+        }
+    }
+
+    private static boolean isRestOf(InstrumentSpec rest, InstrumentView month) {
+        return month.spec.productId() == rest.productId()
+                && month.spec.lastFixingDay() == rest.lastFixingDay()
+                && month.spec.firstFixingDay() < rest.firstFixingDay();
+    }
+
+    /** Forgets an instrument. A mirror that is reading its first state image may not know it. */
+    void remove(int instrumentId) {
+        waiting.remove(instrumentId);
+        InstrumentView removed = instruments.remove(instrumentId);
+        if (removed == null) {
+            return;
+        }
+        live.remove(instrumentId);
+        bySymbol.remove(removed.spec.symbol());
+        optionsByFuture.remove(instrumentId);
+        if (removed.underlying() != null) {
+            optionsByFuture.get(removed.underlying().spec.instrumentId()).remove(instrumentId);
+        }
+        removed.holders.forEach(account -> account.removeInstrument(instrumentId));
+        removed.legs().forEach(leg -> leg.spreads().remove(removed));
+        // Accounts' past orders and trades keep the object alive, so it must not keep its own history.
+        removed.holders.clear();
+        removed.tape.clear();
+        removed.candles.clear();
+    }
+
     /** The listed month of whose days a future has the last ones, else null. */
     private InstrumentView wholeMonth(InstrumentSpec rest) {
         for (InstrumentView month : instruments.values()) {
-            if (month.isWholeMonth()
-                    && month.spec.productId() == rest.productId()
-                    && month.spec.lastFixingDay() == rest.lastFixingDay()
-                    && month.spec.firstFixingDay() < rest.firstFixingDay()) {
+            if (month.isWholeMonth() && isRestOf(rest, month)) {
                 return month;
             }
         }
@@ -158,7 +191,7 @@ public final class Listings {
         return products.values();
     }
 
-    /** All instruments, expired ones too. */
+    /** All instruments, including expired ones until they are removed. */
     public Collection<InstrumentView> instruments() {
         return instruments.values();
     }

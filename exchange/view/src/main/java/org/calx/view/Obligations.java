@@ -61,6 +61,10 @@ public final class Obligations {
                 instructions.values().removeIf(given -> given.instrumentId() == e.instrumentId());
                 return false;
             }
+            case ExchangeEvent.InstrumentRemoved e -> {
+                deliveries.values().removeIf(delivery -> delivery.instrumentId() == e.instrumentId());
+                return false;
+            }
             default -> {
                 return false;
             }

@@ -18,6 +18,9 @@ public final class QuoteRequests {
     }
 
     boolean apply(ExchangeEvent event, long sequence, long timestampNs) {
+        if (event instanceof ExchangeEvent.InstrumentRemoved removed) {
+            standing.values().removeIf(request -> request.instrument().spec.instrumentId() == removed.instrumentId());
+        }
         if (!(event instanceof ExchangeEvent.QuoteRequested asked)) {
             return false;
         }

@@ -73,4 +73,8 @@ public final class TradeTape {
     public Iterator<TradeView> newestFirst() {
         return trades.descendingIterator();
     }
+
+    void clear() {
+        trades.clear();
+    }
 }

@@ -31,6 +31,7 @@ public final class VenueView {
     boolean apply(ExchangeEvent event, long sequence, long timestampNs) {
         switch (event) {
             case ExchangeEvent.VenueOpened e -> limits = e.limits();
+            case ExchangeEvent.LimitsRaised e -> limits = e.limits();
             case ExchangeEvent.ProtocolVersionSet e -> protocolVersion = e.version();
             case ExchangeEvent.VenueClockSet e -> {
                 venueBaseNs = e.venueBaseNs();

@@ -56,6 +56,10 @@ final class DemoStatistics implements EventReader {
                 }
             }
             case ExchangeEvent.InstrumentExpired expired -> onExpiry(expired);
+            case ExchangeEvent.InstrumentRemoved(int id) -> {
+                symbols.remove(id);
+                volumes.remove(id);
+            }
             case ExchangeEvent.MarketPhaseChanged changed -> onPhase(changed);
             default -> {
                 // Not counted.

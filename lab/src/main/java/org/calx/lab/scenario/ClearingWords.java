@@ -16,6 +16,8 @@ import org.calx.model.ClearingOrder.ForceReduction;
 import org.calx.model.ClearingOrder.ListForward;
 import org.calx.model.ClearingOrder.ListFutureOption;
 import org.calx.model.ClearingOrder.MeterDelivery;
+import org.calx.model.ClearingOrder.RaiseLimits;
+import org.calx.model.ClearingOrder.RemoveInstrument;
 import org.calx.model.ClearingOrder.SetHedger;
 import org.calx.model.ClearingOrder.SetPaymentTerm;
 import org.calx.model.ClearingOrder.SetSettlementPrice;
@@ -69,10 +71,14 @@ final class ClearingWords {
                     case "waive-step" -> new WaiveDayStep(market(words), day(words), step(words));
                     case "payment-term" -> new SetPaymentTerm(product(words), words.nextInt("days"));
                     case "hedger" -> new SetHedger(account(words), product(words), !words.take("off"));
+                    case "remove" -> removal(words);
+                    case "raise-limits" -> limits(words);
                     case "approve-final" -> new ApproveFinalSettlement(instrument(words), named(words, "fixings"));
                     default -> null;
                 };
         ProtocolVersion since = order instanceof ApproveFinalSettlement
+                        || order instanceof RemoveInstrument
+                        || order instanceof RaiseLimits
                 ? ProtocolVersion.OPEN_VENUE
                 : ProtocolVersion.MEMBERS_AND_DELIVERY;
         if (order != null && !isRefusedAsLater(exchange, header, since)) {
@@ -168,6 +174,23 @@ final class ClearingWords {
                 cureHours,
                 paymentDays,
                 spec.symbol());
+    }
+
+    private RemoveInstrument removal(Words words) {
+        int instrumentId = instrument(words);
+        if (words.take("for")) {
+            names.reuse(instrumentId, words.next("a new instrument"));
+        }
+        return new RemoveInstrument(instrumentId);
+    }
+
+    private static RaiseLimits limits(Words words) {
+        return new RaiseLimits(
+                named(words, "accounts"),
+                named(words, "instruments"),
+                named(words, "orders"),
+                named(words, "orders-per-account"),
+                named(words, "fills-per-command"));
     }
 
     private static boolean isRefusedAsLater(Exchange exchange, CommandHeader header, ProtocolVersion since) {

@@ -35,6 +35,13 @@ final class ScenarioDictionary {
         unitsPerLot.putIfAbsent(instrument.instrumentId(), instrument.unitsPerLot());
     }
 
+    /** The instrument of this name will be listed with the id of a removed one. */
+    void reuse(int instrumentId, String symbol) {
+        instruments.reserve(symbol, instrumentId);
+        tickMicros.remove(instrumentId);
+        unitsPerLot.remove(instrumentId);
+    }
+
     /** A product's tick in micros per unit. */
     long productTickMicros(int productId) {
         return positive(productTickMicros.get(productId), "product", products.name(productId));

@@ -1,7 +1,9 @@
 package org.calx.lab.scenario;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The names of one kind of thing in a scenario and the ids they stand for. An id may be written itself, as {@code #12},
@@ -12,6 +14,8 @@ final class ScenarioNames {
     private final Map<String, Long> ids = new HashMap<>();
     private final Map<Long, String> names = new HashMap<>();
 
+    private final Set<String> successors = new HashSet<>();
+
     /** @param kind what is named, for error texts */
     ScenarioNames(String kind) {
         this.kind = kind;
@@ -20,7 +24,9 @@ final class ScenarioNames {
     /** Gives a name the next free id, or the one it has. */
     int define(String name) {
         if (!name.startsWith("#") && !ids.containsKey(name)) {
-            bind(name, ids.size() + 1L);
+            bind(name, names.size() + 1L);
+        } else if (successors.remove(name)) {
+            bind(name, ids.get(name));
         }
         return id(name);
     }
@@ -29,6 +35,12 @@ final class ScenarioNames {
     void bind(String name, long id) {
         ids.put(name, id);
         names.put(id, name);
+    }
+
+    /** Lets a name take over an id when it is defined. */
+    void reserve(String name, long id) {
+        ids.put(name, id);
+        successors.add(name);
     }
 
     boolean knows(String name) {

@@ -57,6 +57,7 @@ final class VenuePictures implements EventReader {
             case ExchangeEvent.OrderCancelled ended
             when ended.accountId() == accountId && ended.reason() == CancelReason.SELF_MATCH -> selfTrades++;
             case ExchangeEvent.PositionMoved moved when moved.accountId() == accountId -> addMove(moved);
+            case ExchangeEvent.InstrumentRemoved removed -> paidTicks.remove(removed.instrumentId());
             case ExchangeEvent.Posted posted -> {
                 long received = posted.creditAccountId() == accountId ? posted.amountMicros() : 0;
                 long paid = posted.debitAccountId() == accountId ? posted.amountMicros() : 0;

@@ -72,7 +72,10 @@ final class Publication {
                         && lastSent.getOrDefault(instrument, inForceMicros) != dueMicros;
         List<CompletableFuture<CommandOutcome>> answers = new ArrayList<>();
         if (moves) {
-            lastSent.put(instrument, dueMicros);
+            boolean isNew = lastSent.put(instrument, dueMicros) == null;
+            if (isNew) {
+                lastSent.keySet().removeIf(InstrumentView::isExpired);
+            }
         }
         if (moves || due.isMarkDue(instrument)) {
             answers.add(client.setMark(id, moves ? dueMicros : inForceMicros));

@@ -36,7 +36,7 @@ public final class Orders {
 
     private static final int ID_BITS = 17;
 
-    /** Stands in a place for this id of an account or an instrument and all others that do not fit; no venue has such ids. */
+    /** Stands in a place for this id of an account or an instrument and all others that do not fit. */
     private static final int LARGE = (1 << ID_BITS) - 1;
 
     // What a book reads, two orders a cache line where an array and its header of two words begin with one, as large
@@ -72,7 +72,7 @@ public final class Orders {
     private final FreeSlots free;
     private int size;
 
-    /** Account and instrument of each order that has a {@link #LARGE} one; made for the first. */
+    /** Account and instrument of each order that has a {@link #LARGE} one; made for the first, unless accounts can have such ids. */
     private int[] largeIds;
 
     /**
@@ -96,6 +96,7 @@ public final class Orders {
         queues = new Queues(capacity, accountCapacity);
         rings = queues.rings();
         free = new FreeSlots(capacity);
+        largeIds = accountCapacity > LARGE ? new int[2 * capacity] : null;
     }
 
     /** The order id that an order of this sequence has in this slot. */

@@ -1,5 +1,6 @@
 package org.calx.core.clearing;
 
+import java.util.BitSet;
 import org.calx.core.event.ExchangeEvents;
 import org.calx.core.ledger.Ledger;
 import org.calx.core.margin.Margins;
@@ -163,7 +164,8 @@ public final class ClearingSnapshot {
 
     private int writePositions(int accountId, boolean withEntryValues) {
         int rows = 0;
-        for (int id = 1; id <= instruments.highestId(); id++) {
+        BitSet ids = positions.instrumentsOf(accountId);
+        for (int id = ids.nextSetBit(0); id >= 0; id = ids.nextSetBit(id + 1)) {
             int row = positions.find(accountId, id);
             if (positions.lots(row) != 0 || positions.openValueMicros(row) != 0) {
                 events.positionChanged(accountId, id, positions.lots(row), positions.openValueMicros(row));
@@ -179,15 +181,11 @@ public final class ClearingSnapshot {
 
     /** Also those that are zero: of a row that is not told a reader could not know whether it has passed. */
     private int writeResults(int accountId) {
-        int rows = 0;
-        for (int id = 1; id <= instruments.highestId(); id++) {
-            int row = positions.find(accountId, id);
-            if (row != Positions.NONE) {
-                events.positionRealised(accountId, id, realisedMicros(row));
-                rows++;
-            }
+        BitSet ids = positions.instrumentsOf(accountId);
+        for (int id = ids.nextSetBit(0); id >= 0; id = ids.nextSetBit(id + 1)) {
+            events.positionRealised(accountId, id, realisedMicros(positions.find(accountId, id)));
         }
-        return rows;
+        return ids.cardinality();
     }
 
     private int writeRequirements(int accountId) {

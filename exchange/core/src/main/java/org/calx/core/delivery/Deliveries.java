@@ -150,6 +150,11 @@ public final class Deliveries {
         return open.values().stream().anyMatch(delivery -> binds(delivery, accountId));
     }
 
+    /** Whether a delivery of the forward is running or still holds money. */
+    public boolean areOpenIn(int instrumentId) {
+        return open.values().stream().anyMatch(delivery -> delivery.forward.instrumentId() == instrumentId);
+    }
+
     private static boolean binds(Delivery delivery, int accountId) {
         return delivery.sides.sellerId() == accountId || delivery.isRunning() && delivery.sides.buyerId() == accountId;
     }
@@ -188,6 +193,11 @@ public final class Deliveries {
                 .toList();
         own.forEach(Delivery::tell);
         return 1 + own.size();
+    }
+
+    /** Forgets the terms of a forward that is removed. */
+    public void removeInstrument(int instrumentId) {
+        terms.remove(instrumentId);
     }
 
     /** Writes terms, capacities and deliveries. */

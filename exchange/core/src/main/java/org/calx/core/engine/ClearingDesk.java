@@ -29,6 +29,8 @@ import org.calx.model.ClearingOrder.ForceReduction;
 import org.calx.model.ClearingOrder.ListForward;
 import org.calx.model.ClearingOrder.ListFutureOption;
 import org.calx.model.ClearingOrder.MeterDelivery;
+import org.calx.model.ClearingOrder.RaiseLimits;
+import org.calx.model.ClearingOrder.RemoveInstrument;
 import org.calx.model.ClearingOrder.SetHedger;
 import org.calx.model.ClearingOrder.SetPaymentTerm;
 import org.calx.model.ClearingOrder.SetSettlementPrice;
@@ -47,6 +49,7 @@ final class ClearingDesk {
     final PaymentTerms paymentTerms;
     final FinalFixings finalFixings;
     final Holds holds;
+    private final Venue venue;
     private final Products products;
     private final Hedgers hedgers;
     private final DailySettlement settlement;
@@ -79,6 +82,7 @@ final class ClearingDesk {
         dayEnds = new DayEnds(venue.markets, settlement, venue.events);
         paymentTerms = venue.clearing.variation().terms();
         products = venue.products;
+        this.venue = venue;
     }
 
     /** Does it, or says why not and changes nothing. */
@@ -101,6 +105,8 @@ final class ClearingDesk {
                         ? paymentTerms.set(c.productId(), c.paymentDays())
                         : RejectReason.UNKNOWN_PRODUCT;
             case SetHedger c -> hedgers.set(c);
+            case RemoveInstrument c -> venue.delisting.remove(c.instrumentId());
+            case RaiseLimits c -> venue.growth.raise(c);
             case ApproveFinalSettlement c -> finalFixings.approve(c);
         };
     }

@@ -6,6 +6,7 @@ import org.calx.model.Fixing;
 import org.calx.model.InstrumentSpec;
 import org.calx.model.MarketSpec;
 import org.calx.model.ProductSpec;
+import org.calx.model.ProtocolVersion;
 import org.calx.model.RejectReason;
 import org.calx.model.SenderRole;
 
@@ -61,9 +62,15 @@ final class Definitions {
     RejectReason listInstrument(InstrumentSpec instrument) {
         RejectReason reason = venue.instruments.checkList(instrument);
         if (reason == RejectReason.NONE) {
+            // Only a product's first option changes how its margin is kept; older versions sum it up again for each.
+            boolean keepsMargin = venue.protocol.has(ProtocolVersion.OPEN_VENUE)
+                    && venue.products.spreads().hasOptions(instrument.productId());
             venue.instruments.list(instrument);
             venue.orders.addBook(instrument.instrumentId());
-            venue.clearing.rules().noteListed(instrument);
+            if (!keepsMargin) {
+                venue.clearing.rules().noteListed(instrument);
+            }
+            venue.delisting.noteListing(instrument.instrumentId());
             events.instrumentListed(instrument);
             venue.trading.halts().noteListing();
             venue.trading.dailyLimits().begin(instrument.instrumentId());

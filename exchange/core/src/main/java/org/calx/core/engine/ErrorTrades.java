@@ -74,7 +74,9 @@ final class ErrorTrades {
         if (instruments.isExpired(trade.instrumentId())) {
             return RejectReason.INSTRUMENT_EXPIRED;
         }
-        if (trade.tradeId() < 1 || trade.tradeId() > venue.trading.lastTradeId()) {
+        if (trade.tradeId() < 1
+                || trade.tradeId() > venue.trading.lastTradeId()
+                || venue.delisting.isOfEarlierListing(trade.tradeId(), trade.instrumentId())) {
             return RejectReason.UNKNOWN_TRADE;
         }
         if (nowNs - trade.tradedNs() > ErrorTrade.CORRECTABLE_NS) {

@@ -3,6 +3,7 @@ package org.calx.core.engine;
 import org.calx.core.event.ExchangeEvents;
 import org.calx.core.liveness.Periods;
 import org.calx.core.margin.Backlog;
+import org.calx.core.snapshot.MemorySnapshot;
 import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
 import org.calx.core.snapshot.StateDigest;
@@ -175,17 +176,8 @@ public final class Exchange {
         if (timestampNs < nextTimerNs()) {
             return;
         }
-        long nowNs = envelope.beginStep(timestampNs);
-        int steps = liveness.step(nowNs)
-                + venue.trading.endDated(nowNs)
-                + desk.auctions().step(nowNs)
-                + venue.clearing.collateral().step(venue.clock.venueTimeNs(nowNs))
-                + venue.clearing.backlog().step()
-                + venue.trading.goOn();
-        steps += steps == 0 ? venue.calls.step(nowNs) : 0;
+        int steps = TimerSteps.run(venue, liveness, desk.auctions(), envelope.beginStep(timestampNs));
         if (steps > 0) {
-            venue.trading.haltAtLimits(nowNs);
-            venue.endCommand();
             invariants.checkTouched();
             events.timerFired(steps);
         }
@@ -245,6 +237,14 @@ public final class Exchange {
             reason = desk.carryOut(command, envelope.nowNs());
         }
         finish(reason, -approvals.waitingId());
+        if (venue.growth.isPending()) {
+            int oldMaxInstruments = venue.limits.maxInstruments();
+            MemorySnapshot snapshot = new MemorySnapshot();
+            writeTo(snapshot);
+            venue = null;
+            readFrom(snapshot);
+            venue.trading.renumberTriggers(oldMaxInstruments);
+        }
     }
 
     /** Sets an instrument's mark, in micros per unit. */

@@ -14,6 +14,7 @@ import org.calx.core.reference.Products;
 import org.calx.core.reference.RiskArrays;
 import org.calx.model.Fixing;
 import org.calx.model.HaltSubject;
+import org.calx.model.InstrumentSpec;
 import org.calx.model.MakerDuty;
 import org.calx.model.MarginPolicy;
 import org.calx.model.PrivilegeSet;
@@ -30,7 +31,7 @@ final class ImageRows {
     private static final int PRODUCTS = 3;
     private static final int SPREADS = 4;
     private static final int FIXINGS = 5;
-    private static final int INSTRUMENTS = 6;
+    static final int INSTRUMENTS = 6;
     private static final int ACCOUNTS = 7;
     private static final int KEYS = 8;
     private static final int PARAMETERS = 9;
@@ -84,7 +85,7 @@ final class ImageRows {
     }
 
     private int venue() {
-        events.venueOpened(venue.senders.at(0).senderId(), venue.limits);
+        events.venueOpened(venue.senders.at(0).senderId(), venue.growth.limits());
         venue.protocol.tell();
         venue.clock.tell();
         return 3 + venue.calls.tellTime() + venue.interest.tell() + proposals();
@@ -194,8 +195,7 @@ final class ImageRows {
         if (!instruments.exists(instrumentId)) {
             return 0;
         }
-        events.instrumentListed(instruments.spec(instrumentId));
-        int rows = 1 + prices(instrumentId, instruments.prices());
+        int rows = listing(instruments.spec(instrumentId)) + prices(instrumentId, instruments.prices());
         if (instruments.riskArrays().isPublished(instrumentId)) {
             RiskArrays arrays = instruments.riskArrays();
             events.riskArraySet(instrumentId, arrays.version(instrumentId), arrays.published(instrumentId));
@@ -207,6 +207,27 @@ final class ImageRows {
                 + venue.trading.volatilityCalls().tell(instrumentId)
                 + venue.funding.tell(instrumentId)
                 + venue.house.tellOfInstrument(instrumentId);
+    }
+
+    /** Reused ids are in no order, so an underlying or leg that the walk has not reached is listed first. */
+    private int listing(InstrumentSpec spec) {
+        int rows = 1;
+        if (spec.option() != null) {
+            rows += listingAhead(spec.option().underlyingId(), spec);
+        } else if (spec.spread() != null) {
+            rows += listingAhead(spec.spread().firstLegId(), spec)
+                    + listingAhead(spec.spread().secondLegId(), spec);
+        }
+        events.instrumentListed(spec);
+        return rows;
+    }
+
+    private int listingAhead(int neededId, InstrumentSpec by) {
+        if (neededId < by.instrumentId() || !venue.protocol.has(ProtocolVersion.OPEN_VENUE)) {
+            return 0;
+        }
+        events.instrumentListed(venue.instruments.spec(neededId));
+        return 1;
     }
 
     private int prices(int instrumentId, InstrumentPrices prices) {

@@ -21,9 +21,13 @@ final class StateImage {
     /** Commands from the begin of an image to the next that nobody asked for. */
     static final int INTERVAL_COMMANDS = 100_000;
 
+    /** Places after which a slice ends from protocol 11 on, even if they had no rows: a million empty accounts are no stall. */
+    private static final int PLACES_PER_COMMAND = 16_384;
+
     private static final int IDLE = -1;
 
     private final ExchangeEvents events;
+    private final Protocol protocol;
     private final OrderImage orders;
     private final ImageRows rows;
 
@@ -37,6 +41,15 @@ final class StateImage {
         rows = new ImageRows(venue);
         events = venue.events;
         orders = venue.trading.image();
+        protocol = venue.protocol;
+        venue.delisting.onListing(this::noteListing);
+    }
+
+    /** Goes back to an instrument that was listed behind the walk: a new reader may not have known its underlying yet. */
+    private void noteListing(int instrumentId) {
+        if (section == ImageRows.INSTRUMENTS && protocol.has(ProtocolVersion.OPEN_VENUE)) {
+            index = Math.min(index, instrumentId - 1);
+        }
     }
 
     /** Asks for an image. */
@@ -57,7 +70,8 @@ final class StateImage {
         if (section == IDLE && isQueued) {
             begin();
         }
-        while (section != IDLE && told < ROWS_PER_COMMAND) {
+        int placesLeft = protocol.has(ProtocolVersion.OPEN_VENUE) ? PLACES_PER_COMMAND : Integer.MAX_VALUE;
+        while (section != IDLE && told < ROWS_PER_COMMAND && placesLeft-- > 0) {
             told += step();
         }
     }

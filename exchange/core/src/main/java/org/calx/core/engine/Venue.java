@@ -33,7 +33,6 @@ import org.calx.model.VenueLimits;
 
 /** Everything that exists once the venue is open, in tables of the size that its limits give. */
 final class Venue {
-    private static final int MAX_IDS = 1 << 16;
     private static final int MAX_WINDOW = 1 << 20;
 
     final VenueLimits limits;
@@ -65,6 +64,8 @@ final class Venue {
     final MarginCalls calls;
     final Interest interest;
     final ClearingDesk house;
+    final Delisting delisting;
+    final Growth growth = new Growth(this);
 
     /**
      * A venue without anything in it. The limits have passed {@link #check}.
@@ -78,6 +79,7 @@ final class Venue {
         retainedEvents = new RetainedEvents(events);
         senders = new Senders(limits.commandWindow());
         instruments = new Instruments(limits.maxInstruments(), products);
+        delisting = new Delisting(this);
         accounts = new Accounts(limits.maxAccounts());
         apiKeys = new ApiKeys(limits.maxAccounts());
         duties = new DutyTable(accounts, products);
@@ -124,9 +126,9 @@ final class Venue {
 
     /** Whether a venue can have these limits. */
     static RejectReason check(VenueLimits limits) {
-        boolean tables = isWithin(limits.maxAccounts(), MAX_IDS)
-                && isWithin(limits.maxInstruments(), MAX_IDS)
-                && isWithin(limits.maxOrders(), 1 << 24)
+        boolean tables = isWithin(limits.maxAccounts(), VenueLimits.MAX_OPENING_ACCOUNTS)
+                && isWithin(limits.maxInstruments(), VenueLimits.MAX_INSTRUMENTS)
+                && isWithin(limits.maxOrders(), VenueLimits.MAX_ORDERS)
                 && limits.maxOrdersPerAccount() >= 1
                 && limits.maxFillsPerCommand() >= 1;
         boolean windows = isWindow(limits.commandWindow()) && isWindow(limits.clientOrderIdWindow());
@@ -164,11 +166,14 @@ final class Venue {
 
     /** Writes what the venue's protocol version has, in its form: digests and snapshots are alike whatever build makes them. */
     void writeTo(SnapshotWriter writer) {
-        writeLimits(writer);
+        writeLimits(writer, growth.limits());
         senders.writeTo(writer);
         markets.writeTo(writer);
         products.writeTo(writer);
         instruments.writeTo(writer);
+        if (protocol.has(ProtocolVersion.OPEN_VENUE)) {
+            delisting.writeTo(writer);
+        }
         fixings.writeTo(writer);
         accounts.writeTo(writer);
         trading.rates().writeTo(writer);
@@ -217,6 +222,9 @@ final class Venue {
         markets.readFrom(reader);
         products.readFrom(reader);
         instruments.readFrom(reader);
+        if (protocol.has(ProtocolVersion.OPEN_VENUE)) {
+            delisting.readFrom(reader);
+        }
         fixings.readFrom(reader);
         accounts.readFrom(reader);
         trading.rates().readFrom(reader);
@@ -340,7 +348,7 @@ final class Venue {
         }
     }
 
-    private void writeLimits(SnapshotWriter writer) {
+    private static void writeLimits(SnapshotWriter writer, VenueLimits limits) {
         writer.writeInt(limits.maxAccounts());
         writer.writeInt(limits.maxInstruments());
         writer.writeInt(limits.maxOrders());

@@ -1,5 +1,6 @@
 package org.calx.core.margin;
 
+import java.util.Arrays;
 import org.calx.core.position.Positions;
 import org.calx.core.reference.Products;
 import org.calx.core.reference.Rows;
@@ -9,6 +10,9 @@ import org.calx.core.reference.Rows;
  * is kept once it is made.
  */
 final class MarginRows {
+    /** An account's index of products grows in steps of this power of two. */
+    private static final int PRODUCTS_STEP = 16;
+
     private final Positions positions;
     private final Products products;
     private final int[][] rowOf;
@@ -20,19 +24,20 @@ final class MarginRows {
         this.positions = positions;
         this.products = products;
         rowOf = new int[maxAccounts + 1][];
+        Arrays.fill(rowOf, new int[0]);
         firstOfAccount = new MarginRow[maxAccounts + 1];
     }
 
     /** The row, or {@link MarginTable#NONE}. */
     int find(int accountId, int productId) {
         int[] byProduct = rowOf[accountId];
-        return byProduct == null ? MarginTable.NONE : byProduct[productId];
+        return productId < byProduct.length ? byProduct[productId] : MarginTable.NONE;
     }
 
     /** Makes a row that there is not yet. */
     int add(int accountId, int productId) {
-        if (rowOf[accountId] == null) {
-            rowOf[accountId] = new int[Products.CAPACITY + 1];
+        if (productId >= rowOf[accountId].length) {
+            rowOf[accountId] = Arrays.copyOf(rowOf[accountId], (productId | PRODUCTS_STEP - 1) + 1);
         }
         int row = used++;
         if (row == rows.length) {

@@ -156,6 +156,14 @@ public final class GiveUps {
         return own.size();
     }
 
+    /** Ends the offers in an instrument that is removed. */
+    public void removeInstrument(int instrumentId) {
+        offers.values().stream()
+                .filter(offer -> offer.leg.instrumentId() == instrumentId)
+                .toList()
+                .forEach(this::end);
+    }
+
     /** Writes the offers. */
     public void writeTo(SnapshotWriter writer) {
         writer.section("giveUps");

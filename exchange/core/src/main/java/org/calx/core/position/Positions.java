@@ -1,6 +1,7 @@
 package org.calx.core.position;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import org.calx.model.EntryValue;
 import org.calx.model.Side;
 
@@ -22,8 +23,8 @@ public final class Positions {
     private static final int INITIAL_ROWS = 1_024;
     private static final int BLOCK_ROWS = 64;
 
-    private final int maxInstruments;
-    private final int[][] rowOf;
+    private final RowIndex index;
+    private final BitSet instrumentsOfAccount;
     private final int[] firstOfInstrument;
     private final int[] lastOfInstrument;
     private final int[] countOfInstrument;
@@ -48,8 +49,8 @@ public final class Positions {
 
     /** No rows yet, of accounts 1 to {@code maxAccounts} in instruments 1 to {@code maxInstruments}. */
     public Positions(int maxAccounts, int maxInstruments) {
-        this.maxInstruments = maxInstruments;
-        rowOf = new int[maxAccounts + 1][];
+        index = new RowIndex(maxAccounts);
+        instrumentsOfAccount = new BitSet(maxInstruments + 1);
         firstOfInstrument = new int[maxInstruments + 1];
         lastOfInstrument = new int[maxInstruments + 1];
         countOfInstrument = new int[maxInstruments + 1];
@@ -57,15 +58,19 @@ public final class Positions {
 
     /** The row, or {@link #NONE}. */
     public int find(int accountId, int instrumentId) {
-        int[] rows = rowOf[accountId];
-        return rows == null ? NONE : rows[instrumentId];
+        return index.find(accountId, instrumentId);
     }
 
-    /** Makes a row at the end of the instrument's list. Memory grows by doubling, an account's index at its first row. */
+    /** The ids of the instruments in which the account has a row; valid until the next call. */
+    public BitSet instrumentsOf(int accountId) {
+        instrumentsOfAccount.clear();
+        index.collect(accountId, instrumentsOfAccount);
+        return instrumentsOfAccount;
+    }
+
+    /** Makes a row at the end of the instrument's list. Memory grows geometrically. */
     public int create(int accountId, int instrumentId) {
-        if (rowOf[accountId] == null) {
-            rowOf[accountId] = new int[maxInstruments + 1];
-        }
+
         int row = countOfInstrument[instrumentId] % BLOCK_ROWS == 0 ? takeBlock() : lastOfInstrument[instrumentId] + 1;
         clear(row);
         accountIds[row] = accountId;
@@ -78,7 +83,7 @@ public final class Positions {
         }
         lastOfInstrument[instrumentId] = row;
         countOfInstrument[instrumentId]++;
-        rowOf[accountId][instrumentId] = row;
+        index.add(accountId, instrumentId, row);
         return row;
     }
 
@@ -87,7 +92,7 @@ public final class Positions {
         int row = firstOfInstrument[instrumentId];
         while (row != NONE) {
             int next = nextOfInstrument[row];
-            rowOf[accountIds[row]][instrumentId] = 0;
+            index.remove(accountIds[row], instrumentId);
             release(row);
             row = next;
         }
@@ -110,7 +115,7 @@ public final class Positions {
         }
         lastOfInstrument[instrumentId] = before;
         countOfInstrument[instrumentId]--;
-        rowOf[accountIds[last]][instrumentId] = NONE;
+        index.remove(accountIds[last], instrumentId);
         release(last);
     }
 

@@ -15,6 +15,8 @@ import org.calx.model.ClearingOrder.ForceReduction;
 import org.calx.model.ClearingOrder.ListForward;
 import org.calx.model.ClearingOrder.ListFutureOption;
 import org.calx.model.ClearingOrder.MeterDelivery;
+import org.calx.model.ClearingOrder.RaiseLimits;
+import org.calx.model.ClearingOrder.RemoveInstrument;
 import org.calx.model.ClearingOrder.SetHedger;
 import org.calx.model.ClearingOrder.SetPaymentTerm;
 import org.calx.model.ClearingOrder.SetSettlementPrice;
@@ -42,6 +44,8 @@ public final class ClearingRows {
     private static final int SET_PAYMENT_TERM = 13;
     private static final int SET_HEDGER = 14;
     private static final int APPROVE_FINAL_SETTLEMENT = 15;
+    private static final int REMOVE_INSTRUMENT = 30;
+    private static final int RAISE_LIMITS = 31;
 
     private ClearingRows() {}
 
@@ -98,8 +102,21 @@ public final class ClearingRows {
             case WaiveDayStep c -> write(writer, WAIVE_DAY_STEP, c.marketId(), c.businessDay(), c.step());
             case SetPaymentTerm c -> write(writer, SET_PAYMENT_TERM, c.productId(), c.paymentDays());
             case SetHedger c -> write(writer, SET_HEDGER, c.accountId(), c.productId(), c.hedger() ? 1 : 0);
+            case RemoveInstrument c -> write(writer, REMOVE_INSTRUMENT, c.instrumentId());
+            case RaiseLimits c -> write(writer, c);
             case ApproveFinalSettlement c -> write(writer, APPROVE_FINAL_SETTLEMENT, c.instrumentId(), c.fixings());
         }
+    }
+
+    private static void write(SnapshotWriter writer, RaiseLimits c) {
+        write(
+                writer,
+                RAISE_LIMITS,
+                c.maxAccounts(),
+                c.maxInstruments(),
+                c.maxOrders(),
+                c.maxOrdersPerAccount(),
+                c.maxFillsPerCommand());
     }
 
     private static void write(SnapshotWriter writer, int kind, int marketId, int businessDay, DayEndStep step) {
@@ -154,6 +171,9 @@ public final class ClearingRows {
             case WAIVE_DAY_STEP -> new WaiveDayStep(small(reader), small(reader), DayEndStep.of(small(reader)));
             case SET_PAYMENT_TERM -> new SetPaymentTerm(small(reader), small(reader));
             case SET_HEDGER -> new SetHedger(small(reader), small(reader), small(reader) != 0);
+            case REMOVE_INSTRUMENT -> new RemoveInstrument(small(reader));
+            case RAISE_LIMITS ->
+                new RaiseLimits(small(reader), small(reader), small(reader), small(reader), small(reader));
             case APPROVE_FINAL_SETTLEMENT -> new ApproveFinalSettlement(small(reader), small(reader));
             default -> throw new IllegalStateException("snapshot: an order about clearing of unknown kind " + kind);
         };

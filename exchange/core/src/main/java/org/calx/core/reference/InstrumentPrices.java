@@ -42,9 +42,13 @@ public final class InstrumentPrices {
         rows = Rows.grown(new Row[0], maxInstruments + 1, Row::new);
     }
 
-    /** The instrument's row, which stays the same object. */
+    /** The instrument's row, which stays the same object until the instrument is removed. */
     Row row(int instrumentId) {
         return rows[instrumentId];
+    }
+
+    void remove(int instrumentId) {
+        rows[instrumentId] = new Row();
     }
 
     void begin(int instrumentId, long referencePriceMicros, boolean isPremiumPaid) {

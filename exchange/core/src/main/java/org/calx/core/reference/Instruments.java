@@ -1,7 +1,6 @@
 package org.calx.core.reference;
 
 import org.calx.core.contract.ContractKind;
-import org.calx.core.contract.InstrumentRow;
 import org.calx.core.contract.ListedContracts;
 import org.calx.core.contract.NumericBounds;
 import org.calx.core.snapshot.SnapshotReader;
@@ -19,7 +18,7 @@ import org.calx.model.RejectReason;
 import org.calx.model.RiskRules;
 import org.calx.model.SpreadTerms;
 
-/** The instruments that were ever listed. Ids are 1 to the venue's {@code maxInstruments}. */
+/** The instruments that are listed, including expired ones until they are removed. Ids are 1 to the venue's {@code maxInstruments}. */
 public final class Instruments implements ListedContracts {
     private final Instrument[] rows;
     private final InstrumentPrices prices;
@@ -63,6 +62,11 @@ public final class Instruments implements ListedContracts {
 
     /** Adds a checked instrument, valued at its reference price until something newer is known. */
     public void list(InstrumentSpec checked) {
+        add(checked);
+        linkSpread(checked.instrumentId());
+    }
+
+    void add(InstrumentSpec checked) {
         int id = checked.instrumentId();
         rows[id].list(checked, products.row(checked.productId()), prices.row(id));
         rows[id].bucket = products.spreads().charges(checked.productId()).bucketOf(month(id));
@@ -78,11 +82,25 @@ public final class Instruments implements ListedContracts {
         if (rows[id].premiumStyle) {
             setOptionValue(id);
         }
-        if (checked.spread() != null) {
-            spreads.add(id, checked.spread(), legPrices(checked.spread()));
-            setSpreadReference(id);
-        }
         highestId = Math.max(highestId, id);
+    }
+
+    void linkSpread(int id) {
+        if (rows[id].spread) {
+            spreads.add(id, rows[id].spec.spread(), legPrices(rows[id].spec.spread()));
+            setSpreadReference(id);
+            if (rows[id].expired) {
+                spreads.end(id);
+            }
+        }
+    }
+
+    /** Frees the id of an expired instrument that no other refers to. */
+    public void remove(int id) {
+        rows[id] = new Instrument();
+        prices.remove(id);
+        riskArrays.remove(id);
+        spreads.remove(id);
     }
 
     /** Whether there is an instrument with this id; any {@code int} may be asked. */
@@ -91,7 +109,7 @@ public final class Instruments implements ListedContracts {
         return instrumentId >= 1 && instrumentId < rows.length && rows[instrumentId].spec != null;
     }
 
-    /** The instrument's row, which stays the same object. */
+    /** The instrument's row, which stays the same object until the instrument is removed. */
     public Instrument row(int instrumentId) {
         return rows[instrumentId];
     }
@@ -346,50 +364,18 @@ public final class Instruments implements ListedContracts {
         return products.policy(productId).kind();
     }
 
-    /** The highest id in use, 0 for none. */
+    /** The highest id that was ever used, 0 for none. */
     public int highestId() {
         return highestId;
     }
 
     /** Writes all rows. */
     public void writeTo(SnapshotWriter writer) {
-        writer.section("instruments");
-        writer.writeInt(highestId);
-        for (int id = 1; id <= highestId; id++) {
-            writer.writeInt(rows[id].spec == null ? 0 : id);
-            if (rows[id].spec != null) {
-                InstrumentRow.write(writer, rows[id].spec);
-                writer.writeInt(rows[id].expired ? 1 : 0);
-                writer.writeInt(rows[id].finalFixings);
-                prices.writeRow(writer, id);
-                riskArrays.writeRow(writer, id);
-            }
-        }
+        InstrumentsSnapshot.write(this, writer);
     }
 
     /** Reads all rows into this empty table; the products must have been read. */
     public void readFrom(SnapshotReader reader) {
-        reader.section("instruments");
-        int last = reader.readInt();
-        for (int id = 1; id <= last; id++) {
-            if (reader.readInt() != 0) {
-                list(InstrumentRow.read(reader, id));
-                if (reader.readInt() != 0) {
-                    expire(id);
-                }
-                rows[id].finalFixings = reader.readInt();
-                prices.readRow(reader, id);
-                applyPolicy(id);
-                if (rows[id].premiumStyle) {
-                    setOptionValue(id);
-                }
-                riskArrays.readRow(reader, id, products.riskRules(rows[id].spec.productId()));
-            }
-        }
-        for (int id = 1; id <= last; id++) {
-            if (spreads.isSpread(id)) {
-                setSpreadReference(id);
-            }
-        }
+        highestId = InstrumentsSnapshot.read(this, reader);
     }
 }

@@ -42,6 +42,12 @@ public final class PolicyArrays {
         return other;
     }
 
+    void remove(int instrumentId) {
+        kinds[instrumentId] = null;
+        percents[instrumentId] = 0;
+        reliefs[instrumentId] = RiskRules.UNIT_BPS;
+    }
+
     /** How many values the instrument's array has; none by a percentage policy. */
     public int scenarios(int instrumentId) {
         return kinds[instrumentId] == PolicyKind.PERCENT ? 0 : scenarios[instrumentId];

@@ -76,6 +76,13 @@ public final class RiskArrays {
         multiply(instrumentId, rules);
     }
 
+    /** The rest is overwritten by the next listing. */
+    void remove(int instrumentId) {
+        versions[instrumentId] = 0;
+        optionValues[instrumentId] = 0;
+        others.remove(instrumentId);
+    }
+
     /** Multiplies the published array anew. Margin must be re-evaluated: use {@code Clearing}. */
     public void multiply(int instrumentId, RiskRules rules) {
         others.multiply(instrumentId, rules, optionValues[instrumentId]);

@@ -189,4 +189,21 @@ public final class SpreadTables {
         }
         set(SpreadRows.readSpreads(reader));
     }
+
+    /** Writes which products have had options: their margin is kept the same way after the last one is removed. */
+    public void writeOptionsTo(SnapshotWriter writer) {
+        for (int productId = 1; productId < options.length; productId++) {
+            if (options[productId]) {
+                writer.writeInt(productId);
+            }
+        }
+        writer.writeInt(0);
+    }
+
+    /** Reads them. */
+    public void readOptionsFrom(SnapshotReader reader) {
+        for (int productId = reader.readInt(); productId != 0; productId = reader.readInt()) {
+            addOption(productId);
+        }
+    }
 }

@@ -78,6 +78,17 @@ public final class Spreads {
         remove(secondLegs[spreadId], spreadId);
     }
 
+    /** Frees the id of an expired instrument. */
+    void remove(int instrumentId) {
+        firstLegs[instrumentId] = 0;
+        secondLegs[instrumentId] = 0;
+        firstLots[instrumentId] = 0;
+        secondLots[instrumentId] = 0;
+        prices[instrumentId] = null;
+        referenceTicks[instrumentId] = 0;
+        involved[instrumentId] = false;
+    }
+
     private void remove(int legId, int spreadId) {
         int kept = 0;
         for (int i = 0; i < counts[legId]; i++) {

@@ -43,6 +43,14 @@ public final class StagedParameters {
                 .toList();
     }
 
+    /** Whether any set has a risk array for the instrument. */
+    public boolean refersTo(int instrumentId) {
+        return sets().stream()
+                .flatMap(set -> set.parts().stream())
+                .flatMap(part -> part.arrays().stream())
+                .anyMatch(array -> array.instrumentId() == instrumentId);
+    }
+
     private int slotOf(long version) {
         for (int slot = 0; slot < MAX_SETS; slot++) {
             if (slots[slot] != null && slots[slot].version() == version) {

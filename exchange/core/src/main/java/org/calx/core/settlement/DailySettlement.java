@@ -71,6 +71,11 @@ public final class DailySettlement {
         return RejectReason.NONE;
     }
 
+    /** Forgets a price that was set for an instrument that is removed. */
+    public void removeInstrument(int instrumentId) {
+        ordered.remove(instrumentId);
+    }
+
     /** Writes the prices that are ordered. */
     public void writeTo(SnapshotWriter writer) {
         writer.section("orderedPrices");

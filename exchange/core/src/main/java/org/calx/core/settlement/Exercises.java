@@ -197,6 +197,11 @@ public final class Exercises {
         return 1;
     }
 
+    /** Forgets the style of an option that is removed. */
+    public void removeInstrument(int instrumentId) {
+        styles.remove(instrumentId);
+    }
+
     /** Writes styles and instructions. */
     public void writeTo(SnapshotWriter writer) {
         writer.section("exercises");

@@ -69,6 +69,11 @@ public final class FinalFixings {
         return 1;
     }
 
+    /** Forgets the approval of an instrument that is removed. */
+    public void removeInstrument(int instrumentId) {
+        approvals.remove(instrumentId);
+    }
+
     /** Writes the approvals. */
     public void writeTo(SnapshotWriter writer) {
         writer.section("finalFixings");

@@ -147,6 +147,12 @@ public final class Funding {
         return 1;
     }
 
+    /** Forgets a perpetual that is removed. */
+    public void removeInstrument(int instrumentId) {
+        marks.remove(instrumentId);
+        paid.remove(instrumentId);
+    }
+
     /** Writes mean marks and last fundings. */
     public void writeTo(SnapshotWriter writer) {
         writer.section("funding");

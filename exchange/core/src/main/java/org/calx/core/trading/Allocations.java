@@ -101,6 +101,11 @@ public final class Allocations {
         return tops;
     }
 
+    /** Forgets the top orders of an instrument that is removed. */
+    void removeInstrument(int instrumentId) {
+        tops.forget(instrumentId);
+    }
+
     /** Writes rules and top orders. */
     public void writeTo(SnapshotWriter writer) {
         writer.section("allocations");

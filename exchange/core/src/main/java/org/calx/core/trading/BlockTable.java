@@ -109,6 +109,11 @@ public final class BlockTable {
         return told;
     }
 
+    /** Drops the proposals in an instrument that is removed. */
+    void removeInstrument(int instrumentId) {
+        waiting.removeIf(block -> block.terms().instrumentId() == instrumentId);
+    }
+
     /** Writes rules and blocks. */
     public void writeTo(SnapshotWriter writer) {
         writer.section("blocks");

@@ -13,17 +13,28 @@ public final class ClientOrderIdTable {
     /** The client order id is remembered for an order with other contents. */
     static final long CONFLICT = -1;
 
+    /** Up to this many ids in all, every account gets its whole window when it is opened, and the order path never allocates. */
+    private static final long PREALLOCATED_IDS = 1 << 21;
+
+    private static final int INITIAL_IDS = 16;
+    private static final int GROWTH = 4;
+
+    /** Shared by the accounts of a larger venue until their first id. It is never written. */
+    private final ClientOrderIds none = new ClientOrderIds(2);
+
     private final ClientOrderIds[] ofAccount;
     private final int window;
+    private final boolean preallocates;
 
     ClientOrderIdTable(VenueLimits limits) {
         window = limits.clientOrderIdWindow();
+        preallocates = (long) window * limits.maxAccounts() <= PREALLOCATED_IDS;
         ofAccount = new ClientOrderIds[limits.maxAccounts() + 1];
     }
 
     /** Makes room for the ids of a new account. */
     public void open(int accountId) {
-        ofAccount[accountId] = new ClientOrderIds(window);
+        ofAccount[accountId] = preallocates ? new ClientOrderIds(window) : none;
     }
 
     /** The order that the same entry made before, {@link #NEW} or {@link #CONFLICT}. */
@@ -42,9 +53,26 @@ public final class ClientOrderIdTable {
     /** Remembers the order that a new client order id made. */
     void remember(OrderEntry order, boolean hasRareTerms, long orderId) {
         if (!hasNone(order)) {
-            ofAccount[order.accountId].remember(
-                    order.clientOrderIdHigh, order.clientOrderIdLow, payload(order, hasRareTerms), orderId);
+            (preallocates ? ofAccount[order.accountId] : withRoom(order.accountId))
+                    .remember(order.clientOrderIdHigh, order.clientOrderIdLow, payload(order, hasRareTerms), orderId);
         }
+    }
+
+    /** Grows the account's ring before it would forget an id that is still within the window. */
+    private ClientOrderIds withRoom(int accountId) {
+        ClientOrderIds ids = ofAccount[accountId];
+        if (ids == none || ids.count() == ids.capacity() && ids.capacity() < window) {
+            ofAccount[accountId] = ids.copy(capacityFor(ids.count() + 1));
+        }
+        return ofAccount[accountId];
+    }
+
+    private int capacityFor(long ids) {
+        int capacity = INITIAL_IDS;
+        while (capacity < ids && capacity < window) {
+            capacity *= GROWTH;
+        }
+        return Math.min(capacity, window);
     }
 
     private static boolean hasNone(OrderEntry order) {
@@ -84,9 +112,13 @@ public final class ClientOrderIdTable {
     /** Reads all ids; the accounts have been opened in it. */
     public void readFrom(SnapshotReader reader) {
         reader.section("clientOrderIds");
-        for (ClientOrderIds ids : ofAccount) {
-            if (ids != null) {
-                ids.readFrom(reader);
+        for (int accountId = 1; accountId < ofAccount.length; accountId++) {
+            long count = ofAccount[accountId] == null ? 0 : reader.readLong();
+            if (count != 0) {
+                if (!preallocates) {
+                    ofAccount[accountId] = new ClientOrderIds(capacityFor(count));
+                }
+                ofAccount[accountId].readFrom(reader, count);
             }
         }
     }

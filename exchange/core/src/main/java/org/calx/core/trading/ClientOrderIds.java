@@ -107,6 +107,24 @@ final class ClientOrderIds {
         count++;
     }
 
+    /** How many ids it was ever given. */
+    long count() {
+        return count;
+    }
+
+    int capacity() {
+        return capacity;
+    }
+
+    /** The same ids in a larger ring; none must have been forgotten. */
+    ClientOrderIds copy(int newCapacity) {
+        ClientOrderIds copy = new ClientOrderIds(newCapacity);
+        System.arraycopy(ring, 0, copy.ring, 0, (int) count << STRIDE_BITS);
+        copy.count = count;
+        copy.largestLow = largestLow;
+        return copy;
+    }
+
     /** Chains the ids that came since one was last looked for: no more than the ring holds. */
     private void chainNewest() {
         for (chained = Math.max(chained, count - capacity); chained < count; chained++) {
@@ -145,8 +163,8 @@ final class ClientOrderIds {
         }
     }
 
-    void readFrom(SnapshotReader reader) {
-        long total = reader.readLong();
+    /** @param total the count that {@link #writeTo} wrote first */
+    void readFrom(SnapshotReader reader, long total) {
         count = Math.max(0, total - capacity);
         while (count < total) {
             remember(reader.readLong(), reader.readLong(), reader.readLong(), reader.readLong());

@@ -338,6 +338,13 @@ public final class DailyLimits {
         events.dailyLimitsSet(instrumentId, 0, 0, false, 0);
     }
 
+    /** Forgets the limits of an instrument that is removed. */
+    void removeInstrument(int instrumentId) {
+        setStage(instrumentId, NONE);
+        lockedSides[instrumentId] = 0;
+        widerSides[instrumentId] = 0;
+    }
+
     /** Writes the limits of the instruments that have any. */
     public void writeTo(SnapshotWriter writer) {
         writer.section("dailyLimits");

@@ -125,6 +125,14 @@ public final class Halts {
         return 1;
     }
 
+    /** Forgets the halt of an instrument that is removed. */
+    void removeInstrument(int instrumentId) {
+        halts.remove(key(HaltSubject.INSTRUMENT, instrumentId));
+        if (halted[instrumentId]) {
+            change();
+        }
+    }
+
     /** Writes them all. */
     public void writeTo(SnapshotWriter writer) {
         writer.section("operatorHalts");

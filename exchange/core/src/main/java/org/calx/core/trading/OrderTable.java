@@ -106,7 +106,10 @@ public final class OrderTable {
 
     /** Makes the book of a new instrument. */
     public void addBook(int instrumentId) {
-        books[instrumentId] = new LadderOrderBook(orders, instrumentId);
+        // A reused id takes over the empty book of the instrument before it.
+        if (books[instrumentId] == null) {
+            books[instrumentId] = new LadderOrderBook(orders, instrumentId);
+        }
     }
 
     /** The orders that wait for a price. */

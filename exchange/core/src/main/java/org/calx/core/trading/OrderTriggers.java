@@ -272,6 +272,18 @@ public final class OrderTriggers extends RareAttribute {
         image.moved(slot);
     }
 
+    /** Whether a price of the instrument has not been checked against its triggers yet. */
+    boolean isDueIn(int instrumentId) {
+        return reached.anyMatch(key -> waiting.instrumentOf(key) == instrumentId);
+    }
+
+    /** Converts the keys that were restored from a venue with fewer instruments. */
+    void renumber(int oldMaxInstruments) {
+        int stride = oldMaxInstruments + 1;
+        reached.renumber(key -> waiting.key(key / stride, key % stride));
+        waiting.otherCursor().restart();
+    }
+
     /** Writes what prices have reached, in the form of the venue's protocol version. */
     public void writeTo(SnapshotWriter writer, ProtocolVersion version) {
         reached.writeTo(writer, hasTrailing(version));

@@ -112,6 +112,11 @@ public final class QuoteRequests {
         return told;
     }
 
+    /** Drops the requests in an instrument that is removed. */
+    void removeInstrument(int instrumentId) {
+        standing.removeIf(row -> row.request().instrumentId() == instrumentId);
+    }
+
     /** Writes all. */
     public void writeTo(SnapshotWriter writer) {
         writer.section("quoteRequests");

@@ -1,5 +1,8 @@
 package org.calx.core.trading;
 
+import java.util.Arrays;
+import java.util.function.IntPredicate;
+import java.util.function.IntUnaryOperator;
 import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
 
@@ -80,6 +83,23 @@ final class ReachedPrices {
 
     long highTicks(int key) {
         return highTicks[key];
+    }
+
+    boolean anyMatch(IntPredicate key) {
+        return Arrays.stream(keys, 0, count).anyMatch(key);
+    }
+
+    /** Gives each price another key. No key may fall, and keys keep their order. */
+    void renumber(IntUnaryOperator newKey) {
+        int[] ascending = Arrays.stream(keys, 0, count).sorted().toArray();
+        for (long[] column : new long[][] {lowestTicks, highestTicks, lowTicks, highTicks}) {
+            for (int i = count - 1; i >= 0; i--) {
+                column[newKey.applyAsInt(ascending[i])] = column[ascending[i]];
+            }
+        }
+        for (int i = 0; i < count; i++) {
+            keys[i] = newKey.applyAsInt(keys[i]);
+        }
     }
 
     /** @param hasPresent whether the version of the protocol has orders that need to know where a price is */

@@ -288,6 +288,26 @@ public final class Trading {
         cuts.cut(accountId, instrumentId, removal);
     }
 
+    /** Whether an uncrossing or a trigger is still to be processed in the instrument. */
+    public boolean isDueIn(int instrumentId) {
+        return uncrossing.isDueIn(instrumentId) || triggers.isDueIn(instrumentId);
+    }
+
+    /** Forgets an expired instrument that has just left the instrument table. Its empty book is kept for the next one with its id. */
+    public void removeInstrument(int instrumentId) {
+        halts.removeInstrument(instrumentId);
+        dailyLimits.removeInstrument(instrumentId);
+        calls.removeInstrument(instrumentId);
+        allocations.removeInstrument(instrumentId);
+        blocks.table().removeInstrument(instrumentId);
+        quoteRequests.removeInstrument(instrumentId);
+    }
+
+    /** Completes a restore from a venue with fewer instruments: trigger books are numbered by the instrument capacity. */
+    public void renumberTriggers(int oldMaxInstruments) {
+        triggers.renumber(oldMaxInstruments);
+    }
+
     /** The client order ids that are remembered. */
     public ClientOrderIdTable clientOrderIds() {
         return clientOrderIds;

@@ -1,5 +1,6 @@
 package org.calx.core.trading;
 
+import java.util.Arrays;
 import org.calx.core.book.BookSide;
 import org.calx.core.book.OrderBook;
 import org.calx.core.book.Orders;
@@ -201,6 +202,11 @@ public final class Uncrossing {
     /** What a crossed book would trade now. */
     AuctionPrice price(int instrumentId) {
         return pricing.of(instrumentId);
+    }
+
+    /** Whether the instrument waits to be uncrossed. */
+    boolean isDueIn(int instrumentId) {
+        return Arrays.stream(crossed, 0, count).anyMatch(id -> id == instrumentId);
     }
 
     /** Writes the price of the auction that is under way, from protocol version 11 on. */

@@ -309,6 +309,17 @@ public final class VolatilityCalls {
         return 1;
     }
 
+    /** Forgets the reference prices and the auction of an instrument that is removed. */
+    void removeInstrument(int instrumentId) {
+        if (untilNs[instrumentId] != 0) {
+            count(-1);
+        }
+        untilNs[instrumentId] = 0;
+        isExtended[instrumentId] = false;
+        lastTicks[instrumentId] = NO_TRADE;
+        auctionTicks[instrumentId] = NO_TRADE;
+    }
+
     /** Writes the instruments that have traded or collect orders. */
     public void writeTo(SnapshotWriter writer) {
         writer.section("volatilityCalls");

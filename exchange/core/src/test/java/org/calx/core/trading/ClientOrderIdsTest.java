@@ -53,7 +53,8 @@ class ClientOrderIdsTest {
         TextSnapshotWriter writer = new TextSnapshotWriter();
         ids.writeTo(writer);
         ClientOrderIds restored = new ClientOrderIds(CAPACITY);
-        restored.readFrom(new TextSnapshotReader(writer.text()));
+        TextSnapshotReader reader = new TextSnapshotReader(writer.text());
+        restored.readFrom(reader, reader.readLong());
         return restored;
     }
 }

@@ -151,6 +151,7 @@ public record RejectCode(int code, String symbol) {
             case FIXINGS_INCOMPLETE -> new RejectCode(20_191, "fixings_incomplete");
             case ALLOWANCE_EXCEEDED -> new RejectCode(20_192, "allowance_exceeded");
             case HOLD_EXCEEDED -> new RejectCode(20_193, "hold_exceeded");
+            case INSTRUMENT_IN_USE -> new RejectCode(20_234, "instrument_in_use");
             default -> throw new IllegalArgumentException("a reason without a code: " + reason);
         };
     }

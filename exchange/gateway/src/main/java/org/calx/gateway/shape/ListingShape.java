@@ -5,6 +5,7 @@ import java.time.YearMonth;
 import java.util.Comparator;
 import java.util.List;
 import org.calx.gateway.json.Json;
+import org.calx.view.FreeInstrumentIds;
 import org.calx.view.InstrumentView;
 import org.calx.view.ProductView;
 import org.calx.view.VenueMirror;
@@ -15,13 +16,10 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ListingShape {
     private ListingShape() {}
 
-    /** The id above all that were ever given, and every product with the whole months that it ever had, earliest first. */
+    /** A free instrument id, and every product with its whole months, earliest first. */
     public static ObjectNode of(VenueMirror venue) {
-        int highestId = venue.listings().instruments().stream()
-                .mapToInt(instrument -> instrument.spec.instrumentId())
-                .max()
-                .orElse(0);
-        ObjectNode json = Json.object().put("next_instrument_id", highestId + 1);
+
+        ObjectNode json = Json.object().put("next_instrument_id", new FreeInstrumentIds(venue).get(0));
         ArrayNode products = json.putArray("products");
         for (ProductView product : venue.listings().products()) {
             if (isPerpetual(product, venue)) {

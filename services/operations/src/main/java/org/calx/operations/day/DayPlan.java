@@ -15,6 +15,7 @@ import org.calx.operations.calendar.MarketCalendar;
 import org.calx.operations.calendar.ProductMonths;
 import org.calx.operations.calendar.TradingSession;
 import org.calx.operations.calendar.VenueCalendar;
+import org.calx.view.FreeInstrumentIds;
 import org.calx.view.InstrumentView;
 import org.calx.view.MarketView;
 import org.calx.view.ProductView;
@@ -36,6 +37,7 @@ public final class DayPlan {
     private final PerpetualSteps perpetuals;
     private final InterestSteps interest;
     private final StripSteps strips;
+    private final RemovalSteps removals;
     private final CallSteps calls;
     private final DayEnd end;
 
@@ -57,6 +59,7 @@ public final class DayPlan {
         perpetuals = new PerpetualSteps(venue);
         interest = new InterestSteps(venue);
         strips = new StripSteps(venue);
+        removals = new RemovalSteps(venue);
         calls = new CallSteps(venue);
     }
 
@@ -98,6 +101,7 @@ public final class DayPlan {
                 next.add(ending.orElseGet(() -> steps.date(market, tomorrow, days.begins(tomorrow))));
             }
         } else {
+            next.addAll(removals.remove(market, days.begins(date)));
             next.addAll(listings(market, days, days.begins(date)));
             next.addAll(work.due(market, false));
             next.add(begin(market, days, session, now));
@@ -133,20 +137,21 @@ public final class DayPlan {
 
     /** Months first: the others are on what is listed. */
     private List<DayStep> listings(MarketView market, MarketCalendar days, Instant due) {
+        FreeInstrumentIds ids = new FreeInstrumentIds(venue);
         List<DayStep> next = steps.list(market, products(this::hasPrice), due);
         if (next.isEmpty()) {
-            next = rests.list(market, days, calendar.products(), steps.nextInstrumentId(), due);
+            next = rests.list(market, days, calendar.products(), ids, due);
         }
         if (next.isEmpty()) {
-            next = strips.list(market, days, calendar.products(), steps.nextInstrumentId(), due);
+            next = strips.list(market, days, calendar.products(), ids, due);
         }
         if (next.isEmpty()) {
             next = perpetuals.list(market, products(this::hasPrice), steps.nextInstrumentId(), due);
         }
         if (next.isEmpty()) {
-            next = spreads.list(market, calendar.products(), steps.nextInstrumentId(), due);
+            next = spreads.list(market, calendar.products(), ids, due);
         }
-        return next.isEmpty() ? options.list(market, calendar.products(), steps.nextInstrumentId(), due) : next;
+        return next.isEmpty() ? options.list(market, calendar.products(), ids, due) : next;
     }
 
     /** The call for the opening auction; the opening where there is none, or its time is over. */

@@ -30,6 +30,7 @@ public final class DayRunner {
             RejectReason.MARKET_HALTED,
             RejectReason.ALREADY_DEFINED,
             RejectReason.FIXING_FINAL,
+            RejectReason.UNKNOWN_INSTRUMENT,
             RejectReason.INSTRUMENT_EXPIRED);
 
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(10);

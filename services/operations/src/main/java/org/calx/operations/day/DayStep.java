@@ -47,7 +47,9 @@ public record DayStep(Kind kind, MarketSpec market, int businessDay, String subj
         /** Interest on cash is booked. */
         INTEREST("pay interest in"),
         /** A step of the {@link DayEnd} is through. */
-        DAY_END("day's end:");
+        DAY_END("day's end:"),
+        /** An instrument that expired some days ago frees its id. It is the first step of a date. */
+        REMOVE("remove");
 
         private final String words;
 

@@ -7,11 +7,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 import org.calx.model.InstrumentSpec;
 import org.calx.model.MarketPhase;
 import org.calx.operations.calendar.ProductMonths;
 import org.calx.operations.calendar.ProductMonths.NewMonth;
+import org.calx.view.FreeInstrumentIds;
 import org.calx.view.InstrumentView;
 import org.calx.view.MarketView;
 import org.calx.view.ProductView;
@@ -47,11 +49,13 @@ public final class DaySteps {
     /** The months of a market's products that should be listed on its date and never were. */
     public List<DayStep> list(MarketView market, Map<String, ProductMonths> products, Instant due) {
         LocalDate date = LocalDate.ofEpochDay(market.businessDay());
+        FreeInstrumentIds ids = new FreeInstrumentIds(venue);
         List<DayStep> steps = new ArrayList<>();
         for (ProductView product : venue.listings().products()) {
             ProductMonths months = products.get(product.spec.code());
             if (product.market == market && months != null) {
-                steps.addAll(list(product, months, months.on(date), nextInstrumentId() + steps.size(), due));
+                int before = steps.size();
+                steps.addAll(list(product, months, months.on(date), index -> ids.get(before + index), due));
             }
         }
         return steps;
@@ -64,12 +68,17 @@ public final class DaySteps {
      */
     public List<DayStep> list(
             ProductView product, ProductMonths months, List<YearMonth> wanted, int firstId, Instant due) {
+        return list(product, months, wanted, index -> firstId + index, due);
+    }
+
+    private List<DayStep> list(
+            ProductView product, ProductMonths months, List<YearMonth> wanted, IntUnaryOperator ids, Instant due) {
         MarketView market = product.market;
         LocalDate date = LocalDate.ofEpochDay(market.businessDay());
         List<DayStep> steps = new ArrayList<>();
         for (YearMonth month : wanted) {
             if (!isListed(product, month)) {
-                int instrumentId = firstId + steps.size();
+                int instrumentId = ids.applyAsInt(steps.size());
                 InstrumentSpec contract = months.contract(
                         new NewMonth(instrumentId, product.spec, month, date, knownPriceMicros(product, month)));
                 steps.add(new DayStep(
@@ -141,13 +150,9 @@ public final class DaySteps {
         return YearMonth.from(LocalDate.ofEpochDay(instrument.spec.firstFixingDay()));
     }
 
-    /** The id above all that were ever given. */
+    /** The id for the next instrument. The ids after it may be taken: see {@link FreeInstrumentIds}. */
     public int nextInstrumentId() {
-        return venue.listings().instruments().stream()
-                        .mapToInt(instrument -> instrument.spec.instrumentId())
-                        .max()
-                        .orElse(0)
-                + 1;
+        return new FreeInstrumentIds(venue).get(0);
     }
 
     /** The last price of the latest month before it, else of the index. */

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.calx.model.ExerciseStyle;
 import org.calx.model.InstrumentNames;
 import org.calx.model.InstrumentSpec;
@@ -17,6 +18,7 @@ import org.calx.model.ProtocolVersion;
 import org.calx.operations.calendar.FutureOptions;
 import org.calx.operations.calendar.OptionStrikes;
 import org.calx.operations.calendar.ProductMonths;
+import org.calx.view.FreeInstrumentIds;
 import org.calx.view.InstrumentView;
 import org.calx.view.MarketView;
 import org.calx.view.ProductView;
@@ -26,7 +28,8 @@ import org.calx.view.VenueMirror;
  * The options that a market's months still lack. They are listed at what exercise would be worth; who publishes marks says at once what
  * they are worth beyond it.
  *
- * <p>Options take at most half of the instruments that the venue has room for, so that months can be listed for as long again.
+ * <p>Options leave a tenth of the instrument capacity to futures, and half of it before protocol 11, when ids are never freed. Options that
+ * do not fit are reported as a blocked step.
  */
 final class OptionSteps {
     private final VenueMirror venue;
@@ -35,16 +38,30 @@ final class OptionSteps {
         this.venue = venue;
     }
 
-    /** @param firstId the first new instrument's id */
-    List<DayStep> list(MarketView market, Map<String, ProductMonths> products, int firstId, Instant due) {
+    List<DayStep> list(MarketView market, Map<String, ProductMonths> products, FreeInstrumentIds ids, Instant due) {
         List<DayStep> steps = new ArrayList<>();
         for (ProductView product : venue.listings().products()) {
             ProductMonths months = products.get(product.spec.code());
             if (product.market == market && months != null) {
-                series(product, months).forEach(series -> append(steps, series, firstId, due));
+                series(product, months).forEach(series -> append(steps, series, ids, due));
             }
         }
-        return steps;
+        int fitting = steps.isEmpty() ? 0 : Math.clamp(ids.count() - reservedIds(), 0, steps.size());
+        return fitting > 0 || steps.isEmpty() ? steps.subList(0, fitting) : List.of(blocked(market, steps.size(), due));
+    }
+
+    private int reservedIds() {
+        boolean freesIds = venue.venue().protocolVersion() >= ProtocolVersion.OPEN_VENUE.number();
+        return Math.ceilDiv(venue.venue().limits().maxInstruments(), freesIds ? 10 : 2);
+    }
+
+    /** A step whose gate never opens: the runner reports it and goes on with the day. */
+    private static DayStep blocked(MarketView market, int options, Instant due) {
+        String why = options + " options do not fit the venue's instrument capacity; raise it";
+        DayStep.Gate gate = (_, _) -> CompletableFuture.failedFuture(new IllegalStateException(why));
+        DayStep.Command never = _ -> CompletableFuture.failedFuture(new IllegalStateException(why));
+        return new DayStep(
+                DayStep.Kind.LIST, market.spec, market.businessDay(), "options", due, new DayStep.Gated(gate, never));
     }
 
     /** The options on a month that end on one day. @param style null for those that pay the month's average in cash */
@@ -88,7 +105,7 @@ final class OptionSteps {
                 .toList();
     }
 
-    private void append(List<DayStep> steps, Series series, int firstId, Instant due) {
+    private void append(List<DayStep> steps, Series series, FreeInstrumentIds ids, Instant due) {
         InstrumentView month = series.month();
         Collection<InstrumentView> listed = venue.listings().optionsOn(month.spec.instrumentId()).stream()
                 .filter(series::has)
@@ -99,10 +116,9 @@ final class OptionSteps {
                 OptionTerms terms = new OptionTerms(month.spec.instrumentId(), type, strikeMicros);
                 boolean isListed =
                         listed.stream().anyMatch(option -> option.spec.option().equals(terms));
-                int instrumentId = firstId + steps.size();
-                if (!isListed
-                        && room > 0
-                        && instrumentId <= venue.venue().limits().maxInstruments() / 2) {
+
+                if (!isListed && room > 0) {
+                    int instrumentId = ids.get(steps.size());
                     steps.add(
                             series.style() == null
                                     ? step(month, option(instrumentId, month, terms), due)

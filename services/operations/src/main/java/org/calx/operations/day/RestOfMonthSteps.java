@@ -12,6 +12,7 @@ import org.calx.model.InstrumentNames;
 import org.calx.model.InstrumentSpec;
 import org.calx.operations.calendar.MarketCalendar;
 import org.calx.operations.calendar.ProductMonths;
+import org.calx.view.FreeInstrumentIds;
 import org.calx.view.InstrumentView;
 import org.calx.view.MarketView;
 import org.calx.view.ProductView;
@@ -30,9 +31,12 @@ final class RestOfMonthSteps {
         this.venue = venue;
     }
 
-    /** @param firstId the first new instrument's id */
     List<DayStep> list(
-            MarketView market, MarketCalendar days, Map<String, ProductMonths> products, int firstId, Instant due) {
+            MarketView market,
+            MarketCalendar days,
+            Map<String, ProductMonths> products,
+            FreeInstrumentIds ids,
+            Instant due) {
         LocalDate date = LocalDate.ofEpochDay(market.businessDay());
         List<DayStep> steps = new ArrayList<>();
         if (!begins(date, days)) {
@@ -43,7 +47,7 @@ final class RestOfMonthSteps {
             int units = product.market == market && months != null ? months.unitsFrom(date) : 0;
             if (units > 0 && !isListed(product, date)) {
                 running(product, date).forEach(month -> {
-                    InstrumentSpec rest = rest(firstId + steps.size(), month, date, units);
+                    InstrumentSpec rest = rest(ids.get(steps.size()), month, date, units);
                     steps.add(new DayStep(
                             DayStep.Kind.LIST,
                             market.spec,

@@ -12,6 +12,7 @@ import org.calx.model.ProtocolVersion;
 import org.calx.model.SpreadTerms;
 import org.calx.operations.calendar.ProductMonths;
 import org.calx.operations.calendar.SpreadMonths;
+import org.calx.view.FreeInstrumentIds;
 import org.calx.view.InstrumentView;
 import org.calx.view.MarketView;
 import org.calx.view.ProductView;
@@ -28,8 +29,7 @@ final class SpreadSteps {
         this.venue = venue;
     }
 
-    /** @param firstId the first new instrument's id */
-    List<DayStep> list(MarketView market, Map<String, ProductMonths> products, int firstId, Instant due) {
+    List<DayStep> list(MarketView market, Map<String, ProductMonths> products, FreeInstrumentIds ids, Instant due) {
         List<DayStep> steps = new ArrayList<>();
         if (venue.venue().protocolVersion() < ProtocolVersion.SPREADS_AND_PROTECTIONS.number()) {
             return steps;
@@ -37,24 +37,25 @@ final class SpreadSteps {
         for (ProductView product : venue.listings().products()) {
             ProductMonths months = products.get(product.spec.code());
             if (product.market == market && months != null) {
-                append(steps, product, months.spreads(), firstId, due);
+                append(steps, product, months.spreads(), ids, due);
             }
         }
         return steps;
     }
 
-    private void append(List<DayStep> steps, ProductView product, SpreadMonths wanted, int firstId, Instant due) {
+    private void append(
+            List<DayStep> steps, ProductView product, SpreadMonths wanted, FreeInstrumentIds ids, Instant due) {
         List<InstrumentView> months = months(product);
         for (int i = 0; i < Math.min(wanted.months(), months.size()); i++) {
             InstrumentView month = months.get(i);
             if (i + 1 < months.size()) {
-                append(steps, month, months.get(i + 1), firstId, due);
+                append(steps, month, months.get(i + 1), ids, due);
             }
             for (ProductView other : venue.listings().products()) {
                 if (other.market == product.market && wanted.against().contains(other.spec.code())) {
                     months(other).stream()
                             .filter(same -> same.spec.firstFixingDay() == month.spec.firstFixingDay())
-                            .forEach(same -> append(steps, month, same, firstId, due));
+                            .forEach(same -> append(steps, month, same, ids, due));
                 }
             }
         }
@@ -70,14 +71,15 @@ final class SpreadSteps {
                 .toList();
     }
 
-    private void append(List<DayStep> steps, InstrumentView first, InstrumentView second, int firstId, Instant due) {
+    private void append(
+            List<DayStep> steps, InstrumentView first, InstrumentView second, FreeInstrumentIds ids, Instant due) {
         SpreadTerms terms = terms(first, second);
         boolean isListed =
                 venue.listings().instruments().stream().anyMatch(instrument -> terms.equals(instrument.spec.spread()));
         if (isListed || terms.isLotForLot() && first.spec.unitsPerLot() != second.spec.unitsPerLot()) {
             return;
         }
-        InstrumentSpec spread = spread(firstId + steps.size(), first.spec, second.spec, terms);
+        InstrumentSpec spread = spread(ids.get(steps.size()), first.spec, second.spec, terms);
         MarketView market = first.product.market;
         steps.add(new DayStep(
                 DayStep.Kind.LIST,

@@ -16,6 +16,7 @@ import org.calx.model.QuarterTerms;
 import org.calx.model.YearTerms;
 import org.calx.operations.calendar.MarketCalendar;
 import org.calx.operations.calendar.ProductMonths;
+import org.calx.view.FreeInstrumentIds;
 import org.calx.view.InstrumentView;
 import org.calx.view.MarketView;
 import org.calx.view.ProductView;
@@ -32,9 +33,12 @@ final class StripSteps {
         this.venue = venue;
     }
 
-    /** @param firstId the first new instrument's id */
     List<DayStep> list(
-            MarketView market, MarketCalendar days, Map<String, ProductMonths> products, int firstId, Instant due) {
+            MarketView market,
+            MarketCalendar days,
+            Map<String, ProductMonths> products,
+            FreeInstrumentIds ids,
+            Instant due) {
         List<InstrumentSpec> missing = new ArrayList<>();
         boolean hasStrips = venue.venue().protocolVersion() >= ProtocolVersion.MINIMUM_QUANTITIES_AND_YEARS.number();
         for (ProductView product : venue.listings().products()) {
@@ -51,7 +55,7 @@ final class StripSteps {
                                         days,
                                         MONTHS_A_YEAR,
                                         months.strips().years()))
-                        .forEachOrdered(period -> contract(product, period, firstId + missing.size())
+                        .forEachOrdered(period -> contract(product, period, ids.get(missing.size()))
                                 .ifPresent(missing::add));
             }
         }

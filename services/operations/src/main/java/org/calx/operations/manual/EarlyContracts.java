@@ -10,7 +10,7 @@ import org.calx.model.InstrumentSpec;
 import org.calx.model.OptionType;
 import org.calx.model.ProductClass;
 import org.calx.operations.OperatorError;
-import org.calx.operations.day.DaySteps;
+import org.calx.view.FreeInstrumentIds;
 import org.calx.view.InstrumentView;
 
 /** Lists contracts that end before the month of a future: forwards that are delivered in it, and options that are exercised into it. */
@@ -20,7 +20,8 @@ public final class EarlyContracts {
     private final OperatorClient operator;
     private final InstrumentView month;
     private final LocalDate lastTrading;
-    private int nextId;
+    private final FreeInstrumentIds ids;
+    private int listed;
 
     /** @throws OperatorError if it is no month future, or the day is past or not before its month */
     public EarlyContracts(OperatorClient operator, InstrumentView month, LocalDate lastTrading) {
@@ -35,7 +36,7 @@ public final class EarlyContracts {
         this.operator = operator;
         this.month = month;
         this.lastTrading = lastTrading;
-        nextId = new DaySteps(operator.venue()).nextInstrumentId();
+        ids = new FreeInstrumentIds(operator.venue());
     }
 
     /** Sends the listing of a forward, with the terms of {@link org.calx.model.ClearingOrder.ListForward}. @return its name, such as {@code H100.DLV-29JAN27} */
@@ -50,7 +51,7 @@ public final class EarlyContracts {
                 symbol,
                 operator.client()
                         .listForward(
-                                nextId++,
+                                ids.get(listed++),
                                 of.productId(),
                                 of.firstFixingDay(),
                                 of.lastFixingDay(),
@@ -79,7 +80,7 @@ public final class EarlyContracts {
                         symbol,
                         operator.client()
                                 .listFutureOption(
-                                        nextId++,
+                                        ids.get(listed++),
                                         month.spec.instrumentId(),
                                         type,
                                         strikeMicros,

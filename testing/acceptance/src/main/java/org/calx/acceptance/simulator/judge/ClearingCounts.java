@@ -23,6 +23,8 @@ final class ClearingCounts {
             when e.reason() == RejectReason.CLIENT_MONEY -> tally.add(Count.CLIENT_MONEY_REJECTS);
             case ExchangeEvent.Posted e when e.kind() == JournalKind.MEMBER_GUARANTEE -> tally.add(Count.GUARANTEES);
             case ExchangeEvent.Posted e when e.kind() == JournalKind.TRANSFER -> tally.add(Count.TRANSFERS);
+            case ExchangeEvent.InstrumentRemoved _ -> tally.add(Count.INSTRUMENTS_REMOVED);
+            case ExchangeEvent.LimitsRaised _ -> tally.add(Count.LIMITS_RAISED);
             default -> {}
         }
     }

@@ -27,6 +27,8 @@ final class ModelledEvents {
             ExchangeEvent.FixingPublished.class,
             ExchangeEvent.SettlementPriceSet.class,
             ExchangeEvent.InstrumentExpired.class,
+            ExchangeEvent.InstrumentRemoved.class,
+            ExchangeEvent.LimitsRaised.class,
             ExchangeEvent.FundingPaid.class,
             ExchangeEvent.OrderAccepted.class,
             ExchangeEvent.OrderRefused.class,

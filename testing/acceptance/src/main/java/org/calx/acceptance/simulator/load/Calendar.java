@@ -56,6 +56,7 @@ public final class Calendar {
     private static final int COMMAND_WINDOW = 512;
     private static final int CLIENT_ORDER_ID_WINDOW = 32;
 
+    final CapacityLoad capacity = new CapacityLoad();
     private final RecentTrades trades = new RecentTrades();
     private final List<InstrumentSpec> live = new ArrayList<>();
     private final List<InstrumentSpec> spreads = new ArrayList<>();
@@ -63,7 +64,6 @@ public final class Calendar {
     private final List<Integer> hidden = new ArrayList<>();
     private final List<Integer> tradable = new ArrayList<>();
     private final Map<Integer, Long> centers = new TreeMap<>();
-    private int lastInstrumentId;
     private boolean hasPayments;
     private boolean hasMembers;
     private boolean isQuiet;
@@ -72,6 +72,14 @@ public final class Calendar {
 
     static VenueLimits limits() {
         return new VenueLimits(ACCOUNTS, 250, 120, 20, 9, COMMAND_WINDOW, CLIENT_ORDER_ID_WINDOW);
+    }
+
+    private int nextId() {
+        int id = capacity.nextId();
+        hidden.remove(Integer.valueOf(id));
+        centers.remove(id);
+        single.removeIf(spec -> spec.instrumentId() == id);
+        return id;
     }
 
     static MarketSpec market() {
@@ -127,7 +135,7 @@ public final class Calendar {
 
     /** The same, which ends on a day of its own. */
     InstrumentSpec option(InstrumentSpec month, OptionType type, int lastDay) {
-        int id = ++lastInstrumentId;
+        int id = nextId();
         InstrumentSpec spec = new InstrumentSpec(
                 id,
                 month.symbol() + "-" + type.name().charAt(0),
@@ -145,7 +153,7 @@ public final class Calendar {
 
     /** A contract on the day after a date, which has no spreads and nothing that is listed in its place. */
     InstrumentSpec after(int day, int productId, int lastTradingDay, int units) {
-        int id = ++lastInstrumentId;
+        int id = nextId();
         InstrumentSpec spec = new InstrumentSpec(
                 id,
                 "GPU" + productId + "-" + id,
@@ -162,7 +170,7 @@ public final class Calendar {
 
     /** A quarter or a year over so many months of one day, from the first on. */
     InstrumentSpec strip(int productId, int lastDay, int firstDay, int months, QuarterTerms quarter, YearTerms year) {
-        int id = ++lastInstrumentId;
+        int id = nextId();
         InstrumentSpec spec = new InstrumentSpec(
                 id,
                 "GPU" + productId + "-" + id,
@@ -206,7 +214,7 @@ public final class Calendar {
 
     /** The next month of a product, which ends so many days after today. */
     InstrumentSpec next(int productId, int today, int days) {
-        int id = ++lastInstrumentId;
+        int id = nextId();
         int lastDay = today + days;
         boolean isSecond = live.stream()
                 .anyMatch(spec ->
@@ -246,7 +254,7 @@ public final class Calendar {
 
     /** Every other one between products has two lots of the second. */
     private InstrumentSpec spread(InstrumentSpec first, InstrumentSpec second) {
-        int id = ++lastInstrumentId;
+        int id = nextId();
         boolean isPair = first.productId() != second.productId() && id % 2 == 0;
         int secondLots = isPair ? 2 : 1;
         centers.put(id, CENTER_TICKS * (1 - secondLots));
@@ -267,7 +275,7 @@ public final class Calendar {
 
     /** A perpetual in the product that needs nothing but a mark to trade. */
     InstrumentSpec perpetual() {
-        int id = ++lastInstrumentId;
+        int id = nextId();
         InstrumentSpec spec = InstrumentSpec.perpetual(
                 id,
                 product(BY_PERCENT, "PERPETUAL-" + id),
@@ -357,11 +365,13 @@ public final class Calendar {
 
     void expire(InstrumentSpec spec) {
         live.remove(spec);
+        capacity.noteExpired(spec);
         tradable.remove(Integer.valueOf(spec.instrumentId()));
         for (InstrumentSpec spread : List.copyOf(spreads)) {
             SpreadTerms legs = spread.spread();
             if (legs.firstLegId() == spec.instrumentId() || legs.secondLegId() == spec.instrumentId()) {
                 spreads.remove(spread);
+                capacity.noteExpired(spread);
                 tradable.remove(Integer.valueOf(spread.instrumentId()));
             }
         }

@@ -10,6 +10,7 @@ import org.calx.acceptance.simulator.world.Chance;
 import org.calx.acceptance.simulator.world.SimulatedClock;
 import org.calx.api.client.CommandOutcome;
 import org.calx.model.ClearingOrder.ApproveFinalSettlement;
+import org.calx.model.ClearingOrder.RemoveInstrument;
 import org.calx.model.Currency;
 import org.calx.model.FixingStatus;
 import org.calx.model.HaltSubject;
@@ -185,6 +186,7 @@ public final class OperatorLoad implements Load {
                 boolean isCall = calendar.hasStops() && chance.perMille(600);
                 endsTrading = false;
                 to(isCall ? MarketPhase.AUCTION : MarketPhase.OPEN, isCall ? CALL_TICKS : OPEN_TICKS);
+                rounds.add(fees.hasBegun() ? calendar.capacity.removals() : List.of());
             }
             default ->
                 to(endsTrading ? MarketPhase.CLOSING : MarketPhase.OPEN, endsTrading ? CLOSING_TICKS : OPEN_TICKS);
@@ -242,7 +244,7 @@ public final class OperatorLoad implements Load {
             return parameterSets.next(today);
         }
         return switch (chance.below(28)) {
-            case 0 -> new Request.Image();
+            case 0 -> fees.hasBegun() && chance.perMille(300) ? calendar.capacity.raise() : new Request.Image();
             case 1 -> {
                 if (fees.hasBegun()) {
                     rounds.addAll(DefaultLoad.all(spec.instrumentId(), today, clock.nanoTime(), house, chance));
@@ -324,6 +326,8 @@ public final class OperatorLoad implements Load {
         }
         if (request instanceof Request.BookDeposit && outcome.accepted()) {
             calendar.beginPayments();
+        } else if (request instanceof Request.OfHouse(RemoveInstrument removal) && outcome.accepted()) {
+            calendar.capacity.noteRemoved(removal.instrumentId());
         } else if (request instanceof Request.ListInstrument listing && outcome.accepted()) {
             calendar.noteListed(listing.spec());
         } else if (request instanceof Request.SetRiskArray array && outcome.accepted()) {

@@ -248,4 +248,8 @@ final class ModelBlocks {
     boolean isTrue(ExchangeEvent.BlockRulesSet row) {
         return row.rules().equals(rules.get(row.rules().productId()));
     }
+
+    void remove(int instrumentId) {
+        waiting.values().removeIf(block -> block.terms().instrumentId() == instrumentId);
+    }
 }

@@ -133,4 +133,14 @@ final class ModelDeliveries {
             default -> false;
         };
     }
+
+    void remove(int instrumentId) {
+        forwards.remove(instrumentId);
+    }
+
+    boolean areOpenIn(int instrumentId) {
+        return deliveries.values().stream()
+                .anyMatch(
+                        delivery -> delivery.terms.instrumentId() == instrumentId && delivery.binds(delivery.sellerId));
+    }
 }

@@ -26,13 +26,17 @@ final class ModelErrors {
         if (trade.quantityLots() < 1 || trade.tradedNs() > state.nowNs) {
             return RejectReason.INVALID_PARAMETER;
         }
+        if (!state.instruments.containsKey(trade.instrumentId())) {
+            return RejectReason.UNKNOWN_INSTRUMENT;
+        }
         if (state.instruments.get(trade.instrumentId()).isSpread()) {
             return RejectReason.INVALID_PARAMETER;
         }
         if (state.instruments.get(trade.instrumentId()).expired) {
             return RejectReason.INSTRUMENT_EXPIRED;
         }
-        if (trade.tradeId() < 1 || trade.tradeId() > state.lastTradeId) {
+        if (trade.tradeId() <= state.freedAtTradeIds.getOrDefault(trade.instrumentId(), 0L)
+                || trade.tradeId() > state.lastTradeId) {
             return RejectReason.UNKNOWN_TRADE;
         }
         if (state.nowNs - trade.tradedNs() > DAY_NS) {

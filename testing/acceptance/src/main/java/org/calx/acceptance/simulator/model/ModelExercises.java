@@ -155,4 +155,8 @@ final class ModelExercises {
     boolean isTrue(ExchangeEvent row) {
         return styles.containsValue(row) || instructions.containsValue(row);
     }
+
+    void remove(int instrumentId) {
+        styles.remove(instrumentId);
+    }
 }

@@ -51,4 +51,8 @@ final class ModelFinalFixings {
     boolean isTrue(ExchangeEvent row) {
         return approved.containsValue(row);
     }
+
+    void remove(int instrumentId) {
+        approved.remove(instrumentId);
+    }
 }

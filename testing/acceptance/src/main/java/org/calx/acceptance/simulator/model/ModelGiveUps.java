@@ -119,4 +119,11 @@ final class ModelGiveUps {
     boolean isTrue(ExchangeEvent row) {
         return offers.containsValue(row);
     }
+
+    void remove(int instrumentId) {
+        offers.values().stream()
+                .filter(offer -> offer.instrumentId() == instrumentId)
+                .toList()
+                .forEach(this::end);
+    }
 }

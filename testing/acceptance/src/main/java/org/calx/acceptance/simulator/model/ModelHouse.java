@@ -95,4 +95,11 @@ final class ModelHouse {
                 || finalFixings.isTrue(row)
                 || state.terms.isTrue(row);
     }
+
+    void remove(int instrumentId) {
+        giveUps.remove(instrumentId);
+        exercises.remove(instrumentId);
+        deliveries.remove(instrumentId);
+        finalFixings.remove(instrumentId);
+    }
 }

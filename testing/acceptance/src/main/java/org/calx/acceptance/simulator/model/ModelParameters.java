@@ -277,4 +277,11 @@ final class ModelParameters {
         AccountRisk risk = row.risk();
         return risk.equals(state.accounts.get(risk.accountId()).risk());
     }
+
+    boolean refersTo(int instrumentId) {
+        return sets.values().stream()
+                .flatMap(set -> set.parts.stream())
+                .flatMap(part -> part.arrays().stream())
+                .anyMatch(array -> array.instrumentId() == instrumentId);
+    }
 }

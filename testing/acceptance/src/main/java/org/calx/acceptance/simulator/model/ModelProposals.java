@@ -98,6 +98,8 @@ final class ModelProposals {
             case Request.ActivateParameters unused -> Privilege.ACTIVATE_PARAMETERS;
             case Request.OfHouse(var order) ->
                 switch (order) {
+                    case ClearingOrder.RemoveInstrument unused -> null;
+                    case ClearingOrder.RaiseLimits unused -> Privilege.RAISE_LIMITS;
                     case ClearingOrder.ListForward _, ClearingOrder.ListFutureOption _, ClearingOrder.MeterDelivery _ ->
                         null;
                     default -> order.privilege();

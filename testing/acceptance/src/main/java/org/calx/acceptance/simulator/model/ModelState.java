@@ -18,6 +18,7 @@ final class ModelState {
     final Map<Integer, ModelProduct> products = new TreeMap<>();
     final Map<Integer, ModelInstrument> instruments = new TreeMap<>();
     final Map<Integer, ModelAccount> accounts = new TreeMap<>();
+    final Map<Integer, Long> freedAtTradeIds = new TreeMap<>();
     final ModelMoney money = new ModelMoney();
     final ModelPaymentTerms terms = new ModelPaymentTerms(this);
     final List<ExchangeEvent> said = new ArrayList<>();

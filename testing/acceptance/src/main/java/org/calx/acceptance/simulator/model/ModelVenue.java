@@ -285,7 +285,7 @@ public final class ModelVenue {
             case Request.SetRiskRules r -> operator.set(r);
             case Request.BustTrade r -> errors.bust(r.trade());
             case Request.AdjustTrade r -> errors.adjust(r.trade(), r.newPriceTicks());
-            case Request.OfHouse r -> house.carryOut(r.order());
+            case Request.OfHouse r -> new ModelCapacity(state, house, parameters, blocks).carryOut(r.order());
             case Request.OfDefault r -> ofDefault(r);
             case Request.SetInterestRate r -> interest.set(r);
             case Request.PayInterest r -> interest.pay(r);

@@ -112,6 +112,8 @@ public enum Count {
     REJECTS,
     DUPLICATE_SENDS,
     IMAGES,
+    INSTRUMENTS_REMOVED,
+    LIMITS_RAISED,
 
     // What was compared
     CHECKPOINTS,

@@ -1,0 +1,22 @@
+package org.calx.core.engine;
+
+/** The work that the log's timer does without a command, in its order. Each part does a bounded amount. */
+final class TimerSteps {
+    private TimerSteps() {}
+
+    /** @return how many steps were taken; with none, nothing has changed */
+    static int run(Venue venue, LivenessDesk liveness, AuctionDesk auctions, long nowNs) {
+        int steps = liveness.step(nowNs)
+                + venue.trading.endDated(nowNs)
+                + auctions.step(nowNs)
+                + venue.clearing.collateral().step(venue.clock.venueTimeNs(nowNs))
+                + venue.clearing.backlog().step()
+                + venue.trading.goOn();
+        steps += steps == 0 ? venue.calls.step(nowNs) : 0;
+        if (steps > 0) {
+            venue.trading.haltAtLimits(nowNs);
+            venue.endCommand();
+        }
+        return steps;
+    }
+}
