@@ -4,12 +4,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.random.RandomGenerator;
 import org.calx.app.CsvTable;
 
 /** Jobs in order of submission. */
 public record Trace(List<Job> jobs) {
     private static final double MAX_SECONDS = 1e12;
     private static final int MAX_GPUS = 100_000_000;
+    private static final int STRETCH_JOBS = 2_000;
 
     /** Sorts the jobs by submission, keeps the given order for ties, and renumbers them. */
     public Trace {
@@ -51,6 +53,18 @@ public record Trace(List<Job> jobs) {
     /** The jobs that can run on a pool of this size. */
     public Trace fitting(int poolGpus) {
         return new Trace(jobs.stream().filter(job -> job.gpus() <= poolGpus).toList());
+    }
+
+    /** Up to 2,000 consecutive jobs from a random place. */
+    Trace randomStretch(RandomGenerator random) {
+        int count = Math.min(STRETCH_JOBS, jobs.size());
+        int first = random.nextInt(jobs.size() - count + 1);
+        return new Trace(jobs.subList(first, first + count));
+    }
+
+    /** A pool of this multiple of the mean demand, and large enough for every job. */
+    int poolFor(double multiple) {
+        return Math.clamp((long) Math.ceil(meanDemandGpus() * multiple), Math.max(1, maxGpus()), MAX_GPUS);
     }
 
     /** Seconds from the first submission to the last. */
