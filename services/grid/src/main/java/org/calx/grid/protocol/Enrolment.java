@@ -45,7 +45,8 @@ public final class Enrolment {
                     max = 30)
             String interconnect,
 
-            @Field("Whether the machines are simulated. Buyers see this, and such rentals never count for an index.")
+            @Field(
+                    "Whether the machines are simulated. Buyers see this, and such rentals reach an index marked as generated.")
             boolean simulated) {}
 
     /** A cluster that has joined. */

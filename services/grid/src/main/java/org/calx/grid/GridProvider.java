@@ -1,0 +1,70 @@
+package org.calx.grid;
+
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Set;
+import org.calx.app.config.ConfigFile;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Schema;
+import org.calx.grid.state.Settings;
+import org.calx.model.Privilege;
+import org.calx.service.Service;
+import org.calx.service.ServiceProvider;
+import org.calx.service.ServiceRuntime;
+import org.calx.service.method.ServiceApi;
+import org.calx.view.Detail;
+
+/** Registers the compute market as the service {@code grid}. */
+public final class GridProvider implements ServiceProvider {
+    private final InstantSource clock;
+
+    /** On the system's clock. */
+    public GridProvider() {
+        this(InstantSource.system());
+    }
+
+    /** On another clock, such as a virtual one. */
+    public GridProvider(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    @Override
+    public String name() {
+        return "grid";
+    }
+
+    @Override
+    public String summary() {
+        return "rent out providers' GPUs and cores, run jobs on them, and bill metered hours";
+    }
+
+    @Override
+    public Set<Privilege> privileges() {
+        return Set.of(Privilege.METER_DELIVERY);
+    }
+
+    @Override
+    public Detail detail() {
+        return Detail.ACCOUNTS;
+    }
+
+    @Override
+    public Set<String> configKeys() {
+        return Settings.KEYS;
+    }
+
+    @Override
+    public List<String> migrations() {
+        return Schema.MIGRATIONS;
+    }
+
+    @Override
+    public Service create(ServiceRuntime runtime, ServiceApi api, ConfigFile config) {
+        GridService service = new GridService(new Grid(runtime, Settings.of(config), clock));
+        Methods methods = new Methods(service.grid, api);
+        new AgentMethods(service, methods).declare();
+        new BuyerMethods(service, methods).declare();
+        new SellerMethods(service, methods).declare();
+        return service;
+    }
+}

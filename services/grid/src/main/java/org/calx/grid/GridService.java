@@ -1,0 +1,186 @@
+package org.calx.grid;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.calx.api.event.ExchangeEvent;
+import org.calx.grid.api.Renting.LeasePage;
+import org.calx.grid.api.Renting.LeaseView;
+import org.calx.grid.api.Renting.Paging;
+import org.calx.grid.green.Carbon;
+import org.calx.grid.green.Certificates;
+import org.calx.grid.job.Folders;
+import org.calx.grid.job.Jobs;
+import org.calx.grid.market.Auctions;
+import org.calx.grid.market.Fleets;
+import org.calx.grid.market.Forwards;
+import org.calx.grid.market.Leases;
+import org.calx.grid.market.Lifecycle;
+import org.calx.grid.market.Matcher;
+import org.calx.grid.market.Offers;
+import org.calx.grid.market.Pricing;
+import org.calx.grid.market.Registry;
+import org.calx.grid.market.Repairs;
+import org.calx.grid.market.Resales;
+import org.calx.grid.money.Bills;
+import org.calx.grid.money.Escrow;
+import org.calx.grid.money.Metering;
+import org.calx.grid.money.Settlement;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
+import org.calx.grid.state.Node;
+import org.calx.service.Service;
+import org.calx.service.store.Transaction;
+
+/** Puts the parts of the service together, and runs their timed work. */
+final class GridService implements Service {
+    private static final long FORWARDS_EVERY_S = 10;
+    private static final long CARBON_EVERY_S = 60;
+
+    final Grid grid;
+    final Escrow escrow;
+    final Bills bills;
+    final Metering metering;
+    final Carbon carbon;
+    final Certificates certificates;
+    final Pricing pricing;
+    final Matcher matcher;
+    final Offers offers;
+    final Leases leases;
+    final Repairs repairs;
+    final Resales resales;
+    final Auctions auctions;
+    final Registry registry;
+    final Fleets fleets;
+    final Folders folders;
+    final Jobs jobs;
+    private final Lifecycle lifecycle;
+    private final Forwards forwards;
+    private long lastS;
+    private boolean leasesDue;
+
+    GridService(Grid grid) {
+        this.grid = grid;
+        escrow = new Escrow(grid);
+        bills = new Bills(grid);
+        Settlement settlement = new Settlement(grid, escrow, bills);
+        metering = new Metering(grid, settlement);
+        carbon = new Carbon(grid.settings.carbonFile());
+        certificates = new Certificates(grid, escrow);
+        pricing = new Pricing(grid);
+        matcher = new Matcher(grid, pricing, carbon);
+        offers = new Offers(grid, matcher, pricing, carbon, certificates);
+        leases = new Leases(grid, matcher, pricing, escrow, settlement, bills);
+        repairs = new Repairs(grid, matcher);
+        resales = new Resales(grid, leases, settlement);
+        auctions = new Auctions(grid, matcher, leases, settlement);
+        registry = new Registry(grid);
+        fleets = new Fleets(grid, bills, escrow);
+        folders = new Folders(grid);
+        jobs = new Jobs(grid, leases, folders);
+        lifecycle = new Lifecycle(grid, leases, repairs, resales, settlement);
+        forwards = new Forwards(grid, leases, matcher);
+        escrow.onAnswer(Escrow.Kind.LEASE, lifecycle::onHold);
+        escrow.onAnswer(Escrow.Kind.BOND, fleets::onHold);
+        escrow.onAnswer(Escrow.Kind.CERTIFICATES, certificates::onHold);
+    }
+
+    @Override
+    public void onActive() {
+        grid.load();
+        escrow.resume();
+    }
+
+    @Override
+    public void onResult(Transaction transaction, String tag, ExchangeEvent.CommandResult result) {
+        escrow.answer(transaction, Long.parseLong(tag), result.reason());
+    }
+
+    @Override
+    public int doWork(long nowNs) {
+        int work = escrow.doWork();
+        long nowS = grid.nowS();
+        if (nowS != lastS) {
+            everySecond(nowS);
+            lastS = nowS;
+            leasesDue = true;
+        }
+        if (leasesDue) {
+            leasesDue = lifecycle.doWork();
+            work++;
+        }
+        return work;
+    }
+
+    private void everySecond(long nowS) {
+        registry.doWork();
+        auctions.doWork();
+        if (nowS / FORWARDS_EVERY_S != lastS / FORWARDS_EVERY_S) {
+            forwards.doWork();
+        }
+        if (nowS / CARBON_EVERY_S != lastS / CARBON_EVERY_S) {
+            carbon.refresh();
+        }
+        if (nowS / Amounts.HOUR_S != lastS / Amounts.HOUR_S) {
+            grid.transact(() -> {
+                jobs.prune();
+                return null;
+            });
+        }
+    }
+
+    /** What a lease's buyer and seller see. */
+    LeaseView view(Lease lease) {
+        Cluster cluster = grid.cluster(lease.clusterId);
+        long joules = lease.energyJ.values().stream()
+                .flatMap(hours -> hours.values().stream())
+                .mapToLong(Long::longValue)
+                .sum();
+        return new LeaseView(
+                lease.id,
+                lease.state,
+                lease.tier,
+                lease.model,
+                lease.units,
+                cluster.name,
+                cluster.region,
+                cluster.simulated,
+                lease.slots(grid.nowS()),
+                lease.startS,
+                lease.endS,
+                Amounts.decimal(lease.priceMicros()),
+                Amounts.decimal(lease.heldMicros),
+                Amounts.decimal(lease.billedMicros),
+                lease.usedUnitS(lease.startS, lease.endS),
+                Optional.of(joules / Amounts.HOUR_S).filter(_ -> !lease.energyJ.isEmpty()),
+                carbon.emissionsG(lease),
+                lease.greenWh,
+                lease.dispute != null,
+                lease.pendingEndS > 0,
+                Optional.ofNullable(lease.resale).map(offer -> Amounts.decimal(offer.priceMicros())),
+                Optional.of(lease.sourceId).filter(_ -> lease.origin == Lease.Origin.DELIVERY),
+                List.copyOf(lease.notes));
+    }
+
+    /** A page of leases. */
+    LeasePage page(List<Lease> found, Paging paging) {
+        return new LeasePage(found.stream().map(this::view).toList(), paging.after(found, lease -> lease.id));
+    }
+
+    @Override
+    public Map<String, Object> status(long nowNs) {
+        return Map.of(
+                "clusters", grid.clusters.open().size(),
+                "nodes", grid.nodes.open().size(),
+                "nodesDown", grid.nodes.open().stream().filter(Node::isDown).count(),
+                "openLeases", grid.leases.open().size(),
+                "disputedLeases",
+                        grid.leases.open().stream()
+                                .filter(lease -> lease.dispute != null)
+                                .map(lease -> lease.id)
+                                .toList(),
+                "rejectedPayments", grid.transact(escrow::rejected));
+    }
+}

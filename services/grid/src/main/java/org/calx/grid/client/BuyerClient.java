@@ -1,0 +1,155 @@
+package org.calx.grid.client;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.calx.grid.api.Billing.Bill;
+import org.calx.grid.api.Billing.GetBill;
+import org.calx.grid.api.Renting.Demand;
+import org.calx.grid.api.Renting.Info;
+import org.calx.grid.api.Renting.LeaseId;
+import org.calx.grid.api.Renting.LeaseState;
+import org.calx.grid.api.Renting.LeaseView;
+import org.calx.grid.api.Renting.Paging;
+import org.calx.grid.api.Renting.Quote;
+import org.calx.grid.api.Renting.Rent;
+import org.calx.grid.api.Running.GetLogs;
+import org.calx.grid.api.Running.JobView;
+import org.calx.grid.api.Running.Logs;
+import org.calx.grid.api.Running.Upload;
+import org.calx.grid.api.Running.Uploaded;
+import org.calx.grid.protocol.Work;
+import org.calx.grid.state.Digests;
+import org.calx.service.method.NoParams;
+import tools.jackson.databind.JsonNode;
+
+/** The steps of renting that take several calls. Each throws {@link RpcException}. */
+public final class BuyerClient {
+    private static final int PAGE = 1_000;
+
+    private final Rpc rpc;
+    private final Runnable pause;
+
+    /** @param pause waits between two polls */
+    public BuyerClient(Rpc rpc, Runnable pause) {
+        this.rpc = rpc;
+        this.pause = pause;
+    }
+
+    /** The service's terms. */
+    public Info info() {
+        return rpc.call("public/grid.get_info", new NoParams(), Info.class);
+    }
+
+    /** The best match for a demand. */
+    public Quote quote(Demand demand) {
+        return rpc.call("public/grid.get_quote", demand, Quote.class);
+    }
+
+    /** Raises the service's allowance to this amount, unless it is that high already. */
+    public void allow(BigDecimal amount) {
+        Info info = info();
+        boolean enough = rpc.list("private/calx.get_holds", new NoParams(), JsonNode.class).stream()
+                .anyMatch(hold -> hold.path("agent_id").asInt() == info.agentId()
+                        && hold.path("currency").asString().equals(info.currency())
+                        && hold.path("allowance").decimalValue().compareTo(amount) >= 0);
+        if (!enough) {
+            rpc.call(
+                    "private/calx.set_allowance",
+                    Map.of("agent_id", info.agentId(), "currency", info.currency(), "amount", amount),
+                    JsonNode.class);
+        }
+    }
+
+    /** Allows a quote's total and rents at no more than its price. @return the lease, once it is no longer pending */
+    public LeaseView rent(Demand demand, Quote quote) {
+        allow(quote.total());
+        return await(
+                call("rent", new Rent(UUID.randomUUID().toString(), demand.atMost(quote.price())), LeaseView.class),
+                lease -> lease.state() != LeaseState.PENDING);
+    }
+
+    /** Polls a lease until it meets a condition. */
+    public LeaseView await(LeaseView first, Predicate<LeaseView> condition) {
+        LeaseView lease = first;
+        while (!condition.test(lease)) {
+            pause.run();
+            lease = lease(lease.leaseId());
+        }
+        return lease;
+    }
+
+    /** One of the account's leases. */
+    public LeaseView lease(long leaseId) {
+        return call("get_lease", new LeaseId(leaseId), LeaseView.class);
+    }
+
+    /** Uploads a zip archive, or what is missing of it. @return its digest */
+    public String upload(byte[] zip) {
+        String sha256 = HexFormat.of().formatHex(Digests.sha256().digest(zip));
+        long offset =
+                call("upload_folder", new Upload(sha256, 0, ""), Uploaded.class).offset();
+        while (offset < zip.length) {
+            byte[] piece = Arrays.copyOfRange(zip, (int) offset, (int) Math.min(zip.length, offset + Work.CHUNK_BYTES));
+            offset = call(
+                            "upload_folder",
+                            new Upload(sha256, offset, Base64.getEncoder().encodeToString(piece)),
+                            Uploaded.class)
+                    .offset();
+        }
+        return sha256;
+    }
+
+    /** Passes on a job's output so far, or with {@code follow} until it ends. @return the job then */
+    public JobView logs(long jobId, boolean follow, Consumer<byte[]> out) {
+        for (long offset = 0; ; ) {
+            Logs logs = call("get_logs", new GetLogs(jobId, offset), Logs.class);
+            out.accept(Base64.getDecoder().decode(logs.data()));
+            offset = logs.offset();
+            if (logs.data().isEmpty()) {
+                if (!follow || logs.job().state().isFinal()) {
+                    return logs.job();
+                }
+                pause.run();
+            }
+        }
+    }
+
+    /** All rows of a month's bill, oldest first. */
+    public List<Map<String, String>> bill(Optional<String> month) {
+        List<Map<String, String>> rows = new ArrayList<>();
+        Optional<String> continuation = Optional.empty();
+        do {
+            Bill page = call("get_bill", new GetBill(month, new Paging(PAGE, continuation)), Bill.class);
+            rows.addAll(page.rows());
+            continuation = page.continuation();
+        } while (continuation.isPresent());
+        return rows.reversed();
+    }
+
+    /**
+     * Calls a method that can safely be repeated, and repeats it for a while if the venue does not answer.
+     *
+     * @param name what follows {@code private/grid.}
+     */
+    public <T> T call(String name, Object params, Class<T> result) {
+        for (int left = 300; ; left--) {
+            try {
+                return rpc.call("private/grid." + name, params, result);
+            } catch (RpcException e) {
+                if (!e.isTransient() || left == 0) {
+                    throw e;
+                }
+                pause.run();
+            }
+        }
+    }
+}

@@ -1,0 +1,203 @@
+package org.calx.grid.job;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.calx.grid.api.GridErrors;
+import org.calx.grid.api.Running.Logs;
+import org.calx.grid.api.Running.Submit;
+import org.calx.grid.market.Leases;
+import org.calx.grid.protocol.Work.Chunk;
+import org.calx.grid.protocol.Work.GetFolder;
+import org.calx.grid.protocol.Work.JobAck;
+import org.calx.grid.protocol.Work.JobState;
+import org.calx.grid.protocol.Work.ReportJob;
+import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Job;
+import org.calx.grid.state.Lease;
+import org.calx.grid.state.Texts;
+import org.calx.service.method.ApiError;
+import org.calx.service.method.ApiException;
+
+/** Queues jobs on leases, and keeps what agents report of them. */
+public final class Jobs {
+    private static final long MAX_LOG_BYTES = 16 << 20;
+    private static final long LOGS_KEPT_S = Duration.ofDays(30).toSeconds();
+    private static final int MAX_OPEN_PER_LEASE = 100;
+    private static final int MAX_ENV_CHARS = 16_000;
+    private static final int PIECES_PER_READ = 16;
+    private static final byte[] CUT = "\n[output beyond 16 MiB is not kept]\n".getBytes(StandardCharsets.UTF_8);
+
+    private final Grid grid;
+    private final Leases leases;
+    private final Folders folders;
+
+    /** Runs the jobs of this grid. */
+    public Jobs(Grid grid, Leases leases, Folders folders) {
+        this.grid = grid;
+        this.leases = leases;
+        this.folders = folders;
+    }
+
+    /** Queues a job, and rents its machines if it has no lease. A repeated request returns the first job. */
+    public Job submit(int accountId, Submit request) {
+        return grid.jobs.ofRequest(accountId, request.requestId()).orElseGet(() -> {
+            if (request.leaseId().isPresent() == request.resources().isPresent()) {
+                throw ApiError.INVALID_PARAMS.because("give either lease_id or resources");
+            }
+            Job job = new Job();
+            job.accountId = accountId;
+            job.requestId = request.requestId();
+            job.name = Texts.line(request.name());
+            job.setup = withoutNul("setup", request.setup().orElse(""));
+            job.command = withoutNul("command", request.command());
+            job.env = environment(request.env().orElse(Map.of()));
+            job.folderSha256 = request.folderSha256().orElse("");
+            job.folderBytes = request.folderSha256()
+                    .map(sha256 -> folders.verifiedSize(accountId, sha256))
+                    .orElse(0L);
+            Lease lease = request.leaseId()
+                    .map(id -> usable(grid.leases.owned(accountId, id)))
+                    .orElseGet(() -> leases.rent(
+                            accountId, request.requestId(), request.resources().orElseThrow(), Lease.Origin.JOB));
+            job.leaseId = lease.id;
+            lease.jobs.add(grid.jobs.add(job));
+            return job;
+        });
+    }
+
+    private static Lease usable(Lease lease) {
+        if (lease.isOver() || lease.origin == Lease.Origin.JOB || lease.origin == Lease.Origin.AUCTION) {
+            throw GridErrors.WRONG_STATE.because(
+                    "lease " + lease.id + (lease.isOver() ? " is over" : " takes no more jobs"));
+        }
+        if (lease.jobs.size() >= MAX_OPEN_PER_LEASE) {
+            throw GridErrors.LIMIT_REACHED.because("a lease queues at most " + MAX_OPEN_PER_LEASE + " jobs");
+        }
+        return lease;
+    }
+
+    private static Map<String, String> environment(Map<String, String> env) {
+        env.forEach((name, value) -> {
+            if (!name.matches("[A-Za-z_]\\w*")) {
+                throw ApiException.invalid(
+                        "env", "names must be letters, digits and underscores, not " + Texts.line(name));
+            }
+            withoutNul("env." + name, value);
+        });
+        if (env.toString().length() > MAX_ENV_CHARS) {
+            throw ApiException.invalid("env", "must have at most " + MAX_ENV_CHARS + " characters");
+        }
+        return new TreeMap<>(env);
+    }
+
+    private static String withoutNul(String param, String text) {
+        if (text.indexOf(0) >= 0) {
+            throw ApiException.invalid(param, "must not contain a NUL character");
+        }
+        return text;
+    }
+
+    /** Cancels a job; one that is over stays as it is. */
+    public void cancel(Job job) {
+        if (job.isOpen()) {
+            finish(job, JobState.CANCELLED, "cancelled by the buyer");
+        }
+    }
+
+    private void finish(Job job, JobState state, String message) {
+        grid.finish(job, state, message);
+        Lease lease = grid.leases.get(job.leaseId);
+        if (lease.origin == Lease.Origin.JOB && lease.isLive()) {
+            leases.end(lease, "its job has ended");
+        }
+    }
+
+    /** Takes an agent's report. Output is still accepted after the job has been cancelled. */
+    public JobAck report(Cluster cluster, ReportJob report) {
+        byte[] data = Folders.decode("log", report.log());
+        Job job = placed(cluster, report.jobId());
+        if (report.attempt() != job.attempt || grid.leases.find(job.leaseId).orElseThrow().clusterId != cluster.id) {
+            return new JobAck(report.logOffset() + data.length);
+        }
+        if (report.logOffset() > job.attemptBytes) {
+            return new JobAck(job.attemptBytes);
+        }
+        append(
+                grid.changed(job),
+                Arrays.copyOfRange(
+                        data, (int) Math.min(data.length, job.attemptBytes - report.logOffset()), data.length));
+        String message = report.message().map(Texts::line).orElse(null);
+        if (job.isOpen() && report.state().isFinal()) {
+            job.exitCode = report.exitCode().orElse(null);
+            finish(job, report.state(), message);
+        } else if (job.isOpen()) {
+            job.state = report.state();
+            job.message = message;
+        }
+        return new JobAck(job.attemptBytes);
+    }
+
+    private void append(Job job, byte[] data) {
+        job.attemptBytes += data.length;
+        if (data.length > 0 && job.logBytes < MAX_LOG_BYTES) {
+            store(job, data);
+            if (job.logBytes >= MAX_LOG_BYTES) {
+                store(job, CUT);
+            }
+        }
+    }
+
+    private void store(Job job, byte[] data) {
+        grid.sql().update("INSERT INTO job_log VALUES (?, ?, ?, ?)", job.id, job.logBytes, data, grid.nowS());
+        job.logBytes += data.length;
+    }
+
+    /** A piece of the folder of a job that the cluster runs. */
+    public Chunk folder(Cluster cluster, GetFolder request) {
+        return folders.read(placed(cluster, request.jobId()), request.offset());
+    }
+
+    private Job placed(Cluster cluster, long jobId) {
+        return grid.jobs
+                .find(jobId)
+                .filter(job -> grid.leases.find(job.leaseId).orElseThrow().placements.stream()
+                        .anyMatch(placement -> placement.clusterId == cluster.id))
+                .orElseThrow(() -> GridErrors.NOT_FOUND.because("the cluster has no job " + jobId));
+    }
+
+    /** Output from an offset on. */
+    public Logs logs(Job job, long offset) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        long firstStart =
+                grid.sql().number("SELECT MAX(start) FROM job_log WHERE job = ? AND start <= ?", job.id, offset);
+        List<Long> ends = grid.sql()
+                .query(
+                        "SELECT start, data FROM job_log WHERE job = ? AND start >= ? ORDER BY start LIMIT ?",
+                        row -> {
+                            byte[] data = row.getBytes(2);
+                            int skipped = Math.clamp(offset - row.getLong(1), 0, data.length);
+                            out.write(data, skipped, data.length - skipped);
+                            return row.getLong(1) + data.length;
+                        },
+                        job.id,
+                        firstStart,
+                        PIECES_PER_READ);
+        return new Logs(
+                job.view(),
+                Base64.getEncoder().encodeToString(out.toByteArray()),
+                ends.isEmpty() ? offset : Math.max(offset, ends.getLast()));
+    }
+
+    /** Deletes old output and folders. */
+    public void prune() {
+        grid.sql().update("DELETE FROM job_log WHERE time_s < ?", grid.nowS() - LOGS_KEPT_S);
+        folders.prune();
+    }
+}

@@ -1,0 +1,253 @@
+package org.calx.grid.market;
+
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.calx.grid.api.GridErrors;
+import org.calx.grid.api.Renting.Demand;
+import org.calx.grid.api.Renting.Extend;
+import org.calx.grid.api.Renting.LeaseState;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.money.Bills;
+import org.calx.grid.money.Escrow;
+import org.calx.grid.money.Settlement;
+import org.calx.grid.protocol.Work.JobState;
+import org.calx.grid.state.Account;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
+import org.calx.grid.state.Node;
+import org.calx.grid.state.Placement;
+import org.calx.model.RejectReason;
+import org.calx.service.method.ApiException;
+
+/** Starts, extends and ends leases. */
+public final class Leases {
+    private static final int MAX_OPEN_PER_ACCOUNT = 10_000;
+
+    private final Grid grid;
+    private final Matcher matcher;
+    private final Pricing pricing;
+    private final Escrow escrow;
+    private final Settlement settlement;
+    private final Bills bills;
+
+    /** Runs the leases of this grid. */
+    public Leases(Grid grid, Matcher matcher, Pricing pricing, Escrow escrow, Settlement settlement, Bills bills) {
+        this.grid = grid;
+        this.matcher = matcher;
+        this.pricing = pricing;
+        this.escrow = escrow;
+        this.settlement = settlement;
+        this.bills = bills;
+    }
+
+    /** Books the best match and asks the exchange to hold its total. A repeated request returns the first lease. */
+    public Lease rent(int buyer, String requestId, Demand demand, Lease.Origin origin) {
+        String key = key(origin, requestId);
+        return grid.leases.ofRequest(buyer, key).orElseGet(() -> {
+            Match match = matcher.match(demand, origin == Lease.Origin.RENT);
+            checkLimits(buyer, match.totalMicros());
+            Lease lease = match.lease(buyer, origin, key);
+            if (match.resold() != null) {
+                lease.origin = Lease.Origin.RESALE;
+                lease.seller = match.resold().accountId;
+                lease.sourceId = match.resold().id;
+                lease.placements.clear();
+            }
+            open(lease);
+            hold(lease, match.totalMicros());
+            if (match.resold() != null) {
+                Lease.Resale offer = match.resold().resale;
+                grid.changed(match.resold()).resale = new Lease.Resale(offer.fromS(), offer.priceMicros(), lease.id);
+            }
+            return lease;
+        });
+    }
+
+    /** Keeps the request ids of different methods apart. */
+    static String key(Lease.Origin origin, String requestId) {
+        return origin + " " + requestId;
+    }
+
+    void checkLimits(int buyer, long micros) {
+        bills.checkBudget(buyer, micros);
+        Account account = grid.accounts.get(buyer);
+        if (account != null && account.leases.size() >= MAX_OPEN_PER_ACCOUNT) {
+            throw GridErrors.LIMIT_REACHED.because("an account has at most " + MAX_OPEN_PER_ACCOUNT + " open leases");
+        }
+    }
+
+    void open(Lease lease) {
+        grid.attach(grid.leases.add(lease));
+    }
+
+    void hold(Lease lease, long micros) {
+        grid.changed(lease).pendingMicros = micros;
+        commitCover(lease, Matcher.coverMicros(micros));
+        escrow.hold(Escrow.Kind.LEASE, lease.accountId, micros, lease.id);
+    }
+
+    private void commitCover(Lease lease, long micros) {
+        if (lease.tier == Tier.GUARANTEED) {
+            lease.coverMicros += micros;
+            grid.changed(grid.account(lease.seller)).bondCommittedMicros += micros;
+        }
+    }
+
+    /** Takes the exchange's answer to a hold. @return the lease if that was its first, and it is now paid for */
+    Optional<Lease> onHold(Escrow.Movement hold, RejectReason reason) {
+        Lease lease = grid.changed(grid.leases.find(hold.reference()).orElseThrow());
+        boolean accepted = reason == RejectReason.NONE;
+        lease.pendingMicros = 0;
+        lease.heldMicros += accepted ? hold.micros() : 0;
+        if (lease.state == LeaseState.PENDING) {
+            if (!accepted) {
+                reject(lease, "the exchange cannot hold " + Amounts.decimal(hold.micros()) + ": " + reason.text());
+            }
+            return Optional.of(lease);
+        }
+        if (accepted && lease.pendingEndS > 0) {
+            lease.endS = lease.pendingEndS;
+            grid.note(lease, "extended to " + Instant.ofEpochSecond(lease.endS));
+        } else if (!accepted) {
+            commitCover(lease, -Math.min(Settlement.freeCoverMicros(lease), Matcher.coverMicros(hold.micros())));
+            cut(lease, lease.endS);
+            grid.note(lease, "not extended: " + reason.text());
+        } else if (lease.isOpen()) {
+            settlement.releaseSurplus(lease);
+        }
+        lease.pendingEndS = 0;
+        return Optional.empty();
+    }
+
+    /** Ends a lease that never started, and returns its money. */
+    void reject(Lease lease, String reason) {
+        cut(lease, lease.startS);
+        stop(lease, LeaseState.REJECTED, reason);
+        settlement.close(lease);
+    }
+
+    /** Adds time on the same nodes, at today's price. */
+    public void extend(Lease lease, Extend request) {
+        if (request.endS() == lease.endS || request.endS() == lease.pendingEndS && lease.pendingEndS > 0) {
+            return;
+        }
+        requireLive(lease);
+        if (request.endS() < lease.endS || request.endS() > grid.nowS() + 2 * Want.MAX_AHEAD_S) {
+            throw ApiException.invalid(
+                    "end_s",
+                    "must be after the lease's end, " + Instant.ofEpochSecond(lease.endS) + ", and within two years");
+        }
+        Cluster cluster = grid.clusters.get(lease.clusterId);
+        List<Placement> placements = lease.current(lease.endS);
+        if (lease.origin == Lease.Origin.DELIVERY
+                || lease.resale != null
+                || lease.pendingEndS > 0
+                || placements.getFirst().costMicros != null) {
+            throw GridErrors.WRONG_STATE.because(
+                    "a lease that is delivered, resold, bought in or being extended cannot be extended");
+        }
+        boolean free = matcher.sells(cluster, lease.model)
+                && placements.stream()
+                        .allMatch(placement -> placement.node.isSellable(lease.grade, grid.nowS())
+                                && placement.node.freeUnits(lease.endS, request.endS(), lease.tier != Tier.SPOT)
+                                        >= placement.units);
+        if (!free) {
+            throw GridErrors.NO_CAPACITY.because("the nodes of lease " + lease.id + " are not free for that time");
+        }
+        long priceMicros = pricing.priceMicros(cluster, lease.model, lease.tier);
+        if (request.maxPrice()
+                .filter(max -> Amounts.micros("max_price", max) < priceMicros)
+                .isPresent()) {
+            throw GridErrors.NO_CAPACITY.because("the price is now " + Amounts.decimal(priceMicros));
+        }
+        long micros = Amounts.valueMicros(priceMicros, lease.units, request.endS() - lease.endS);
+        Amounts.valueMicros(
+                Math.max(priceMicros, Collections.max(lease.pricesMicros.values())),
+                lease.units,
+                request.endS() - lease.startS);
+        if (lease.tier == Tier.GUARANTEED && !matcher.hasBond(lease.seller, Matcher.coverMicros(micros))) {
+            throw GridErrors.NO_CAPACITY.because("the seller's bond does not cover the added time");
+        }
+        bills.checkBudget(lease.accountId, micros);
+        hold(lease, micros);
+        lease.pendingEndS = request.endS();
+        lease.pricesMicros.put(lease.endS, priceMicros);
+        placements.forEach(placement -> placement.toS = request.endS());
+    }
+
+    /** Gives the machines back. Reserved time that is given up costs the release fee; spot and the time of a job's lease do not. */
+    public void release(Lease lease) {
+        if (lease.isOver()) {
+            return;
+        }
+        requireLive(lease);
+        if (lease.origin == Lease.Origin.DELIVERY || lease.origin == Lease.Origin.RESALE) {
+            throw GridErrors.WRONG_STATE.because("the hours of a forward, and resold hours, cannot be released");
+        }
+        long fromS = Math.clamp(grid.nowS(), lease.startS, lease.endS);
+        boolean broken = lease.current(grid.nowS()).stream().anyMatch(placement -> placement.node.isDown());
+        if (lease.tier != Tier.SPOT && lease.origin != Lease.Origin.JOB && !broken) {
+            settlement.payFee(
+                    lease,
+                    lease.valueMicros(fromS, lease.endS) * grid.settings.releaseFeePercent() / 100,
+                    fromS,
+                    lease.endS);
+        }
+        end(lease, "released");
+    }
+
+    static void requireLive(Lease lease) {
+        if (!lease.isLive() || lease.origin == Lease.Origin.AUCTION) {
+            throw GridErrors.WRONG_STATE.because("lease " + lease.id + " is "
+                    + (lease.isLive() ? "on auction" : lease.state.name().toLowerCase(Locale.ROOT)));
+        }
+    }
+
+    /** Ends a live lease now. */
+    public void end(Lease lease, String reason) {
+        cut(lease, Math.clamp(grid.nowS(), lease.startS, lease.endS));
+        stop(lease, LeaseState.ENDED, reason);
+        settlement.releaseSurplus(lease);
+    }
+
+    /** Moves the end to an earlier time, and drops an extension that waits for its money. */
+    void cut(Lease lease, long endS) {
+        grid.changed(lease).endS = endS;
+        lease.pendingEndS = 0;
+        lease.pricesMicros.tailMap(Math.max(endS, lease.startS + 1)).clear();
+        lease.placements.forEach(placement -> placement.cut(endS, grid.nowS()));
+    }
+
+    private void stop(Lease lease, LeaseState state, String reason) {
+        grid.note(lease, reason);
+        lease.state = state;
+        lease.resale = null;
+        grid.resales.remove(lease);
+        List.copyOf(lease.jobs)
+                .forEach(job -> grid.finish(job, JobState.CANCELLED, "lease " + lease.id + ": " + reason));
+    }
+
+    /** Ends the newest spot leases on the nodes of a running lease until it fits. */
+    void preemptFor(Lease lease) {
+        long nowS = grid.nowS();
+        for (Placement placement : lease.current(nowS)) {
+            Node node = placement.node;
+            List<Lease> spot = node.bookings.stream()
+                    .filter(booking -> booking.lease.tier == Tier.SPOT && booking.covers(nowS))
+                    .map(booking -> booking.lease)
+                    .sorted(Comparator.comparingLong(other -> -other.id))
+                    .toList();
+            for (Lease other : spot) {
+                if (node.bookedUnits(nowS, false) > node.spec.units() && other.isLive()) {
+                    end(other, "preempted");
+                }
+            }
+        }
+    }
+}

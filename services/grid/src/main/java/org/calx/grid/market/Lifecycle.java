@@ -1,0 +1,96 @@
+package org.calx.grid.market;
+
+import java.util.List;
+import org.calx.grid.api.Renting.LeaseState;
+import org.calx.grid.money.Escrow;
+import org.calx.grid.money.Settlement;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
+import org.calx.model.RejectReason;
+
+/** Moves each lease on when its time comes, its money is held, or its nodes change. */
+public final class Lifecycle {
+    /** How long before its start a lease goes to the agent, and leaves failed nodes. */
+    static final long LEAD_S = Amounts.HOUR_S;
+
+    private static final long RETRY_REPAIR_S = 10;
+
+    /** Keeps the service responsive when many leases are due at once. */
+    private static final int MAX_PER_CYCLE = 500;
+
+    private final Grid grid;
+    private final Leases leases;
+    private final Repairs repairs;
+    private final Resales resales;
+    private final Settlement settlement;
+
+    /** Drives the leases of this grid. */
+    public Lifecycle(Grid grid, Leases leases, Repairs repairs, Resales resales, Settlement settlement) {
+        this.grid = grid;
+        this.leases = leases;
+        this.repairs = repairs;
+        this.resales = resales;
+        this.settlement = settlement;
+    }
+
+    /** Takes the exchange's answer to the hold of a lease. A bid that is paid for waits for its auction. */
+    public void onHold(Escrow.Movement hold, RejectReason reason) {
+        leases.onHold(hold, reason).ifPresent(lease -> {
+            if (lease.origin == Lease.Origin.RESALE) {
+                resales.complete(lease);
+            } else if (lease.state == LeaseState.PENDING && lease.origin != Lease.Origin.BID) {
+                lease.state = LeaseState.RESERVED;
+            }
+            if (lease.origin == Lease.Origin.JOB && lease.isLive() && lease.jobs.isEmpty()) {
+                leases.reject(lease, "its job was cancelled");
+            }
+            if (lease.state == LeaseState.RESERVED) {
+                lease.wakeS = advance(lease);
+            }
+        });
+    }
+
+    /** Looks at the leases that are due. @return whether more may be */
+    public boolean doWork() {
+        long nowS = grid.nowS();
+        List<Lease> due = grid.leases.open().stream()
+                .filter(lease -> lease.wakeS <= nowS)
+                .limit(MAX_PER_CYCLE)
+                .toList();
+        if (!due.isEmpty()) {
+            grid.transact(() -> {
+                due.stream().filter(Lease::isOpen).forEach(lease -> lease.wakeS = advance(lease));
+                return null;
+            });
+        }
+        return !due.isEmpty();
+    }
+
+    /** @return when to look again */
+    private long advance(Lease lease) {
+        long nowS = grid.nowS();
+        if (lease.state == LeaseState.PENDING || lease.origin == Lease.Origin.AUCTION) {
+            return Long.MAX_VALUE;
+        }
+        if (lease.isLive() && nowS >= lease.endS) {
+            leases.end(lease, "ended");
+        }
+        if (lease.isOver()) {
+            return settlement.advance(lease);
+        }
+        if (nowS < lease.startS - LEAD_S) {
+            return lease.startS - LEAD_S;
+        }
+        long wakeS = repairs.repair(lease) ? lease.endS : Math.min(lease.endS, nowS + RETRY_REPAIR_S);
+        if (nowS < lease.startS) {
+            return Math.min(wakeS, lease.startS);
+        }
+        if (lease.state == LeaseState.RESERVED) {
+            grid.note(lease, "started on " + grid.clusters.get(lease.clusterId).name);
+            lease.state = LeaseState.RUNNING;
+        }
+        leases.preemptFor(lease);
+        return lease.isLive() ? Math.min(wakeS, settlement.advance(lease)) : nowS;
+    }
+}

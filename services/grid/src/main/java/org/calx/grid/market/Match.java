@@ -1,0 +1,61 @@
+package org.calx.grid.market;
+
+import java.util.Comparator;
+import java.util.List;
+import org.calx.grid.api.Renting.Quote;
+import org.calx.grid.protocol.Enrolment.GradeClass;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Lease;
+import org.calx.grid.state.Placement;
+
+/**
+ * Machines that satisfy a demand. Nothing is booked yet.
+ *
+ * @param resold the lease whose time this is; null if it comes from the provider
+ */
+record Match(Want want, Cluster cluster, List<Placement> placements, long priceMicros, Lease resold) {
+
+    long totalMicros() {
+        return Amounts.valueMicros(priceMicros, want.units(), want.toS() - want.fromS());
+    }
+
+    GradeClass grade() {
+        return placements.stream()
+                .map(placement -> placement.node.spec.grade().gradeClass())
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
+    Quote quote() {
+        return new Quote(
+                cluster.name,
+                cluster.region,
+                grade(),
+                cluster.simulated,
+                placements.size(),
+                want.fromS(),
+                want.toS(),
+                Amounts.decimal(priceMicros),
+                Amounts.decimal(totalMicros()));
+    }
+
+    /** A lease of these machines, not yet stored. */
+    Lease lease(int buyer, Lease.Origin origin, String requestId) {
+        Lease lease = new Lease();
+        lease.accountId = buyer;
+        lease.requestId = requestId;
+        lease.origin = origin;
+        lease.tier = want.tier();
+        lease.model = want.model();
+        lease.units = want.units();
+        lease.region = want.region();
+        lease.grade = grade();
+        lease.clusterId = cluster.id;
+        lease.seller = cluster.accountId;
+        lease.begin(want.fromS(), priceMicros);
+        lease.endS = want.toS();
+        lease.placements.addAll(placements);
+        return lease;
+    }
+}

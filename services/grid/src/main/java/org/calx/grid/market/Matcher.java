@@ -1,0 +1,143 @@
+package org.calx.grid.market;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.calx.grid.api.GridErrors;
+import org.calx.grid.api.Renting.Demand;
+import org.calx.grid.api.Renting.Quote;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.green.Carbon;
+import org.calx.grid.protocol.Enrolment.GradeClass;
+import org.calx.grid.protocol.Enrolment.Price;
+import org.calx.grid.state.Account;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Grid;
+
+/** Finds the cheapest machines for a demand, among providers' clusters and resold leases. Changes nothing. */
+public final class Matcher {
+    /** A guaranteed lease commits this much of its value from the seller's bond. */
+    private static final int COVER_PERCENT = 25;
+
+    /** Spot takes a node that is free for this long when none is free throughout. */
+    private static final long MIN_SPOT_S = 300;
+
+    private final Grid grid;
+    private final Pricing pricing;
+    private final Carbon carbon;
+
+    private record Ask(Cluster cluster, long priceMicros) {}
+
+    /** Matches within this grid. */
+    public Matcher(Grid grid, Pricing pricing, Carbon carbon) {
+        this.grid = grid;
+        this.pricing = pricing;
+        this.carbon = carbon;
+    }
+
+    /** The best match. @throws ApiException saying why there is none */
+    public Quote quote(Demand demand) {
+        return match(demand, true).quote();
+    }
+
+    /** @param resold whether resold time may be taken */
+    Match match(Demand demand, boolean resold) {
+        Want want = Want.of(demand, grid.nowS());
+        Optional<Match> match = cleanest(want, demand.flexibleHours(), resold);
+        return match.orElseThrow(() -> GridErrors.NO_CAPACITY.because(whyNot(want, resold)));
+    }
+
+    /** The cheapest match of each possible hour; of those, the one with the least carbon, and the earliest if they tie. */
+    private Optional<Match> cleanest(Want want, int flexibleHours, boolean resold) {
+        return IntStream.rangeClosed(0, flexibleHours)
+                .mapToObj(hours -> best(
+                        want.during(want.fromS() + hours * Amounts.HOUR_S, want.toS() + hours * Amounts.HOUR_S),
+                        resold))
+                .flatMap(Optional::stream)
+                .min(Comparator.comparingDouble(match -> carbon.meanIntensity(
+                                match.cluster().region,
+                                match.want().fromS(),
+                                match.want().toS())
+                        .orElse(Double.MAX_VALUE)));
+    }
+
+    private Optional<Match> best(Want want, boolean resold) {
+        Optional<Match> direct = cheapest(want, _ -> true);
+        if (direct.isEmpty() && want.tier() == Tier.SPOT && want.toS() - want.fromS() > MIN_SPOT_S) {
+            return cheapest(want.during(want.fromS(), want.fromS() + MIN_SPOT_S), _ -> true)
+                    .map(brief -> {
+                        brief.placements().forEach(placement -> placement.toS = want.toS());
+                        return new Match(want, brief.cluster(), brief.placements(), brief.priceMicros(), null);
+                    });
+        }
+        return Stream.concat(
+                        grid.resales.stream()
+                                .filter(_ -> resold)
+                                .flatMap(lease -> Resales.match(grid, lease, want).stream()),
+                        direct.stream())
+                .min(Comparator.comparingLong(Match::priceMicros));
+    }
+
+    /** The cheapest of some clusters that has the machines; of equal prices, the one that joined first. */
+    Optional<Match> cheapest(Want want, Predicate<Cluster> eligible) {
+        List<Ask> asks = grid.clusters.open().stream()
+                .filter(cluster -> sells(cluster, want.model()) && want.accepts(cluster) && eligible.test(cluster))
+                .map(cluster -> new Ask(cluster, pricing.priceMicros(cluster, want.model(), want.tier())))
+                .filter(ask -> ask.priceMicros() <= want.maxPriceMicros())
+                .sorted(Comparator.comparingLong(Ask::priceMicros))
+                .toList();
+        for (Ask ask : asks) {
+            Optional<Match> match = Packing.pack(ask.cluster(), want, rooms(ask.cluster(), want))
+                    .map(placements -> new Match(want, ask.cluster(), placements, ask.priceMicros(), null))
+                    .filter(found -> want.tier() != Tier.GUARANTEED
+                            || hasBond(ask.cluster().accountId, coverMicros(found.totalMicros())));
+            if (match.isPresent()) {
+                return match;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** What is for sale. Spares are sold only as spot. */
+    List<Packing.Room> rooms(Cluster cluster, Want want) {
+        Price price = cluster.prices.get(want.model());
+        return Packing.rooms(
+                cluster, want, want.tier() == Tier.SPOT || price == null ? 0 : price.spareNodes(), grid.nowS());
+    }
+
+    boolean sells(Cluster cluster, String model) {
+        return cluster.prices.containsKey(model) && grid.accounts.get(cluster.accountId).owedMicros == 0;
+    }
+
+    boolean hasBond(int accountId, long micros) {
+        Account seller = grid.accounts.get(accountId);
+        return seller.bondMicros - seller.bondCommittedMicros >= Math.max(1, micros);
+    }
+
+    static long coverMicros(long valueMicros) {
+        return Math.ceilDiv(valueMicros * COVER_PERCENT, 100);
+    }
+
+    private String whyNot(Want want, boolean resold) {
+        Set<String> models = new TreeSet<>();
+        grid.clusters.open().forEach(cluster -> models.addAll(cluster.prices.keySet()));
+        if (!models.contains(want.model())) {
+            return "nobody offers " + want.model()
+                    + (models.isEmpty() ? ", or any other model" : "; offered are " + String.join(", ", models));
+        }
+        return best(want.atAnyPrice(), resold)
+                .map(match -> "the lowest price is " + Amounts.decimal(match.priceMicros()) + ", above your "
+                        + Amounts.decimal(want.maxPriceMicros()))
+                .orElse("no cluster" + (want.region() == null ? "" : " in " + want.region()) + " has " + want.units()
+                        + " " + want.model()
+                        + " free on one interconnect for that time"
+                        + (want.grade() == GradeClass.C ? "" : ", in grade " + want.grade())
+                        + (want.tier() == Tier.GUARANTEED ? ", with a bond to guarantee them" : ""));
+    }
+}

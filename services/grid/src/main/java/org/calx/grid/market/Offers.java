@@ -1,0 +1,139 @@
+package org.calx.grid.market;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.calx.grid.api.Renting.Offer;
+import org.calx.grid.api.Renting.OfferFilter;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.green.Carbon;
+import org.calx.grid.green.Certificates;
+import org.calx.grid.protocol.Enrolment.GradeClass;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
+import org.calx.grid.state.Node;
+
+/** The price list. */
+public final class Offers {
+    private static final long WH_PER_MWH = 1_000_000;
+
+    private final Grid grid;
+    private final Matcher matcher;
+    private final Pricing pricing;
+    private final Carbon carbon;
+    private final Certificates certificates;
+
+    /** Lists the offers of this grid. */
+    public Offers(Grid grid, Matcher matcher, Pricing pricing, Carbon carbon, Certificates certificates) {
+        this.grid = grid;
+        this.matcher = matcher;
+        this.pricing = pricing;
+        this.carbon = carbon;
+        this.certificates = certificates;
+    }
+
+    /** By model and price. Machines that are sold out are listed with none available. */
+    public List<Offer> list(OfferFilter filter) {
+        Predicate<String> wanted =
+                model -> filter.model().map(model::equalsIgnoreCase).orElse(true);
+        Map<String, Long> greenMicros = certificates.bestAsksMicros();
+        List<Offer> offers = new ArrayList<>();
+        for (Cluster cluster : grid.clusters.open()) {
+            cluster.prices.keySet().stream()
+                    .filter(wanted)
+                    .filter(model -> matcher.sells(cluster, model))
+                    .forEach(model ->
+                            addOffers(offers, cluster, model, Optional.ofNullable(greenMicros.get(cluster.region))));
+        }
+        grid.resales.stream()
+                .filter(lease -> wanted.test(lease.model))
+                .map(this::resale)
+                .forEach(offers::add);
+        offers.sort(Comparator.comparing(Offer::model).thenComparing(Offer::price));
+        return offers;
+    }
+
+    private void addOffers(List<Offer> offers, Cluster cluster, String model, Optional<Long> microsPerMwh) {
+        long nowS = grid.nowS();
+        List<Packing.Room> rooms = matcher.rooms(
+                cluster, new Want(model, 1, nowS, nowS + Amounts.HOUR_S, Tier.STANDARD, GradeClass.C, null, 0));
+        long priceMicros = pricing.priceMicros(cluster, model, Tier.STANDARD);
+        cluster.pool(model).nodes.stream()
+                .filter(node -> node.isSellable(GradeClass.C, nowS))
+                .collect(Collectors.groupingBy(
+                        node -> node.spec.grade().gradeClass(), TreeMap::new, Collectors.toList()))
+                .forEach((grade, nodes) -> offers.add(new Offer(
+                        model,
+                        grade,
+                        standardUnits(nodes),
+                        cluster.region,
+                        cluster.name,
+                        cluster.interconnect,
+                        cluster.simulated,
+                        rooms.stream()
+                                .filter(room -> room.node().spec.grade().gradeClass() == grade)
+                                .mapToInt(Packing.Room::units)
+                                .sum(),
+                        Amounts.decimal(priceMicros),
+                        Optional.of(Amounts.decimal(pricing.priceMicros(cluster, model, Tier.SPOT))),
+                        Optional.of(Amounts.decimal(pricing.priceMicros(cluster, model, Tier.GUARANTEED)))
+                                .filter(_ -> matcher.hasBond(cluster.accountId, 0)),
+                        intensity(cluster),
+                        microsPerMwh.flatMap(ask -> peakWatts(nodes)
+                                .map(watts -> Amounts.decimal(priceMicros + Math.ceilDiv(ask * watts, WH_PER_MWH)))))));
+    }
+
+    private Offer resale(Lease lease) {
+        Cluster cluster = grid.clusters.get(lease.clusterId);
+        List<Node> nodes = lease.current(grid.nowS()).stream()
+                .map(placement -> placement.node)
+                .toList();
+        return new Offer(
+                lease.model,
+                lease.grade,
+                standardUnits(nodes),
+                cluster.region,
+                "%s, resold %s to %s"
+                        .formatted(
+                                cluster.name,
+                                Instant.ofEpochSecond(Math.max(grid.nowS(), lease.resale.fromS())),
+                                Instant.ofEpochSecond(lease.endS)),
+                cluster.interconnect,
+                cluster.simulated,
+                lease.units,
+                Amounts.decimal(lease.resale.priceMicros()),
+                Optional.empty(),
+                Optional.empty(),
+                intensity(cluster),
+                Optional.empty());
+    }
+
+    private Optional<Integer> intensity(Cluster cluster) {
+        return carbon.meanIntensity(cluster.region, grid.nowS(), grid.nowS() + 1)
+                .map(grams -> (int) Math.round(grams));
+    }
+
+    private static BigDecimal standardUnits(List<Node> nodes) {
+        return nodes.stream()
+                .map(node -> node.spec.grade().standardUnits())
+                .min(Comparator.naturalOrder())
+                .orElse(BigDecimal.ZERO);
+    }
+
+    /** The highest power of one unit among the latest readings. */
+    private static Optional<Integer> peakWatts(List<Node> nodes) {
+        return nodes.stream()
+                .filter(node -> node.health != null)
+                .flatMap(node -> node.health.powerW().map(watts -> watts / node.spec.units()).stream())
+                .max(Comparator.naturalOrder());
+    }
+}

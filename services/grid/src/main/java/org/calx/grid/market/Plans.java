@@ -1,0 +1,77 @@
+package org.calx.grid.market;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.calx.grid.api.Renting.LeaseState;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.protocol.Work;
+import org.calx.grid.protocol.Work.Assignment;
+import org.calx.grid.protocol.Work.JobOrder;
+import org.calx.grid.protocol.Work.Plan;
+import org.calx.grid.protocol.Work.Update;
+import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Digests;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Job;
+import org.calx.grid.state.Lease;
+
+/** Derives what each agent's engine should hold from the leases and jobs. Nothing of it is stored. */
+public final class Plans {
+    private static final int DIGITS = 12;
+
+    private final Grid grid;
+
+    /** Plans the clusters of this grid. */
+    public Plans(Grid grid) {
+        this.grid = grid;
+    }
+
+    /** The cluster's plan, unless the agent has it. The revision is its digest, and so survives a restart. */
+    public Update update(Cluster cluster, long knownRevision) {
+        long nowS = grid.nowS();
+        cluster.leases.removeIf(lease -> lease.isOver() || lease.clusterId != cluster.id);
+        List<Lease> leases = cluster.leases.stream()
+                .filter(lease -> lease.isLive()
+                        && lease.origin != Lease.Origin.AUCTION
+                        && lease.startS <= nowS + Lifecycle.LEAD_S
+                        && lease.endS > Math.max(nowS, lease.startS))
+                .sorted(Comparator.comparingLong(lease -> lease.id))
+                .toList();
+        Plan plan = new Plan(
+                leases.stream().map(lease -> assignment(cluster, lease, nowS)).toList(),
+                leases.stream()
+                        .filter(lease -> lease.state == LeaseState.RUNNING)
+                        .flatMap(lease -> lease.jobs.stream())
+                        .map(Plans::order)
+                        .toList());
+        long revision = 1 + Long.parseLong(Digests.hex(plan.toString()), 0, DIGITS, 16);
+        return new Update(revision, nowS, Optional.of(plan).filter(_ -> revision != knownRevision));
+    }
+
+    private static Assignment assignment(Cluster cluster, Lease lease, long nowS) {
+        String tenant = "t" + Digests.hex(cluster.id + " " + lease.accountId).substring(0, DIGITS);
+        return new Assignment(
+                lease.id,
+                tenant,
+                lease.model,
+                lease.slots(nowS),
+                lease.startS,
+                lease.endS,
+                lease.tier == Tier.SPOT,
+                lease.origin == Lease.Origin.JOB ? Work.Metering.JOB : Work.Metering.RESERVATION);
+    }
+
+    private static JobOrder order(Job job) {
+        return new JobOrder(
+                job.id,
+                job.attempt,
+                job.leaseId,
+                job.name,
+                job.setup,
+                job.command,
+                job.env,
+                job.folderBytes,
+                job.folderSha256);
+    }
+}

@@ -1,0 +1,118 @@
+package org.calx.grid.market;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.calx.grid.api.GridErrors;
+import org.calx.grid.api.Renting.LeaseState;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.money.Settlement;
+import org.calx.grid.protocol.Work.JobState;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Job;
+import org.calx.grid.state.Lease;
+import org.calx.grid.state.Node;
+import org.calx.grid.state.Placement;
+
+/** Moves leases off nodes that have failed, or that their buyers do not want. Their jobs start again. */
+public final class Repairs {
+    private final Grid grid;
+    private final Matcher matcher;
+
+    /** Repairs the leases of this grid. */
+    public Repairs(Grid grid, Matcher matcher) {
+        this.grid = grid;
+        this.matcher = matcher;
+    }
+
+    /** Replaces a live lease's failed nodes from its cluster, or else buys it in. @return whether all its nodes now work */
+    boolean repair(Lease lease) {
+        boolean whole = true;
+        for (Placement placement : lease.current(grid.nowS())) {
+            if (placement.node.isDown()) {
+                whole &= swap(lease, placement, placement.node.silent ? "fell silent" : "failed", Set.of());
+            }
+        }
+        return whole || lease.tier == Tier.GUARANTEED && lease.pendingEndS == 0 && buyIn(lease);
+    }
+
+    /** Swaps one node, or all, for others of the same cluster. @throws ApiException if any of them cannot be swapped */
+    public void replace(Lease lease, Optional<String> nodeName) {
+        Leases.requireLive(lease);
+        List<Placement> chosen = lease.current(grid.nowS()).stream()
+                .filter(placement -> nodeName.map(placement.nodeName::equals).orElse(true))
+                .toList();
+        if (chosen.isEmpty()) {
+            throw GridErrors.NOT_FOUND.because("lease " + lease.id + " has no node " + nodeName.orElse(""));
+        }
+        Set<Node> unwanted = chosen.stream().map(placement -> placement.node).collect(Collectors.toSet());
+        for (Placement placement : chosen) {
+            if (lease.placements.size() >= Lease.MAX_PLACEMENTS + lease.units) {
+                throw GridErrors.LIMIT_REACHED.because("lease " + lease.id + " has had too many replacements");
+            }
+            if (!swap(lease, placement, "was given up by the buyer", unwanted)) {
+                throw GridErrors.NO_CAPACITY.because("the cluster has no free node to replace " + placement.nodeName);
+            }
+        }
+    }
+
+    private boolean swap(Lease lease, Placement old, String why, Set<Node> unwanted) {
+        long nowS = grid.nowS();
+        Want want =
+                new Want(lease.model, old.units, Math.max(nowS, old.fromS), old.toS, lease.tier, lease.grade, null, 0);
+        Set<Node> own =
+                lease.current(nowS).stream().map(placement -> placement.node).collect(Collectors.toSet());
+        Optional<Node> spare = Packing.rooms(old.node.cluster, want, 0, nowS).stream()
+                .filter(room -> room.units() >= old.units)
+                .map(Packing.Room::node)
+                .filter(node -> !own.contains(node) && !unwanted.contains(node))
+                .findFirst();
+        spare.ifPresent(node -> {
+            grid.note(lease, "node " + old.nodeName + " " + why + " and was replaced by " + node.spec.name());
+            Placement replacement = Placement.on(node, old.units, want.fromS(), want.toS());
+            replacement.costMicros = old.costMicros;
+            move(lease, List.of(old), List.of(replacement));
+        });
+        return spare.isPresent();
+    }
+
+    /** Moves the whole lease, which must stay on one interconnect, if the seller's cover pays the higher price. */
+    private boolean buyIn(Lease lease) {
+        Want rest = Want.rest(lease, grid.nowS());
+        long ownMicros = Collections.min(lease.pricesMicros.values());
+        long affordableMicros = ownMicros
+                + Settlement.freeCoverMicros(lease) * Amounts.HOUR_S / (lease.units * (rest.toS() - rest.fromS()));
+        Optional<Match> found = matcher.cheapest(
+                        rest,
+                        cluster -> cluster.id != lease.clusterId
+                                && cluster.simulated == grid.clusters.get(lease.clusterId).simulated)
+                .filter(match -> match.priceMicros() <= affordableMicros);
+        found.ifPresent(match -> {
+            grid.note(
+                    lease,
+                    "a node failed with no spare left; bought in from " + match.cluster().name
+                            + " at the seller's cost");
+            match.placements().forEach(placement -> placement.costMicros = match.priceMicros());
+            move(lease, lease.current(grid.nowS()), match.placements());
+            lease.clusterId = match.cluster().id;
+        });
+        return found.isPresent();
+    }
+
+    private void move(Lease lease, List<Placement> from, List<Placement> to) {
+        from.forEach(placement -> placement.cut(grid.nowS(), grid.nowS()));
+        lease.placements.addAll(to);
+        to.forEach(placement -> grid.book(lease, placement));
+        for (Job job : lease.jobs) {
+            if (lease.state == LeaseState.RUNNING) {
+                grid.changed(job).attempt++;
+                job.attemptBytes = 0;
+                job.state = JobState.QUEUED;
+                job.message = "starts again on a replacement";
+            }
+        }
+    }
+}

@@ -1,0 +1,159 @@
+package org.calx.grid.market;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.calx.grid.api.GridErrors;
+import org.calx.grid.api.Renting.LeaseState;
+import org.calx.grid.api.Renting.Resell;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.money.Settlement;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
+import org.calx.grid.state.Placement;
+import org.calx.service.method.ApiException;
+
+/**
+ * Sells a lease's unused time to another buyer, with all its machines. The provider still gets its own price: the reseller keeps what the
+ * new buyer pays above it, and covers what is missing.
+ */
+public final class Resales {
+    private final Grid grid;
+    private final Leases leases;
+    private final Settlement settlement;
+
+    /** Resells the leases of this grid. */
+    public Resales(Grid grid, Leases leases, Settlement settlement) {
+        this.grid = grid;
+        this.leases = leases;
+        this.settlement = settlement;
+    }
+
+    /** Makes, changes or withdraws the offer. The machines stay the lease's until somebody buys. */
+    public void offer(Lease lease, Resell request) {
+        Leases.requireLive(lease);
+        if (lease.tier != Tier.STANDARD
+                || lease.origin != Lease.Origin.RENT && lease.origin != Lease.Origin.BID
+                || lease.pendingEndS > 0) {
+            throw GridErrors.WRONG_STATE.because("only a standard lease that was rented from a provider can be resold");
+        }
+        long fromS = Math.max(request.fromS().orElse(0L), Math.max(grid.nowS(), lease.startS));
+        if (fromS >= lease.endS) {
+            throw ApiException.invalid(
+                    "from_s", "must be before the lease's end, " + Instant.ofEpochSecond(lease.endS));
+        }
+        Lease.Resale offer = request.price()
+                .map(price -> new Lease.Resale(fromS, Amounts.micros("price", price), 0))
+                .orElse(null);
+        grid.note(
+                lease,
+                offer == null
+                        ? "no longer offered"
+                        : "offered at " + Amounts.decimal(offer.priceMicros()) + " from "
+                                + Instant.ofEpochSecond(fromS));
+        list(lease, offer);
+    }
+
+    private void list(Lease lease, Lease.Resale offer) {
+        grid.changed(lease).resale = offer;
+        if (offer == null) {
+            grid.resales.remove(lease);
+        } else {
+            grid.resales.add(lease);
+        }
+    }
+
+    /** The offer as a match, if it is for exactly these units, and the time lies within one of its prices. */
+    static Optional<Match> match(Grid grid, Lease offered, Want want) {
+        Cluster cluster = grid.clusters.get(offered.clusterId);
+        boolean fits = want.tier() == Tier.STANDARD
+                && offered.model.equals(want.model())
+                && offered.units == want.units()
+                && offered.resale.buyerLeaseId() == 0
+                && offered.resale.priceMicros() <= want.maxPriceMicros()
+                && offered.resale.fromS() <= want.fromS()
+                && want.toS() <= offered.endS
+                && offered.pricesMicros
+                        .subMap(want.fromS(), false, want.toS(), false)
+                        .isEmpty()
+                && want.accepts(cluster)
+                && offered.current(want.fromS()).stream()
+                        .allMatch(placement -> placement.node.isSellable(want.grade(), grid.nowS()));
+        return fits
+                ? Optional.of(new Match(
+                        want,
+                        cluster,
+                        copies(offered, want.fromS(), want.toS()),
+                        offered.resale.priceMicros(),
+                        offered))
+                : Optional.empty();
+    }
+
+    private static List<Placement> copies(Lease lease, long fromS, long toS) {
+        return lease.current(fromS).stream()
+                .map(placement -> Placement.on(placement.node, placement.units, fromS, toS))
+                .toList();
+    }
+
+    /** The exchange has answered the new buyer's hold: hands the machines over, or frees the offer again. */
+    void complete(Lease bought) {
+        Lease sold = grid.leases.get(bought.sourceId);
+        boolean offered = sold != null && sold.resale != null && sold.resale.buyerLeaseId() == bought.id;
+        long fromS = Math.max(bought.startS, grid.nowS());
+        if (offered) {
+            list(sold, new Lease.Resale(sold.resale.fromS(), sold.resale.priceMicros(), 0));
+        }
+        if (bought.isOver()) {
+            return;
+        }
+        if (!offered || fromS >= bought.endS) {
+            leases.reject(bought, "the offer was withdrawn");
+            return;
+        }
+        long costMicros = sold.pricesMicros.floorEntry(fromS).getValue();
+        bought.begin(fromS, bought.priceMicros());
+        bought.state = LeaseState.RESERVED;
+        bought.placements.addAll(copies(sold, fromS, bought.endS));
+        bought.placements.forEach(placement -> placement.costMicros = costMicros);
+        bought.coverMicros = take(
+                sold,
+                Amounts.valueMicros(Math.max(0, costMicros - bought.priceMicros()), bought.units, bought.endS - fromS));
+        if (bought.endS < sold.endS) {
+            keepRest(sold, bought.endS);
+        }
+        grid.note(sold, "resold from " + Instant.ofEpochSecond(fromS) + " to " + Instant.ofEpochSecond(bought.endS));
+        leases.cut(sold, fromS);
+        if (sold.resale.fromS() >= fromS || fromS == grid.nowS()) {
+            list(sold, null);
+        }
+        settlement.releaseSurplus(sold);
+        grid.attach(bought);
+    }
+
+    /** The time after the sold part becomes a lease of its own, and stays on offer. */
+    private void keepRest(Lease sold, long fromS) {
+        Want want = Want.rest(sold, fromS);
+        Lease rest = new Match(
+                        want,
+                        grid.clusters.get(sold.clusterId),
+                        copies(sold, fromS, sold.endS),
+                        sold.pricesMicros.floorEntry(fromS).getValue(),
+                        null)
+                .lease(sold.accountId, Lease.Origin.RENT, null);
+        rest.pricesMicros.putAll(sold.pricesMicros.tailMap(fromS));
+        rest.state = LeaseState.RESERVED;
+        rest.heldMicros = take(sold, rest.valueMicros(fromS, rest.endS));
+        rest.resale = new Lease.Resale(fromS, sold.resale.priceMicros(), 0);
+        leases.open(rest);
+        grid.note(rest, "the rest of lease " + sold.id);
+    }
+
+    /** The exchange holds one total for the account, so moving a part between its leases needs no command. */
+    private static long take(Lease from, long micros) {
+        long taken = Math.min(micros, from.heldMicros);
+        from.heldMicros -= taken;
+        return taken;
+    }
+}

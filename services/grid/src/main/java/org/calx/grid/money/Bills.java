@@ -1,0 +1,226 @@
+package org.calx.grid.money;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.calx.grid.api.Billing.Bill;
+import org.calx.grid.api.Billing.GetBill;
+import org.calx.grid.api.Billing.RentalTrade;
+import org.calx.grid.api.Billing.Spending;
+import org.calx.grid.api.GridErrors;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.state.Account;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Digests;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
+import org.calx.service.method.ApiException;
+
+/** The record of what buyers were charged and providers earned, and the budgets that limit it. */
+public final class Bills {
+    private final Grid grid;
+
+    /** What a charge is for. */
+    public enum Kind {
+        USAGE,
+        CORRECTION,
+        CREDIT,
+        FEE
+    }
+
+    /** One line of a bill. @param micros negative for what the buyer gets back */
+    record Charge(
+            long id,
+            long leaseId,
+            long clusterId,
+            String model,
+            Tier tier,
+            Kind kind,
+            long fromS,
+            long toS,
+            long unitS,
+            long micros) {}
+
+    /** Keeps the bills of this grid. */
+    public Bills(Grid grid) {
+        this.grid = grid;
+    }
+
+    /** Adds a line to the buyer's bill, unless it is empty. */
+    void charge(Lease lease, Kind kind, long fromS, long toS, long unitS, long micros) {
+        if (unitS == 0 && micros == 0) {
+            return;
+        }
+        lease.billedMicros += micros;
+        grid.sql()
+                .update(
+                        "INSERT INTO charge SELECT COALESCE(MAX(id), 0) + 1, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ? FROM charge",
+                        lease.id,
+                        lease.accountId,
+                        lease.seller,
+                        lease.clusterId,
+                        lease.model,
+                        lease.tier.name(),
+                        kind.name(),
+                        fromS,
+                        toS,
+                        unitS,
+                        micros,
+                        grid.nowS());
+    }
+
+    /** Adds to a provider's earnings of this month. */
+    void earn(int accountId, long micros) {
+        grid.sql()
+                .update(
+                        "INSERT INTO earning VALUES (?, ?, ?) ON CONFLICT (account, month) DO UPDATE SET micros = earning.micros + excluded.micros",
+                        accountId,
+                        thisMonth().toString(),
+                        micros);
+    }
+
+    /** A provider's earnings, of this month or of all time. */
+    public long earnedMicros(int accountId, boolean allTime) {
+        return grid.sql()
+                .number(
+                        "SELECT SUM(micros) FROM earning WHERE account = ? AND month >= ?",
+                        accountId,
+                        allTime ? "" : thisMonth().toString());
+    }
+
+    /** An account's budget and what counts against it. */
+    public Spending spending(Account account) {
+        return new Spending(
+                Optional.ofNullable(account.budgetMicros).map(Amounts::decimal),
+                Amounts.decimal(billedMicros(account)),
+                Amounts.decimal(account.heldMicros()));
+    }
+
+    /** @throws ApiException if holding this much more would exceed the account's budget */
+    public void checkBudget(int accountId, long micros) {
+        Account account = grid.accounts.get(accountId);
+        if (account == null || account.budgetMicros == null) {
+            return;
+        }
+        long leftMicros = Math.max(0, account.budgetMicros - billedMicros(account) - account.heldMicros());
+        if (micros > leftMicros) {
+            throw GridErrors.OVER_BUDGET.because("this costs up to %s, and %s is left of the monthly budget of %s"
+                    .formatted(
+                            Amounts.decimal(micros),
+                            Amounts.decimal(leftMicros),
+                            Amounts.decimal(account.budgetMicros)));
+        }
+    }
+
+    private long billedMicros(Account account) {
+        return grid.sql()
+                .number(
+                        "SELECT SUM(micros) FROM charge WHERE account = ? AND booked_s >= ?",
+                        account.accountId,
+                        startS(thisMonth()));
+    }
+
+    /** A page of the charges that were booked in a month. */
+    public Bill bill(int accountId, GetBill request) {
+        if (!request.month().orElse("2000-01").matches("\\d{4}-(0[1-9]|1[0-2])")) {
+            throw ApiException.invalid("month", "must be a month such as 2027-01");
+        }
+        YearMonth month = request.month().map(YearMonth::parse).orElseGet(this::thisMonth);
+        List<Charge> charges = grid.sql()
+                .query(
+                        """
+            SELECT id, lease, cluster, model, tier, kind, from_s, to_s, unit_s, micros FROM charge
+            WHERE account = ? AND booked_s >= ? AND booked_s < ? AND id < ? ORDER BY id DESC LIMIT ?""",
+                        row -> new Charge(
+                                row.getLong(1),
+                                row.getLong(2),
+                                row.getLong(3),
+                                row.getString(4),
+                                Tier.valueOf(row.getString(5)),
+                                Kind.valueOf(row.getString(6)),
+                                row.getLong(7),
+                                row.getLong(8),
+                                row.getLong(9),
+                                row.getLong(10)),
+                        accountId,
+                        startS(month),
+                        startS(month.plusMonths(1)),
+                        request.paging().below(),
+                        request.paging().count());
+        Focus focus = new Focus(grid.settings, accountId, startS(month), startS(month.plusMonths(1)));
+        return new Bill(
+                charges.stream()
+                        .map(charge -> focus.row(charge, grid.cluster(charge.clusterId())))
+                        .toList(),
+                request.paging().after(charges, Charge::id));
+    }
+
+    /** The usage that was billed on a day between unrelated parties, by cluster, model and tier. */
+    public List<RentalTrade> trades(LocalDate date) {
+        record Key(long clusterId, String model, Tier tier) {}
+        record Sum(Key key, int buyer, int seller, long unitS, long micros) {}
+        long fromS = date.atStartOfDay().toEpochSecond(ZoneOffset.UTC);
+        Map<Key, Sum> sums = new LinkedHashMap<>();
+        grid
+                .sql()
+                .query(
+                        """
+            SELECT cluster, model, tier, account, seller, SUM(unit_s), SUM(micros) FROM charge
+            WHERE booked_s >= ? AND booked_s < ? AND kind = 'USAGE' AND micros > 0
+            GROUP BY cluster, model, tier, account, seller ORDER BY cluster, model, tier""",
+                        row -> new Sum(
+                                new Key(row.getLong(1), row.getString(2), Tier.valueOf(row.getString(3))),
+                                row.getInt(4),
+                                row.getInt(5),
+                                row.getLong(6),
+                                row.getLong(7)),
+                        fromS,
+                        fromS + Duration.ofDays(1).toSeconds())
+                .stream()
+                .filter(sum -> sum.unitS() > 0 && !group(sum.buyer()).equals(group(sum.seller())))
+                .filter(sum ->
+                        !group(sum.buyer()).equals(group(grid.cluster(sum.key().clusterId()).accountId)))
+                .forEach(sum -> sums.merge(
+                        sum.key(),
+                        sum,
+                        (a, b) -> new Sum(a.key(), 0, 0, a.unitS() + b.unitS(), a.micros() + b.micros())));
+        BigDecimal hour = BigDecimal.valueOf(Amounts.HOUR_S);
+        return sums.values().stream()
+                .map(sum -> {
+                    Cluster cluster = grid.cluster(sum.key().clusterId());
+                    BigDecimal unitS = BigDecimal.valueOf(sum.unitS());
+                    return new RentalTrade(
+                            cluster.name,
+                            Digests.hex(group(cluster.accountId)).substring(0, 12),
+                            cluster.region,
+                            sum.key().model(),
+                            sum.key().tier(),
+                            Amounts.decimal(sum.micros()).multiply(hour).divide(unitS, 4, RoundingMode.HALF_EVEN),
+                            unitS.divide(hour, 6, RoundingMode.HALF_EVEN),
+                            cluster.simulated);
+                })
+                .toList();
+    }
+
+    private String group(int accountId) {
+        Account account = grid.accounts.get(accountId);
+        return account == null || account.group.isEmpty() ? "account " + accountId : "group " + account.group;
+    }
+
+    private YearMonth thisMonth() {
+        return YearMonth.from(Instant.ofEpochSecond(grid.nowS()).atOffset(ZoneOffset.UTC));
+    }
+
+    private static long startS(YearMonth month) {
+        return month.atDay(1).atStartOfDay().toEpochSecond(ZoneOffset.UTC);
+    }
+}

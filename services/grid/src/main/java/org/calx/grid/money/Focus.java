@@ -1,0 +1,109 @@
+package org.calx.grid.money;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.protocol.Enrolment;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Settings;
+
+/** Writes one account's charges of one month as rows of the FinOps Open Cost and Usage Specification 1.2. */
+public final class Focus {
+    /** The 21 mandatory columns, then those that say which machines a row is for. */
+    public static final List<String> COLUMNS = List.of(
+            "BilledCost",
+            "EffectiveCost",
+            "ListCost",
+            "ContractedCost",
+            "BillingAccountId",
+            "BillingAccountName",
+            "BillingCurrency",
+            "BillingPeriodStart",
+            "BillingPeriodEnd",
+            "ChargePeriodStart",
+            "ChargePeriodEnd",
+            "ChargeCategory",
+            "ChargeClass",
+            "ChargeDescription",
+            "PricingQuantity",
+            "PricingUnit",
+            "InvoiceIssuerName",
+            "ProviderName",
+            "PublisherName",
+            "ServiceCategory",
+            "ServiceName",
+            "PricingCategory",
+            "RegionId",
+            "ResourceId",
+            "x_UnitSeconds");
+
+    private final Settings settings;
+    private final int accountId;
+    private final long periodStartS;
+    private final long periodEndS;
+
+    Focus(Settings settings, int accountId, long periodStartS, long periodEndS) {
+        this.settings = settings;
+        this.accountId = accountId;
+        this.periodStartS = periodStartS;
+        this.periodEndS = periodEndS;
+    }
+
+    Map<String, String> row(Bills.Charge charge, Cluster cluster) {
+        Map<String, String> row = new LinkedHashMap<>();
+        COLUMNS.forEach(column -> row.put(column, ""));
+        COLUMNS.subList(0, 4)
+                .forEach(cost -> row.put(cost, Amounts.decimal(charge.micros()).toPlainString()));
+        row.put("BillingAccountId", Integer.toString(accountId));
+        row.put("BillingAccountName", "Account " + accountId);
+        row.put("BillingCurrency", settings.currency().name());
+        row.put("BillingPeriodStart", time(periodStartS));
+        row.put("BillingPeriodEnd", time(periodEndS));
+        row.put("ChargePeriodStart", time(charge.fromS()));
+        row.put("ChargePeriodEnd", time(charge.toS()));
+        row.put("InvoiceIssuerName", settings.issuer());
+        row.put("ProviderName", settings.issuer());
+        row.put("PublisherName", cluster.name);
+        row.put("ServiceCategory", "Compute");
+        row.put("ServiceName", charge.model() + " rental");
+        row.put("RegionId", cluster.region);
+        row.put("ResourceId", "lease-" + charge.leaseId());
+        switch (charge.kind()) {
+            case USAGE -> usage(row, charge, "Allocated, healthy time");
+            case CORRECTION -> {
+                usage(row, charge, "Usage lowered by the provider");
+                row.put("ChargeClass", charge.fromS() < periodStartS ? "Correction" : "");
+            }
+            case CREDIT -> describe(row, "Credit", "Credit for lost time");
+            case FEE -> describe(row, "Adjustment", "Fee for releasing the lease early");
+        }
+        return row;
+    }
+
+    private static void usage(Map<String, String> row, Bills.Charge charge, String description) {
+        describe(row, "Usage", description);
+        row.put(
+                "PricingQuantity",
+                BigDecimal.valueOf(charge.unitS())
+                        .divide(BigDecimal.valueOf(Amounts.HOUR_S), 9, RoundingMode.HALF_EVEN)
+                        .stripTrailingZeros()
+                        .toPlainString());
+        row.put("PricingUnit", Enrolment.CPU.equals(charge.model()) ? "Core-Hours" : "GPU-Hours");
+        row.put("PricingCategory", charge.tier() == Tier.SPOT ? "Dynamic" : "Standard");
+        row.put("x_UnitSeconds", Long.toString(charge.unitS()));
+    }
+
+    private static void describe(Map<String, String> row, String category, String description) {
+        row.put("ChargeCategory", category);
+        row.put("ChargeDescription", description);
+    }
+
+    private static String time(long epochS) {
+        return Instant.ofEpochSecond(epochS).toString();
+    }
+}

@@ -1,0 +1,190 @@
+package org.calx.grid.money;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.calx.grid.api.Billing.Dispute;
+import org.calx.grid.api.Billing.ReportPage;
+import org.calx.grid.api.Billing.SignedReport;
+import org.calx.grid.api.GridErrors;
+import org.calx.grid.api.Renting.Paging;
+import org.calx.grid.protocol.Enrolment.Outcome;
+import org.calx.grid.protocol.Enrolment.Rejection;
+import org.calx.grid.protocol.Signatures;
+import org.calx.grid.protocol.Usage.Complete;
+import org.calx.grid.protocol.Usage.Interval;
+import org.calx.grid.protocol.Usage.Report;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
+import org.calx.grid.state.Placement;
+import org.calx.model.PublicKey;
+import org.calx.service.method.ApiException;
+
+/** Takes providers' signed usage reports, and buyers' disputes of them. */
+public final class Metering {
+    /** How far an agent's clock may be ahead. */
+    private static final long SKEW_S = 60;
+
+    /** Bounds the size of a stored lease. */
+    private static final int MAX_STEPS = 2_000;
+
+    private final Grid grid;
+    private final Settlement settlement;
+
+    /** Meters the leases of this grid. */
+    public Metering(Grid grid, Settlement settlement) {
+        this.grid = grid;
+        this.settlement = settlement;
+    }
+
+    /** Applies a report, and keeps it as evidence. @throws ApiException if the signature is not the cluster's */
+    public Outcome report(Cluster cluster, Report report, String signature) {
+        String text = Signatures.text(cluster.id, report);
+        if (!Signatures.verify(PublicKey.ofHex(cluster.publicKey), text, signature)) {
+            throw GridErrors.NOT_AUTHORISED.because(
+                    "the report is not signed with the key that the cluster joined with");
+        }
+        if (report.sequence() <= cluster.reportSequence) {
+            return new Outcome(0, List.of());
+        }
+        grid.changed(cluster).reportSequence = report.sequence();
+        grid.sql()
+                .update("INSERT INTO usage_report VALUES (?, ?, ?, ?)", cluster.id, report.sequence(), text, signature);
+        Map<Long, Optional<Lease>> leases = new LinkedHashMap<>();
+        List<Rejection> rejected = new ArrayList<>();
+        for (Interval interval : report.intervals()) {
+            leases.computeIfAbsent(interval.leaseId(), grid.leases::find)
+                    .map(lease -> apply(cluster, lease, interval))
+                    .orElse(Optional.of("there is no such lease"))
+                    .ifPresent(reason -> rejected.add(new Rejection("lease " + interval.leaseId(), reason)));
+        }
+        leases.values().forEach(lease -> lease.ifPresent(settlement::correct));
+        report.complete().forEach(complete -> complete(cluster, complete));
+        return new Outcome(report.intervals().size() - rejected.size(), rejected);
+    }
+
+    /** @return why the interval has no effect, if it has none */
+    private Optional<String> apply(Cluster cluster, Lease lease, Interval interval) {
+        if (interval.toS() > grid.nowS() + SKEW_S) {
+            return Optional.of("the interval ends in the future; check the clock");
+        }
+        Optional<String> fault = Optional.of("the lease did not have node " + interval.node() + " at that time");
+        for (Placement placement : lease.placements) {
+            long fromS = Math.max(interval.fromS(), placement.fromS);
+            long toS = Math.min(interval.toS(), placement.toS);
+            if (placement.clusterId == cluster.id && placement.nodeName.equals(interval.node()) && fromS < toS) {
+                if (placement.usage.steps.size() > MAX_STEPS) {
+                    return Optional.of("the node's usage has changed more than " + MAX_STEPS + " times");
+                }
+                record(grid.changed(lease), placement, fromS, toS, Math.min(interval.units(), placement.units));
+                interval.energyJ().ifPresent(joules -> addEnergy(lease, placement, cluster.region, interval, joules));
+                fault = Optional.empty();
+            }
+        }
+        return fault;
+    }
+
+    /** Complete time can only be lowered, and time in which the same agent called the node failed is never billed. */
+    private void record(Lease lease, Placement placement, long fromS, long toS, int units) {
+        long frozenS =
+                Math.max(Math.max(placement.completeS, lease.payableS), grid.nowS() - grid.settings.reportDeadlineS());
+        placement.usage.lower(fromS, Math.min(toS, frozenS), units);
+        placement.usage.set(Math.max(fromS, frozenS), toS, units);
+        if (placement.node != null) {
+            placement.node.outages.forEach(
+                    outage -> placement.usage.set(Math.max(fromS, outage.fromS()), Math.min(toS, outage.toS()), 0));
+        }
+    }
+
+    /** Spreads an interval's energy evenly over its hours. */
+    private static void addEnergy(Lease lease, Placement placement, String region, Interval interval, long joules) {
+        long toS = Math.min(interval.toS(), placement.toS);
+        long atS = Math.max(Math.max(interval.fromS(), placement.fromS), placement.energyS);
+        while (atS < toS) {
+            long hour = atS / Amounts.HOUR_S;
+            long untilS = Math.min(toS, (hour + 1) * Amounts.HOUR_S);
+            lease.energyJ
+                    .computeIfAbsent(region, _ -> new TreeMap<>())
+                    .merge(hour, joules * (untilS - atS) / (interval.toS() - interval.fromS()), Long::sum);
+            atS = untilS;
+        }
+        placement.energyS = Math.max(placement.energyS, toS);
+    }
+
+    private void complete(Cluster cluster, Complete complete) {
+        Lease lease = grid.leases.get(complete.leaseId());
+        if (lease == null) {
+            return;
+        }
+        for (Placement placement : lease.placements) {
+            long untilS = Math.min(complete.untilS(), grid.nowS());
+            if (placement.clusterId == cluster.id && untilS > placement.completeS) {
+                grid.changed(lease);
+                placement.completeS = untilS;
+            }
+        }
+    }
+
+    /** The reports in which the lease's cluster has stated its usage. */
+    public ReportPage reports(Lease lease, Paging page) {
+        String key = grid.cluster(lease.clusterId).publicKey;
+        List<SignedReport> reports = grid.sql()
+                .query(
+                        """
+            SELECT sequence, signed_text, signature FROM usage_report
+            WHERE cluster = ? AND sequence < ? AND signed_text LIKE ? ORDER BY sequence DESC LIMIT ?""",
+                        row -> new SignedReport(row.getLong(1), row.getString(2), row.getString(3), key),
+                        lease.clusterId,
+                        page.below(),
+                        "%\"lease_id\":" + lease.id + ",%",
+                        page.count());
+        return new ReportPage(reports, page.after(reports, SignedReport::sequence));
+    }
+
+    /** Stops a lease's payments until the provider or an operator decides. */
+    public void dispute(Lease lease, Dispute dispute) {
+        if (dispute.equals(lease.dispute)) {
+            return;
+        }
+        if (!lease.isOpen() || lease.dispute != null) {
+            throw GridErrors.WRONG_STATE.because(
+                    "lease " + lease.id + (lease.isOpen() ? " has an open dispute" : " is paid"));
+        }
+        long earliestS = Math.max(lease.settledS, lease.disputedS);
+        if (dispute.fromS() < earliestS) {
+            throw ApiException.invalid(
+                    "from_s",
+                    "must not be before " + Instant.ofEpochSecond(earliestS) + "; earlier time is paid or decided");
+        }
+        if (dispute.toS() > grid.nowS() || lease.usedUnitS(dispute.fromS(), dispute.toS()) == 0) {
+            throw ApiException.invalid("to_s", "must end a past interval in which usage is reported");
+        }
+        grid.note(
+                lease,
+                "disputed " + Instant.ofEpochSecond(dispute.fromS()) + " to " + Instant.ofEpochSecond(dispute.toS())
+                        + ": " + dispute.reason());
+        lease.dispute = dispute;
+    }
+
+    /** Ends a dispute. Upheld, the time is not billed, and cannot be reported again. */
+    public void resolve(Lease lease, boolean upheld) {
+        if (lease.dispute == null) {
+            throw GridErrors.WRONG_STATE.because("lease " + lease.id + " has no open dispute");
+        }
+        grid.note(lease, upheld ? "the dispute was upheld" : "the dispute was dismissed");
+        if (upheld) {
+            for (Placement placement : lease.placements) {
+                placement.usage.set(lease.dispute.fromS(), lease.dispute.toS(), 0);
+                placement.completeS = Math.max(placement.completeS, lease.dispute.toS());
+            }
+        }
+        lease.disputedS = lease.dispute.toS();
+        lease.dispute = null;
+    }
+}

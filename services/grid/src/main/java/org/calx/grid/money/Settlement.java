@@ -1,0 +1,217 @@
+package org.calx.grid.money;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.calx.grid.api.Renting.LeaseState;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.state.Account;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
+import org.calx.grid.state.Placement;
+
+/** Pays for usage once its dispute window has passed, and returns what is left of a lease's money. */
+public final class Settlement {
+    /** The guaranteed tier credits lost time beyond one part in this many: 99.9 % availability. */
+    private static final long LOSS_ALLOWED_ONE_IN = 1_000;
+
+    private final Grid grid;
+    private final Escrow escrow;
+    private final Bills bills;
+
+    /** Who pays whom. Each flow has a cumulative total for each payee. */
+    private enum Flow {
+        /** The buyer pays a provider, or a reseller its margin. */
+        USAGE,
+        /** The seller pays a provider what it costs above the buyer's price. */
+        COVER,
+        /** The seller pays the buyer for lost time. */
+        CREDIT
+    }
+
+    /** Settles the leases of this grid. */
+    public Settlement(Grid grid, Escrow escrow, Bills bills) {
+        this.grid = grid;
+        this.escrow = escrow;
+        this.bills = bills;
+    }
+
+    /** Does what is due for a lease that runs or has ended. @return when to call again, unless the lease changes before */
+    public long advance(Lease lease) {
+        long nowS = grid.nowS();
+        if (lease.dispute != null) {
+            return Long.MAX_VALUE;
+        }
+        if (lease.payableS == lease.settledS) {
+            long completeS = completeS(lease);
+            boolean last = lease.isOver() && completeS == lease.endS;
+            if (completeS - lease.settledS >= (last ? 1 : grid.settings.paymentIntervalS())) {
+                grid.changed(lease).payableS = completeS;
+                lease.payableAtS = nowS + grid.settings.disputeWindowS();
+            }
+        }
+        if (lease.payableS > lease.settledS && nowS >= lease.payableAtS) {
+            long fromS = lease.settledS;
+            grid.changed(lease).settledS = lease.payableS;
+            pay(lease, fromS, Bills.Kind.USAGE);
+            return nowS;
+        }
+        if (lease.isOver() && lease.settledS >= lease.endS && lease.pendingMicros == 0) {
+            close(lease);
+        }
+        long dueS = lease.settledS + grid.settings.paymentIntervalS();
+        return lease.payableS > lease.settledS
+                ? lease.payableAtS
+                : Math.min(dueS, lease.endS) + grid.settings.reportDeadlineS();
+    }
+
+    /** The time up to which every provider has reported, or has missed the deadline. */
+    private long completeS(Lease lease) {
+        long completeS = Math.min(lease.endS, grid.nowS());
+        for (Placement placement : lease.placements) {
+            long reportedS = Math.max(
+                    Math.max(placement.completeS, placement.fromS), grid.nowS() - grid.settings.reportDeadlineS());
+            if (reportedS < placement.toS) {
+                completeS = Math.min(completeS, reportedS);
+            }
+        }
+        return completeS;
+    }
+
+    /** Refunds paid time that the provider has since lowered. */
+    public void correct(Lease lease) {
+        if (lease.usedUnitS(lease.startS, lease.settledS) != lease.billedUnitS) {
+            pay(grid.changed(lease), lease.startS, Bills.Kind.CORRECTION);
+        }
+    }
+
+    private void pay(Lease lease, long fromS, Bills.Kind kind) {
+        Map<Integer, Long> usage = new TreeMap<>();
+        Map<Integer, Long> cover = new TreeMap<>();
+        lease.pricesMicros.forEach((termS, priceMicros) -> {
+            long untilS = Math.min(
+                    lease.settledS, Objects.requireNonNullElse(lease.pricesMicros.higherKey(termS), Long.MAX_VALUE));
+            for (Placement placement : lease.placements) {
+                long unitS = placement.usage.sum(termS, untilS);
+                long costMicros = Objects.requireNonNullElse(placement.costMicros, priceMicros);
+                usage.merge(placement.payee, unitS * Math.min(priceMicros, costMicros), Math::addExact);
+                cover.merge(placement.payee, unitS * Math.max(0, costMicros - priceMicros), Math::addExact);
+                if (lease.origin == Lease.Origin.RESALE) {
+                    usage.merge(lease.seller, unitS * Math.max(0, priceMicros - costMicros), Math::addExact);
+                }
+            }
+        });
+        long billedMicros = 0;
+        for (int payee : usage.keySet()) {
+            billedMicros += flow(lease, Flow.USAGE, payee, usage.get(payee) / Amounts.HOUR_S);
+            flow(lease, Flow.COVER, payee, cover.getOrDefault(payee, 0L) / Amounts.HOUR_S);
+        }
+        long unitS = lease.usedUnitS(lease.startS, lease.settledS);
+        bills.charge(lease, kind, fromS, lease.settledS, unitS - lease.billedUnitS, billedMicros);
+        lease.billedUnitS = unitS;
+        if (lease.tier == Tier.GUARANTEED) {
+            bills.charge(
+                    lease,
+                    Bills.Kind.CREDIT,
+                    fromS,
+                    lease.settledS,
+                    0,
+                    -flow(lease, Flow.CREDIT, lease.accountId, creditMicros(lease)));
+        }
+    }
+
+    /** Lost time at the first price. The allowance is that of the whole lease, and a credit is never taken back. */
+    private static long creditMicros(Lease lease) {
+        long lostUnitS = lease.units * (lease.settledS - lease.startS) - lease.billedUnitS;
+        long allowedUnitS = lease.units * (lease.endS - lease.startS) / LOSS_ALLOWED_ONE_IN;
+        long creditMicros = Math.max(0, lostUnitS - allowedUnitS)
+                * lease.pricesMicros.firstEntry().getValue()
+                / Amounts.HOUR_S;
+        long paidMicros = lease.paidMicros.getOrDefault(Flow.CREDIT + " " + lease.accountId, 0L);
+        return Math.clamp(creditMicros, paidMicros, paidMicros + freeCoverMicros(lease));
+    }
+
+    /** The seller's cover that is not promised to a provider who was bought in. */
+    public static long freeCoverMicros(Lease lease) {
+        long promisedMicros = 0;
+        for (Placement placement : lease.placements) {
+            if (placement.costMicros != null) {
+                long excessMicros = Math.max(0, placement.costMicros - Collections.min(lease.pricesMicros.values()));
+                promisedMicros += Amounts.valueMicros(
+                        excessMicros,
+                        placement.units,
+                        Math.max(0, placement.toS - Math.max(placement.fromS, lease.settledS)));
+            }
+        }
+        return Math.max(0, lease.coverMicros - promisedMicros);
+    }
+
+    /** Brings a flow to its total, as far as the money held for it goes. @return what moved; negative for a refund */
+    private long flow(Lease lease, Flow flow, int payee, long totalMicros) {
+        String key = flow + " " + payee;
+        int payer = flow == Flow.USAGE ? lease.accountId : lease.seller;
+        long micros = Math.min(
+                totalMicros - lease.paidMicros.getOrDefault(key, 0L),
+                flow == Flow.USAGE ? lease.heldMicros : lease.coverMicros);
+        if (micros == 0) {
+            return 0;
+        }
+        lease.paidMicros.merge(key, micros, Long::sum);
+        if (flow != Flow.CREDIT) {
+            bills.earn(payee, micros);
+        }
+        if (flow != Flow.USAGE) {
+            bills.earn(payer, -micros);
+        }
+        if (micros < 0) {
+            escrow.claim(payee, payer, -micros, lease.id);
+            return micros;
+        }
+        escrow.pay(payer, payee, micros, lease.id);
+        if (flow == Flow.USAGE) {
+            lease.heldMicros -= micros;
+        } else {
+            lease.coverMicros -= micros;
+            if (lease.tier == Tier.GUARANTEED) {
+                Account seller = grid.changed(grid.account(payer));
+                seller.bondMicros -= micros;
+                seller.bondCommittedMicros -= micros;
+            }
+        }
+        return micros;
+    }
+
+    /** Pays the fee for releasing time early, to whoever sold it. */
+    public void payFee(Lease lease, long micros, long fromS, long toS) {
+        grid.changed(lease).heldMicros -= micros;
+        escrow.pay(lease.accountId, lease.seller, micros, lease.id);
+        bills.earn(lease.seller, micros);
+        bills.charge(lease, Bills.Kind.FEE, fromS, toS, 0, micros);
+    }
+
+    /** Returns the buyer's money that the unpaid time cannot need. Each payee's rounding may carry a micro. */
+    public void releaseSurplus(Lease lease) {
+        long unpaidMicros = lease.valueMicros(lease.settledS, lease.endS);
+        long surplusMicros = lease.heldMicros - unpaidMicros - (unpaidMicros == 0 ? 0 : lease.paidMicros.size());
+        if (surplusMicros > 0) {
+            grid.changed(lease).heldMicros -= surplusMicros;
+            escrow.release(lease.accountId, surplusMicros, lease.id);
+        }
+    }
+
+    /** Returns all that is still held for a lease that is over. */
+    public void close(Lease lease) {
+        grid.changed(lease).state = lease.state == LeaseState.REJECTED ? LeaseState.REJECTED : LeaseState.SETTLED;
+        escrow.release(lease.accountId, lease.heldMicros, lease.id);
+        if (lease.tier == Tier.GUARANTEED) {
+            grid.changed(grid.account(lease.seller)).bondCommittedMicros -= lease.coverMicros;
+        } else {
+            escrow.release(lease.seller, lease.coverMicros, lease.id);
+        }
+        lease.heldMicros = 0;
+        lease.coverMicros = 0;
+        grid.account(lease.accountId).leases.remove(lease);
+    }
+}

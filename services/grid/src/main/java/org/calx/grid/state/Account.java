@@ -1,0 +1,35 @@
+package org.calx.grid.state;
+
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/** What the service knows of an exchange account. Its id is the account's. */
+public final class Account extends Document {
+    /** The monthly limit; null for none. */
+    public Long budgetMicros;
+
+    /** What the exchange holds as its bond. */
+    public long bondMicros;
+
+    /** A rise of the bond that the exchange has yet to hold. */
+    public long bondPendingMicros;
+
+    /** The part of the bond that backs open leases. */
+    public long bondCommittedMicros;
+
+    /** Refunds that it owes and whose hold was rejected. */
+    public long owedMicros;
+
+    /** The name that related accounts share; empty for none. */
+    public String group = "";
+
+    /** The open leases that it has bought. */
+    public final transient Set<Lease> leases = new LinkedHashSet<>();
+
+    /** What the exchange holds, or is about to hold, for its leases. */
+    public long heldMicros() {
+        return leases.stream()
+                .mapToLong(lease -> lease.heldMicros + lease.pendingMicros)
+                .sum();
+    }
+}

@@ -1,0 +1,59 @@
+package org.calx.grid.state;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.calx.grid.protocol.Enrolment.Price;
+
+/** The machines behind one agent: one engine, one region and one interconnect. */
+public final class Cluster extends Document {
+    public String name;
+    public String region;
+    public String engine;
+    public String interconnect;
+    public boolean simulated;
+    public boolean left;
+    public String publicKey;
+    public String secretDigest;
+
+    /** The sequence of its last usage report. */
+    public long reportSequence;
+
+    /** By model, in upper case. */
+    public Map<String, Price> prices = new TreeMap<>();
+
+    /** By name. */
+    public final transient Map<String, Node> nodes = new TreeMap<>();
+
+    /** By model, in upper case. */
+    public final transient Map<String, Pool> pools = new TreeMap<>();
+
+    /** Every lease with a booking here, and some that had one. */
+    public final transient Set<Lease> leases = new LinkedHashSet<>();
+
+    /** The nodes of one model, with their cached dynamic price. */
+    public static final class Pool {
+        public final List<Node> nodes = new ArrayList<>();
+        public long priceMicros;
+        public long pricedS;
+    }
+
+    /** The pool of a model, which may be empty. */
+    public Pool pool(String model) {
+        return pools.computeIfAbsent(model.toUpperCase(Locale.ROOT), _ -> new Pool());
+    }
+
+    /** Whether a lease may span its nodes. */
+    public boolean hasInterconnect() {
+        return !"none".equalsIgnoreCase(interconnect);
+    }
+
+    @Override
+    public boolean isOpen() {
+        return !left;
+    }
+}

@@ -1,0 +1,25 @@
+package org.calx.grid.state;
+
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
+
+/** An entity that is stored as JSON of its public fields. Call {@link Grid#changed} before changing one. */
+@JsonAutoDetect(getterVisibility = JsonAutoDetect.Visibility.NONE, isGetterVisibility = JsonAutoDetect.Visibility.NONE)
+public abstract class Document {
+    public long id;
+
+    /** The account that owns it: a lease's buyer, or a cluster's provider. */
+    public int accountId;
+
+    /** The owner's id of the request that created it; null if there was none. */
+    public String requestId;
+
+    /** Whether it is still needed in memory. */
+    public boolean isOpen() {
+        return true;
+    }
+
+    /** A second account that may list it; 0 for none. */
+    public int counterparty() {
+        return 0;
+    }
+}

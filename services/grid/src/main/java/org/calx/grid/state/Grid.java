@@ -1,0 +1,180 @@
+package org.calx.grid.state;
+
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.calx.grid.api.Renting.Note;
+import org.calx.grid.protocol.Work.JobState;
+import org.calx.service.NotActiveException;
+import org.calx.service.ServiceRuntime;
+import org.calx.service.store.Transaction;
+
+/** The service's whole state, and the transactions that change it. */
+public final class Grid {
+    public final ServiceRuntime runtime;
+    public final Settings settings;
+    public final Table<Account> accounts = new Table<>(this, "account", Account.class);
+    public final Table<Cluster> clusters = new Table<>(this, "cluster", Cluster.class);
+    public final Table<Node> nodes = new Table<>(this, "node", Node.class);
+    public final Table<Lease> leases = new Table<>(this, "lease", Lease.class);
+    public final Table<Job> jobs = new Table<>(this, "job", Job.class);
+    public final Table<Auction> auctions = new Table<>(this, "auction", Auction.class);
+
+    /** Open leases whose remaining time is offered. */
+    public final Set<Lease> resales = new LinkedHashSet<>();
+
+    /** Nodes by the UUID of each GPU, in lower case. */
+    public final Map<String, Node> gpus = new HashMap<>();
+
+    /** Clusters by the digest of their secret. */
+    public final Map<String, Cluster> agents = new HashMap<>();
+
+    private final List<Table<?>> tables = List.of(accounts, clusters, nodes, leases, jobs, auctions);
+    private final Set<Document> changed = new LinkedHashSet<>();
+    private final InstantSource clock;
+    private Transaction transaction;
+    private long nowS;
+
+    /** @param clock real time, which leases run on whatever the venue's clock does */
+    public Grid(ServiceRuntime runtime, Settings settings, InstantSource clock) {
+        this.runtime = runtime;
+        this.settings = settings;
+        this.clock = clock;
+    }
+
+    /** The time, which never goes back and stands still within a transaction. */
+    public long nowS() {
+        if (transaction == null) {
+            nowS = Math.max(nowS, Math.floorDiv(clock.millis(), 1000));
+        }
+        return nowS;
+    }
+
+    /** Runs work in a transaction and stores the documents that it changed. If it fails, memory is restored from the store. */
+    public <T> T transact(Supplier<T> work) {
+        nowS();
+        try {
+            return runtime.transact(current -> {
+                transaction = current;
+                T result = work.get();
+                changed.forEach(document -> tables.forEach(table -> table.save(document)));
+                return result;
+            });
+        } catch (RuntimeException e) {
+            if (!changed.isEmpty() && !(e instanceof NotActiveException)) {
+                transaction = null;
+                changed.clear();
+                load();
+            }
+            throw e;
+        } finally {
+            transaction = null;
+            changed.clear();
+        }
+    }
+
+    /** The open transaction. */
+    public Transaction sql() {
+        return Objects.requireNonNull(transaction, "no transaction is open");
+    }
+
+    /** Marks a document for storing. A lease is also looked at again within a second. */
+    public <T extends Document> T changed(T document) {
+        sql();
+        if (changed.add(document)) {
+            tables.forEach(table -> table.keep(document));
+        }
+        if (document instanceof Lease lease) {
+            lease.wakeS = 0;
+        }
+        return document;
+    }
+
+    /** Reads everything that is open. Nodes get a full silence timeout from now, as nobody was listening. */
+    public void load() {
+        transact(() -> {
+            tables.forEach(Table::load);
+            resales.clear();
+            gpus.clear();
+            agents.clear();
+            clusters.open().forEach(cluster -> agents.put(cluster.secretDigest, cluster));
+            nodes.open().forEach(this::attach);
+            leases.open().forEach(this::attach);
+            jobs.open().forEach(job -> leases.get(job.leaseId).jobs.add(job));
+            return null;
+        });
+    }
+
+    /** Links a node to its cluster. */
+    public void attach(Node node) {
+        node.cluster = clusters.get(node.clusterId);
+        node.cluster.nodes.put(node.spec.name(), node);
+        node.cluster.pool(node.spec.model()).nodes.add(node);
+        node.spec.uuids().forEach(uuid -> gpus.put(uuid.toLowerCase(Locale.ROOT), node));
+        node.seenS = nowS;
+    }
+
+    /** Unlinks a node from its cluster. */
+    public void detach(Node node) {
+        node.cluster.nodes.remove(node.spec.name());
+        node.cluster.pool(node.spec.model()).nodes.remove(node);
+        node.spec.uuids().forEach(uuid -> gpus.remove(uuid.toLowerCase(Locale.ROOT)));
+    }
+
+    /** Links a lease to its buyer and books its placements. */
+    public void attach(Lease lease) {
+        account(lease.accountId).leases.add(lease);
+        lease.placements.forEach(placement -> book(lease, placement));
+        if (lease.resale != null && !lease.isOver()) {
+            resales.add(lease);
+        }
+    }
+
+    /** Makes a placement take its node's capacity, unless it is over. */
+    public void book(Lease lease, Placement placement) {
+        placement.lease = lease;
+        placement.node = nodes.get(placement.nodeId);
+        if (placement.node != null && !lease.isOver() && placement.toS > Math.max(nowS, placement.fromS)) {
+            placement.node.bookings.add(placement);
+            placement.node.cluster.leases.add(lease);
+        }
+    }
+
+    /** An account's record, which is created on first use. */
+    public Account account(int accountId) {
+        Account account = accounts.get(accountId);
+        if (account == null) {
+            account = new Account();
+            account.id = accountId;
+            account.accountId = accountId;
+            accounts.add(account);
+        }
+        return account;
+    }
+
+    /** A cluster, even one that has left. */
+    public Cluster cluster(long id) {
+        return clusters.find(id).orElseThrow();
+    }
+
+    /** Ends a job that is not over. */
+    public void finish(Job job, JobState state, String message) {
+        changed(job).state = state;
+        job.message = message;
+        leases.get(job.leaseId).jobs.remove(job);
+    }
+
+    /** Adds a line to a lease's history. */
+    public void note(Lease lease, String text) {
+        changed(lease).notes.add(new Note(nowS, Texts.line(text)));
+        if (lease.notes.size() > Lease.MAX_NOTES) {
+            lease.notes.removeFirst();
+        }
+    }
+}

@@ -1,0 +1,181 @@
+package org.calx.grid.state;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.calx.grid.api.Billing.Dispute;
+import org.calx.grid.api.Renting.LeaseState;
+import org.calx.grid.api.Renting.Note;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.protocol.Enrolment.GradeClass;
+import org.calx.grid.protocol.Work.Slot;
+
+/** Machines that an account has rented, and the money for them. The account is the buyer. */
+public final class Lease extends Document {
+    /** How often a buyer may swap nodes, beyond once for each unit. */
+    public static final int MAX_PLACEMENTS = 100;
+
+    static final int MAX_NOTES = 20;
+
+    public LeaseState state = LeaseState.PENDING;
+    public Origin origin = Origin.RENT;
+    public Tier tier;
+    public String model;
+    public int units;
+    public long startS;
+    public long endS;
+
+    /** The lowest class among its first nodes, which replacements must reach. */
+    public GradeClass grade;
+
+    /** The region that the buyer asked for; null for any. */
+    public String region;
+
+    /** The cluster that runs it now. */
+    public long clusterId;
+
+    /** Who answers for it: the first provider, or the account that resold it. */
+    public int seller;
+
+    /** The buyer's price from each time on; an extension adds an entry. */
+    public TreeMap<Long, Long> pricesMicros = new TreeMap<>();
+
+    public List<Placement> placements = new ArrayList<>();
+    public List<Note> notes = new ArrayList<>();
+
+    /** What the exchange holds of the buyer's cash. */
+    public long heldMicros;
+
+    /** What the exchange has been asked to hold, and has not answered. */
+    public long pendingMicros;
+
+    /** The end that an extension will set once its money is held; 0 for none. */
+    public long pendingEndS;
+
+    /** What the exchange holds of the seller's cash for it: part of a bond, or a reseller's loss. */
+    public long coverMicros;
+
+    /** Time up to here is paid. */
+    public long settledS;
+
+    /** Time up to here is complete, and is paid at {@link #payableAtS} unless disputed. */
+    public long payableS;
+
+    public long payableAtS;
+
+    /** Totals so far, by payment flow. */
+    public Map<String, Long> paidMicros = new TreeMap<>();
+
+    /** Usage billed so far. */
+    public long billedUnitS;
+
+    /** All charges to the buyer so far, less credits. */
+    public long billedMicros;
+
+    /** The open dispute; null for none. */
+    public Dispute dispute;
+
+    /** Time up to here has been disputed, and cannot be again. */
+    public long disputedS;
+
+    /** The offer of its remaining time; null for none. */
+    public Resale resale;
+
+    /** The lease that it is bought from, the auction that it bids in, or the delivery that pays for it. */
+    public long sourceId;
+
+    /** Reported joules by region and hour since 1970-01-01. */
+    public Map<String, TreeMap<Long, Long>> energyJ = new TreeMap<>();
+
+    /** The energy for which certificates were retired. */
+    public long greenWh;
+
+    /** When the service must next look at it. */
+    public transient long wakeS;
+
+    /** Its jobs that are not over. */
+    public final transient List<Job> jobs = new ArrayList<>();
+
+    /** How a lease came about. */
+    public enum Origin {
+        RENT,
+        /** Rented for one job, and billed only while that runs. */
+        JOB,
+        RESALE,
+        /** A bid, which gets placements only if it wins. */
+        BID,
+        /** Keeps the nodes of an auction off the market, and never runs. */
+        AUCTION,
+        /** The hours of a forward, for which the clearing house pays. */
+        DELIVERY
+    }
+
+    /** @param buyerLeaseId the lease that is buying it and waits for its money; 0 for none */
+    public record Resale(long fromS, long priceMicros, long buyerLeaseId) {}
+
+    /** Sets its start and its only price. */
+    public void begin(long fromS, long priceMicros) {
+        startS = fromS;
+        settledS = fromS;
+        payableS = fromS;
+        pricesMicros = new TreeMap<>(Map.of(fromS, priceMicros));
+    }
+
+    /** Whether it will not run again. */
+    public boolean isOver() {
+        return state.compareTo(LeaseState.ENDED) >= 0;
+    }
+
+    /** Whether it is paid for, and runs or will run. */
+    public boolean isLive() {
+        return state == LeaseState.RESERVED || state == LeaseState.RUNNING;
+    }
+
+    /** The placements at this time, or at its start if that is later. */
+    public List<Placement> current(long nowS) {
+        long atS = Math.max(startS, Math.min(nowS, endS - 1));
+        return placements.stream().filter(placement -> placement.covers(atS)).toList();
+    }
+
+    /** The nodes at this time, or at its start if that is later. */
+    public List<Slot> slots(long nowS) {
+        return current(nowS).stream()
+                .map(placement -> new Slot(placement.nodeName, placement.units))
+                .toList();
+    }
+
+    /** The buyer's price of its latest hours. */
+    public long priceMicros() {
+        return pricesMicros.lastEntry().getValue();
+    }
+
+    /** The most that an interval can cost the buyer, rounded up. */
+    public long valueMicros(long fromS, long toS) {
+        long value = 0;
+        long untilS = toS;
+        for (Map.Entry<Long, Long> price : pricesMicros.descendingMap().entrySet()) {
+            value +=
+                    Amounts.valueMicros(price.getValue(), units, Math.max(0, untilS - Math.max(fromS, price.getKey())));
+            untilS = Math.min(untilS, price.getKey());
+        }
+        return value;
+    }
+
+    /** Reported unit-seconds in an interval. */
+    public long usedUnitS(long fromS, long toS) {
+        return placements.stream()
+                .mapToLong(placement -> placement.usage.sum(fromS, toS))
+                .sum();
+    }
+
+    @Override
+    public boolean isOpen() {
+        return state != LeaseState.SETTLED && state != LeaseState.REJECTED;
+    }
+
+    @Override
+    public int counterparty() {
+        return origin == Origin.BID && placements.isEmpty() ? 0 : seller;
+    }
+}

@@ -1,0 +1,78 @@
+package org.calx.grid.state;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.protocol.Enrolment.GradeClass;
+import org.calx.grid.protocol.Enrolment.NodeSpec;
+import org.calx.grid.protocol.Health.NodeHealth;
+import org.calx.grid.protocol.Health.NodeState;
+
+/** One machine. Its readings are not stored; the next heartbeat brings them. */
+public final class Node extends Document {
+    public long clusterId;
+    public NodeSpec spec;
+    public String signature;
+    public boolean removed;
+
+    /** Whether it has not been heard from within the timeout, or ever. */
+    public boolean silent = true;
+
+    public NodeState state = NodeState.HEALTHY;
+
+    /** When it was reported as failed, oldest first. An outage that goes on ends at {@link Long#MAX_VALUE}. */
+    public List<Outage> outages = new ArrayList<>();
+
+    public transient Cluster cluster;
+    public transient long seenS;
+
+    /** The last report; null before the first. */
+    public transient NodeHealth health;
+
+    /** Placements that are not over. */
+    public final transient List<Placement> bookings = new ArrayList<>();
+
+    /** Time in which a node did not work. */
+    public record Outage(long fromS, long toS) {}
+
+    /** Whether its leases should move. */
+    public boolean isDown() {
+        return silent || state == NodeState.FAILED;
+    }
+
+    /** Whether it may get a new lease of this grade. */
+    public boolean isSellable(GradeClass minGrade, long nowS) {
+        return !isDown()
+                && state != NodeState.DRAINING
+                && spec.grade().expiresS() > nowS
+                && spec.grade().gradeClass().compareTo(minGrade) <= 0;
+    }
+
+    /** The units that are free throughout an interval. @param preempting whether spot leases count as free */
+    public int freeUnits(long fromS, long toS, boolean preempting) {
+        int peak = bookedUnits(fromS, preempting);
+        for (int i = 0; i < bookings.size() && peak < spec.units(); i++) {
+            long startS = bookings.get(i).fromS;
+            if (startS > fromS && startS < toS) {
+                peak = Math.max(peak, bookedUnits(startS, preempting));
+            }
+        }
+        return Math.max(0, spec.units() - peak);
+    }
+
+    /** The units that are booked at one time. */
+    public int bookedUnits(long atS, boolean withoutSpot) {
+        int units = 0;
+        for (Placement booking : bookings) {
+            if (booking.covers(atS) && !(withoutSpot && booking.lease.tier == Tier.SPOT)) {
+                units += booking.units;
+            }
+        }
+        return units;
+    }
+
+    @Override
+    public boolean isOpen() {
+        return !removed;
+    }
+}

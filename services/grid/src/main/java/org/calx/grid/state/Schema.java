@@ -1,0 +1,51 @@
+package org.calx.grid.state;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The store's tables. */
+public final class Schema {
+    private static final String DOCUMENTS = """
+        CREATE TABLE @ (id BIGINT PRIMARY KEY, account INTEGER NOT NULL, counterparty INTEGER NOT NULL, request_id TEXT,
+            is_open BOOLEAN NOT NULL, body TEXT NOT NULL);
+        CREATE INDEX @_open ON @ (is_open, id);
+        CREATE INDEX @_account ON @ (account, id);
+        """;
+
+    /** Never edit one; append. */
+    public static final List<String> MIGRATIONS =
+            List.of(Stream.of("account", "cluster", "node", "lease", "job", "auction")
+                            .map(name -> DOCUMENTS.replace("@", name))
+                            .collect(Collectors.joining())
+                    + """
+        CREATE UNIQUE INDEX lease_request ON lease (account, request_id);
+        CREATE INDEX lease_counterparty ON lease (counterparty, id);
+        CREATE UNIQUE INDEX job_request ON job (account, request_id);
+        CREATE TABLE join_token (digest TEXT PRIMARY KEY, account INTEGER NOT NULL, expires_s BIGINT NOT NULL);
+        CREATE TABLE movement (id BIGINT PRIMARY KEY, kind TEXT NOT NULL, account INTEGER NOT NULL, to_account INTEGER NOT NULL,
+            micros BIGINT NOT NULL, reference BIGINT NOT NULL, time_s BIGINT NOT NULL, state TEXT NOT NULL, reason TEXT,
+            rejected BOOLEAN NOT NULL);
+        CREATE INDEX movement_state ON movement (state, time_s);
+        CREATE TABLE charge (id BIGINT PRIMARY KEY, lease BIGINT NOT NULL, account INTEGER NOT NULL, seller INTEGER NOT NULL,
+            cluster BIGINT NOT NULL, model TEXT NOT NULL, tier TEXT NOT NULL, kind TEXT NOT NULL, from_s BIGINT NOT NULL,
+            to_s BIGINT NOT NULL, unit_s BIGINT NOT NULL, micros BIGINT NOT NULL, booked_s BIGINT NOT NULL);
+        CREATE INDEX charge_account ON charge (account, booked_s);
+        CREATE INDEX charge_booked ON charge (booked_s);
+        CREATE TABLE earning (account INTEGER, month TEXT, micros BIGINT NOT NULL, PRIMARY KEY (account, month));
+        CREATE TABLE usage_report (cluster BIGINT, sequence BIGINT, signed_text TEXT NOT NULL, signature TEXT NOT NULL,
+            PRIMARY KEY (cluster, sequence));
+        CREATE TABLE folder (account INTEGER, sha256 TEXT, start BIGINT, data BYTEA NOT NULL, time_s BIGINT NOT NULL,
+            PRIMARY KEY (account, sha256, start));
+        CREATE TABLE job_log (job BIGINT, start BIGINT, data BYTEA NOT NULL, time_s BIGINT NOT NULL, PRIMARY KEY (job, start));
+        CREATE TABLE certificate (issuer TEXT, serial TEXT, region TEXT NOT NULL, hour BIGINT NOT NULL, wh BIGINT NOT NULL,
+            technology TEXT NOT NULL, account INTEGER NOT NULL, ask_micros BIGINT, purchase BIGINT, lease BIGINT,
+            PRIMARY KEY (issuer, serial));
+        CREATE INDEX certificate_hour ON certificate (region, hour);
+        CREATE INDEX certificate_account ON certificate (account, hour);
+        CREATE INDEX certificate_purchase ON certificate (purchase);
+        CREATE INDEX certificate_lease ON certificate (lease);
+        """);
+
+    private Schema() {}
+}

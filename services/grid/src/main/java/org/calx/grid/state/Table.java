@@ -1,0 +1,118 @@
+package org.calx.grid.state;
+
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.calx.grid.api.GridErrors;
+import org.calx.grid.api.Renting.Paging;
+import org.calx.service.method.ApiJson;
+
+/** The stored documents of one kind. */
+public final class Table<T extends Document> {
+    private final Grid grid;
+    private final String name;
+    private final Class<T> type;
+    private final Map<Long, T> open = new LinkedHashMap<>();
+    private long lastId;
+
+    Table(Grid grid, String name, Class<T> type) {
+        this.grid = grid;
+        this.name = name;
+        this.type = type;
+    }
+
+    void load() {
+        open.clear();
+        select("is_open = ? ORDER BY id", true).forEach(document -> open.put(document.id, document));
+        lastId = grid.sql().number("SELECT MAX(id) FROM " + name);
+    }
+
+    /** The open documents, oldest first. Documents that close leave it when the transaction ends. */
+    public Collection<T> open() {
+        return open.values();
+    }
+
+    /** Stores a new document, and numbers it unless it has a number. */
+    public T add(T document) {
+        document.id = document.id == 0 ? ++lastId : document.id;
+        return grid.changed(document);
+    }
+
+    /** An open document, or null. Needs no transaction. */
+    public T get(long id) {
+        return open.get(id);
+    }
+
+    /** A document, open or not. A closed one is read anew by each call. */
+    public Optional<T> find(long id) {
+        return open.containsKey(id)
+                ? Optional.of(open.get(id))
+                : select("id = ?", id).stream().findFirst();
+    }
+
+    /** A document of this account. @throws ApiException if it has none */
+    public T owned(int accountId, long id) {
+        return find(id).filter(document -> document.accountId == accountId)
+                .orElseThrow(() -> GridErrors.NOT_FOUND.because("you have no " + name + " " + id));
+    }
+
+    /** The document that a request has created. */
+    public Optional<T> ofRequest(int accountId, String requestId) {
+        return select("account = ? AND request_id = ?", accountId, requestId).stream()
+                .findFirst();
+    }
+
+    /** A page of an account's documents, newest first. */
+    public List<T> ofOwner(int accountId, Paging page) {
+        return select("account = ? AND id < ? ORDER BY id DESC LIMIT ?", accountId, page.below(), page.count());
+    }
+
+    /** A page of the documents in which an account is the counterparty, newest first. */
+    public List<T> ofCounterparty(int accountId, Paging page) {
+        return select("counterparty = ? AND id < ? ORDER BY id DESC LIMIT ?", accountId, page.below(), page.count());
+    }
+
+    /** The latest documents of all accounts. */
+    public List<T> latest(int count) {
+        return select("id > ? ORDER BY id DESC", lastId - count);
+    }
+
+    private List<T> select(String condition, Object... arguments) {
+        return grid.sql()
+                .query(
+                        "SELECT id, body FROM " + name + " WHERE " + condition,
+                        row -> open.containsKey(row.getLong(1))
+                                ? open.get(row.getLong(1))
+                                : ApiJson.MAPPER.readValue(row.getString(2), type),
+                        arguments);
+    }
+
+    /** Keeps a document of this kind in memory until it is written, so that the transaction reads its own changes. */
+    void keep(Document document) {
+        if (type.isInstance(document)) {
+            open.put(document.id, type.cast(document));
+        }
+    }
+
+    /** Writes the document if it is of this kind. */
+    void save(Document document) {
+        if (!type.isInstance(document)) {
+            return;
+        }
+        grid.sql()
+                .update(
+                        "INSERT INTO " + name + " VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT (id) DO UPDATE SET"
+                                + " counterparty = excluded.counterparty, is_open = excluded.is_open, body = excluded.body",
+                        document.id,
+                        document.accountId,
+                        document.counterparty(),
+                        document.requestId,
+                        document.isOpen(),
+                        ApiJson.MAPPER.writeValueAsString(document));
+        if (!document.isOpen()) {
+            open.remove(document.id);
+        }
+    }
+}

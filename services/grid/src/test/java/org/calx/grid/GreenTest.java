@@ -1,0 +1,120 @@
+package org.calx.grid;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.calx.grid.Market.ALICE;
+import static org.calx.grid.Market.BOB;
+import static org.calx.grid.Market.HOUR;
+import static org.calx.grid.Market.RIVAL;
+import static org.calx.grid.Market.SELLER;
+import static org.calx.grid.Market.h100;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Optional;
+import org.calx.grid.api.Green.Certificate;
+import org.calx.grid.api.Green.Import;
+import org.calx.grid.api.Green.MatchEnergy;
+import org.calx.grid.api.Green.Matched;
+import org.calx.grid.api.Green.OfferCertificates;
+import org.calx.grid.api.Renting.Demand;
+import org.calx.grid.api.Renting.LeaseView;
+import org.calx.grid.api.Renting.Offer;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.protocol.Enrolment.GradeClass;
+import org.calx.grid.protocol.Enrolment.Outcome;
+import org.calx.service.method.NoParams;
+import org.junit.jupiter.api.Test;
+
+/** A simulated GPU draws 600 W, so a node uses 4,800 Wh an hour. */
+class GreenTest extends MarketTestBase {
+
+    @Override
+    String config() throws IOException {
+        Files.writeString(folder.resolve("carbon.csv"), """
+            zone,hour_utc,g_co2_per_kwh_lifecycle
+            DE,2027-01-15T12:00Z,500
+            DE,2027-01-15T13:00Z,400
+            DE,2027-01-14 14:00:00,100
+            DE,2027-01-15T15:00Z,300
+            """);
+        return "carbon-file = carbon.csv\ncertificate-registries = [" + RIVAL + "]";
+    }
+
+    private Outcome issue(int caller, int owner, String serial, long hourS, long wh) {
+        return market.call(
+                caller,
+                "import_certificates",
+                new Import(owner, List.of(new Certificate("issuer", serial, "de", hourS, wh, "wind"))),
+                Outcome.class);
+    }
+
+    private Matched match(int account, long leaseId) {
+        Matched matched = market.call(
+                account, "match_energy", new MatchEnergy(leaseId, Optional.of(BigDecimal.valueOf(20))), Matched.class);
+        market.work();
+        return matched;
+    }
+
+    @Test
+    void aFlexibleLeaseStartsInTheCleanestHours() {
+        market.cluster(SELLER, 1, "2.00", 0);
+
+        LeaseView lease = market.rent(
+                ALICE,
+                new Demand(
+                        "H100",
+                        8,
+                        BigDecimal.TWO,
+                        Optional.empty(),
+                        Tier.STANDARD,
+                        Optional.empty(),
+                        GradeClass.C,
+                        Optional.empty(),
+                        5));
+
+        assertThat(lease.startS()).as("14:00 is forecast from the day before").isEqualTo(market.nowS + 2 * HOUR);
+    }
+
+    @Test
+    void certificatesMatchByHourAndRetireOnce() {
+        long noonS = market.nowS;
+        market.cluster(SELLER, 2, "2.00", 0);
+        market.rent(ALICE, h100(8, 2, Tier.STANDARD));
+        market.rent(BOB, h100(8, 2, Tier.STANDARD));
+        market.pass(2 * HOUR);
+        assertThatThrownBy(() -> issue(ALICE, ALICE, "1", noonS, 1)).hasMessageContaining("not_authorised");
+        issue(RIVAL, ALICE, "1", noonS, 800);
+        issue(RIVAL, RIVAL, "2", noonS, 5_000);
+        issue(RIVAL, RIVAL, "3", noonS - HOUR, 99_000);
+        assertThat(issue(RIVAL, BOB, "2", noonS, 5_000).accepted()).isZero();
+        market.call(
+                RIVAL, "offer_certificates", new OfferCertificates("DE", Optional.of(BigDecimal.TEN)), String.class);
+
+        assertThat(match(ALICE, 1)).isEqualTo(new Matched(800, 4_000, new BigDecimal("0.04")));
+        assertThat(match(ALICE, 1).buyingWh()).isZero();
+        assertThat(match(BOB, 2).buyingWh()).isEqualTo(1_000);
+
+        assertThat(market.gain(RIVAL)).isEqualByComparingTo("0.05");
+        assertThat(market.lease(ALICE, 1))
+                .returns(4_800L, LeaseView::greenWh)
+                .returns(Optional.of(9_600L), LeaseView::energyWh)
+                .returns(Optional.of(2_400L + 1_920), LeaseView::carbonG);
+    }
+
+    @Test
+    void theGreenPriceAddsCertificatesForTheMeasuredPower() {
+        market.cluster(SELLER, 2, "2.00", 0);
+        market.rent(ALICE, h100(8, 2, Tier.STANDARD));
+        market.pass(1);
+        issue(RIVAL, RIVAL, "1", market.nowS - 1, 1_000);
+        market.call(
+                RIVAL, "offer_certificates", new OfferCertificates("DE", Optional.of(BigDecimal.TEN)), String.class);
+
+        assertThat(market.list("get_prices", new NoParams(), Offer.class).getFirst())
+                .returns(Optional.of(500), Offer::carbon)
+                .returns(Optional.of(new BigDecimal("2.006")), Offer::greenPrice);
+    }
+}

@@ -1,0 +1,248 @@
+package org.calx.grid;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.calx.api.client.CommandOutcome;
+import org.calx.api.client.EventFeed;
+import org.calx.api.client.ExchangeClient;
+import org.calx.api.event.ExchangeEvent;
+import org.calx.app.config.ConfigFile;
+import org.calx.grid.api.Renting.Demand;
+import org.calx.grid.api.Renting.LeaseId;
+import org.calx.grid.api.Renting.LeaseView;
+import org.calx.grid.api.Renting.Rent;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.api.Selling.JoinToken;
+import org.calx.grid.client.AgentClient;
+import org.calx.grid.client.BuyerClient;
+import org.calx.grid.client.Rpc;
+import org.calx.grid.client.SimulatedCluster;
+import org.calx.grid.protocol.AgentApi;
+import org.calx.grid.protocol.Enrolment.GradeClass;
+import org.calx.grid.protocol.Enrolment.Price;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Digests;
+import org.calx.model.Currency;
+import org.calx.model.SenderRole;
+import org.calx.service.Connection;
+import org.calx.service.ServiceRuntime;
+import org.calx.service.Standby;
+import org.calx.service.method.Caller;
+import org.calx.service.method.NoParams;
+import org.calx.service.method.ServiceApi;
+import org.calx.service.method.Validator;
+import org.calx.service.store.Store;
+import org.calx.testkit.venue.ClockedVenue;
+import org.calx.view.Detail;
+import org.calx.view.VenueMirror;
+import tools.jackson.databind.JsonNode;
+
+/** The grid service beside a real exchange, on one thread and a virtual clock. Every result is checked against its declaration. */
+final class Market implements AutoCloseable {
+    static final int SENDER = 20;
+    static final int ALICE = 1;
+    static final int BOB = 2;
+    static final int SELLER = 3;
+    static final int RIVAL = 4;
+    static final BigDecimal DEPOSIT = new BigDecimal("100000.00");
+    static final long HOUR = 3_600;
+    static final Instant START = Instant.parse("2027-01-15T12:00:00Z");
+
+    private static final int GATEWAY = 21;
+    private static final Standby.Timing TIMING =
+            Standby.Timing.of(Duration.ofMillis(150), Duration.ofMillis(450), false);
+
+    final ClockedVenue venue = new ClockedVenue(START, LocalDate.of(2027, 1, 15));
+    final VenueMirror books = new VenueMirror(Detail.ACCOUNTS);
+    final List<SimulatedCluster> clusters = new ArrayList<>();
+    final AgentApi agents = new AgentClient(as(Caller.ANONYMOUS));
+    long nowS = START.getEpochSecond();
+
+    private final Path folder;
+    private final ExchangeClient gateway = venue.exchange.client(GATEWAY, 1);
+    private final EventFeed feed = venue.exchange.feed(0);
+    private final Map<String, JsonNode> schemas = new HashMap<>();
+    private Store store;
+    private ServiceRuntime runtime;
+    private ServiceApi api;
+    private long cycleNs;
+
+    /** @param config added to a dispute window of one hour and a silence timeout of one day */
+    Market(Path folder, String config) throws IOException {
+        this.folder = folder;
+        Files.writeString(folder.resolve("grid.conf"), "dispute-window = 1h\nsilence-timeout = 1d\n" + config);
+        venue.done(venue.operator.registerSender(SENDER, SenderRole.SERVICE, 0));
+        venue.done(venue.operator.registerSender(GATEWAY, SenderRole.GATEWAY, 0));
+        for (int account = ALICE; account <= RIVAL; account++) {
+            venue.done(venue.operator.openAccount(account, "account " + account));
+            venue.done(venue.operator.deposit(account, Currency.USD, Amounts.micros("", DEPOSIT)));
+            allow(account, 1_000_000);
+        }
+        restart();
+        api.declaration().methods().forEach(method -> schemas.put(method.name(), method.result()));
+    }
+
+    /** Drops the process without warning, and starts another on its store. */
+    void restart() {
+        close();
+        GridProvider provider = new GridProvider(() -> Instant.ofEpochSecond(nowS));
+        store = Store.sqlite(folder.resolve("grid.db"));
+        store.migrate("grid", provider.migrations());
+        runtime = new ServiceRuntime(
+                Connection.of(venue.exchange, venue.exchange::feed), SENDER, null, TIMING, provider.detail());
+        api = new ServiceApi("grid");
+        runtime.start(
+                provider.create(runtime, api, ConfigFile.read(folder.resolve("grid.conf"), provider.configKeys())),
+                store);
+        for (int cycle = 0; !runtime.isWorking(); cycle++) {
+            assertThat(cycle).as("cycles until the service works").isLessThan(1_000);
+            cycleNs += 50_000_000;
+            runtime.doWork(cycleNs);
+        }
+        work();
+    }
+
+    void allow(int account, long amount) {
+        CompletableFuture<CommandOutcome> allowed =
+                gateway.setAllowance(account, SENDER, amount * Currency.MICROS, Currency.USD);
+        while (!allowed.isDone()) {
+            gateway.poll();
+        }
+        venue.done(allowed);
+    }
+
+    /** Lets the service and the exchange finish what they have begun. */
+    void work() {
+        for (int idle = 0, cycle = 0; idle < 2; cycle++) {
+            assertThat(cycle).as("cycles until the service is idle").isLessThan(1_000);
+            idle = runtime.doWork(cycleNs) + feed.poll(books, 1_000) == 0 ? idle + 1 : 0;
+        }
+    }
+
+    /** Lets time pass at once, with no word from any agent. */
+    void skip(long seconds) {
+        nowS += seconds;
+        venue.pass(Duration.ofSeconds(seconds));
+        work();
+    }
+
+    /** Lets time pass at once, with a report of every cluster before and after. */
+    void pass(long seconds) {
+        clusters.forEach(SimulatedCluster::tick);
+        skip(seconds);
+        clusters.forEach(SimulatedCluster::tick);
+        work();
+    }
+
+    /** Lets the reports come in and their dispute windows pass. */
+    void settle() {
+        for (int i = 0; i < 4; i++) {
+            pass(HOUR);
+        }
+    }
+
+    Rpc as(Caller caller) {
+        return (method, params) -> {
+            JsonNode result = api.call(method, caller, params);
+            Validator.check(schemas.get(method), result);
+            return result;
+        };
+    }
+
+    /** Calls a private method, and leaves the exchange's answer for the next {@link #work}. */
+    <T> T call(int account, String method, Object params, Class<T> result) {
+        return as(Caller.account(account, "key")).call("private/grid." + method, params, result);
+    }
+
+    <T> List<T> list(String method, Object params, Class<T> item) {
+        return as(Caller.ANONYMOUS).list("public/grid." + method, params, item);
+    }
+
+    /** A cluster of H100 nodes in region DE, whose spot price is 1.00. */
+    SimulatedCluster cluster(int account, int nodes, String price, int spares) {
+        return cluster(
+                account,
+                "DE",
+                nodes,
+                new Price("H100", new BigDecimal(price), false, Optional.of(BigDecimal.ONE), spares));
+    }
+
+    SimulatedCluster cluster(int account, String region, int nodes, Price price) {
+        String name = "cluster-" + (clusters.size() + 1);
+        SimulatedCluster cluster = new SimulatedCluster(agents, Digests.hex(name));
+        cluster.join(
+                call(account, "create_join_token", new NoParams(), JoinToken.class)
+                        .token(),
+                name,
+                region);
+        cluster.offer(nodes, GradeClass.A, BigDecimal.ONE, price);
+        cluster.tick();
+        clusters.add(cluster);
+        return cluster;
+    }
+
+    static Demand h100(int gpus, int hours, Tier tier) {
+        return Demand.of("H100", gpus, BigDecimal.valueOf(hours), tier);
+    }
+
+    LeaseView rent(int account, Demand demand) {
+        return act(account, "rent", new Rent(UUID.randomUUID().toString(), demand));
+    }
+
+    /** Calls a method that returns a lease. @return the lease once the exchange has answered */
+    LeaseView act(int account, String method, Object params) {
+        long id = call(account, method, params, LeaseView.class).leaseId();
+        work();
+        return lease(account, id);
+    }
+
+    LeaseView lease(int account, long id) {
+        return call(account, "get_lease", new LeaseId(id), LeaseView.class);
+    }
+
+    /** How an account's cash at the exchange has changed. */
+    BigDecimal gain(int account) {
+        work();
+        return Amounts.decimal(books.accounts().get(account).balanceMicros(Currency.USD))
+                .subtract(DEPOSIT);
+    }
+
+    /** What the exchange holds of an account. */
+    BigDecimal held(int account) {
+        work();
+        return Amounts.decimal(books.obligations().holds(account).stream()
+                .mapToLong(ExchangeEvent.HoldChanged::heldMicros)
+                .sum());
+    }
+
+    List<Map<String, String>> bill(int account) {
+        return new BuyerClient(as(Caller.account(account, "key")), this::work).bill(Optional.empty());
+    }
+
+    BigDecimal billed(int account) {
+        return bill(account).stream()
+                .map(row -> new BigDecimal(row.get("BilledCost")))
+                .reduce(BigDecimal.ZERO, BigDecimal::add);
+    }
+
+    @Override
+    public void close() {
+        if (store != null) {
+            store.close();
+        }
+    }
+}

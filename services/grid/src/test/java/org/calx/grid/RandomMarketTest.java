@@ -1,0 +1,138 @@
+package org.calx.grid;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.calx.grid.Market.ALICE;
+import static org.calx.grid.Market.BOB;
+import static org.calx.grid.Market.HOUR;
+import static org.calx.grid.Market.RIVAL;
+import static org.calx.grid.Market.SELLER;
+
+import java.math.BigDecimal;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.calx.grid.api.Renting.Demand;
+import org.calx.grid.api.Renting.Extend;
+import org.calx.grid.api.Renting.LeaseId;
+import org.calx.grid.api.Renting.LeaseView;
+import org.calx.grid.api.Renting.Rent;
+import org.calx.grid.api.Renting.Resell;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.api.Selling.Fleet;
+import org.calx.grid.api.Selling.SetBond;
+import org.calx.grid.client.SimulatedCluster;
+import org.calx.grid.protocol.Health.NodeState;
+import org.calx.grid.protocol.Work.Slot;
+import org.calx.service.method.ApiException;
+import org.calx.service.method.NoParams;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Mixes every kind of request with failures and crashes, and checks what must hold whatever happened. */
+class RandomMarketTest extends MarketTestBase {
+    private final long seed = Long.parseLong(System.getenv().getOrDefault("CALX_SEED", "" + System.nanoTime()));
+    private final Random random = new Random(seed);
+    private final Map<Long, Integer> buyers = new LinkedHashMap<>();
+
+    @Test
+    void noNodeIsOversoldAndAllMoneyEndsWhereTheBillsSay() {
+        run(250);
+    }
+
+    @Test
+    @Tag("long")
+    void theSameForLonger() {
+        run(5_000);
+    }
+
+    private void run(int steps) {
+        System.out.println("RandomMarketTest: repeat with CALX_SEED=" + seed);
+        market.cluster(SELLER, 4, "2.333333", 1);
+        market.cluster(RIVAL, 3, "2.61", 0);
+        market.call(SELLER, "set_bond", new SetBond(BigDecimal.valueOf(500)), Fleet.class);
+        for (int step = 0; step < steps; step++) {
+            try {
+                act(step);
+            } catch (ApiException rejected) {
+                // A rejection must change nothing, which the sums below confirm.
+            }
+        }
+        market.allow(ALICE, 1_000);
+        for (int i = 0; i < 40; i++) {
+            market.pass(2 * HOUR);
+        }
+        market.call(SELLER, "set_bond", new SetBond(BigDecimal.ZERO), Fleet.class);
+        for (int account = ALICE; account <= RIVAL; account++) {
+            BigDecimal earned = market.call(account, "get_fleet", new NoParams(), Fleet.class)
+                    .earned();
+            assertThat(market.held(account))
+                    .as("held of %d, seed %d", account, seed)
+                    .isZero();
+            assertThat(market.gain(account))
+                    .as("cash of %d, seed %d", account, seed)
+                    .isEqualByComparingTo(earned.subtract(market.billed(account)));
+        }
+        assertThat(market.gain(SELLER).add(market.gain(RIVAL))).isPositive();
+    }
+
+    private void act(int step) {
+        int buyer = random.nextBoolean() ? ALICE : BOB;
+        long id = Math.max(1, buyers.size() - random.nextInt(6));
+        int owner = buyers.getOrDefault(id, buyer);
+        BigDecimal price = BigDecimal.valueOf(1_000_000 + random.nextInt(2_000_000), 6);
+        switch (random.nextInt(16)) {
+            case 0, 1, 2, 3, 4 ->
+                buyers.put(
+                        market.call(buyer, "rent", new Rent("" + step, demand()), LeaseView.class)
+                                .leaseId(),
+                        buyer);
+            case 5 ->
+                market.call(
+                        owner,
+                        "extend",
+                        new Extend(id, market.lease(owner, id).endS() + random.nextInt(5_000), Optional.empty()),
+                        LeaseView.class);
+            case 6 ->
+                market.call(owner, random.nextBoolean() ? "release" : "replace", new LeaseId(id), LeaseView.class);
+            case 7, 8 ->
+                market.call(owner, "resell", new Resell(id, Optional.of(price), Optional.empty()), LeaseView.class);
+            case 9, 10 ->
+                market.clusters
+                        .get(random.nextInt(2))
+                        .set(
+                                "n" + (1 + random.nextInt(3)),
+                                random.nextInt(3) == 0 ? NodeState.FAILED : NodeState.HEALTHY);
+            case 11 -> {
+                market.allow(ALICE, random.nextInt(3) * 1_000L);
+                if (random.nextInt(4) == 0) {
+                    market.restart();
+                }
+            }
+            default -> {
+                market.pass(1 + random.nextInt(2_000));
+                market.clusters.forEach(this::checkCapacity);
+            }
+        }
+    }
+
+    private Demand demand() {
+        Tier tier = Tier.values()[random.nextInt(3)];
+        Demand demand = Demand.of(
+                "H100",
+                List.of(3, 8, 8, 8, 12).get(random.nextInt(5)),
+                BigDecimal.valueOf(10 + random.nextInt(300), 2),
+                tier);
+        return tier == Tier.SPOT || random.nextBoolean() ? demand : demand.from(market.nowS + random.nextInt(8_000));
+    }
+
+    private void checkCapacity(SimulatedCluster cluster) {
+        Map<String, Integer> used = cluster.plan().leases().stream()
+                .filter(lease -> lease.startS() <= market.nowS)
+                .flatMap(lease -> lease.slots().stream())
+                .collect(Collectors.toMap(Slot::node, Slot::units, Integer::sum));
+        assertThat(used.values()).as("GPUs of each node, seed %d", seed).allMatch(gpus -> gpus <= 8);
+    }
+}

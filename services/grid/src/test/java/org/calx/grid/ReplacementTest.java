@@ -1,0 +1,137 @@
+package org.calx.grid;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.calx.grid.Market.ALICE;
+import static org.calx.grid.Market.BOB;
+import static org.calx.grid.Market.HOUR;
+import static org.calx.grid.Market.RIVAL;
+import static org.calx.grid.Market.SELLER;
+import static org.calx.grid.Market.h100;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.calx.grid.api.Renting.Replace;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.api.Running.JobView;
+import org.calx.grid.api.Selling.Fleet;
+import org.calx.grid.api.Selling.SetBond;
+import org.calx.grid.client.SimulatedCluster;
+import org.calx.grid.protocol.Health.Heartbeat;
+import org.calx.grid.protocol.Health.NodeHealth;
+import org.calx.grid.protocol.Health.NodeState;
+import org.calx.grid.protocol.Work.JobOrder;
+import org.calx.grid.protocol.Work.Slot;
+import org.calx.grid.state.Digests;
+import org.junit.jupiter.api.Test;
+
+class ReplacementTest extends MarketTestBase {
+
+    private void fail(SimulatedCluster cluster, String node) {
+        cluster.set(node, NodeState.FAILED);
+        cluster.heartbeat();
+        market.skip(1);
+    }
+
+    private void bond(int amount) {
+        market.call(SELLER, "set_bond", new SetBond(BigDecimal.valueOf(amount)), Fleet.class);
+        market.work();
+    }
+
+    @Test
+    void aSpareReplacesAFailedNodeAndTheJobStartsAgain() {
+        SimulatedCluster cluster = market.cluster(SELLER, 3, "2.00", 1);
+        market.rent(ALICE, h100(16, 2, Tier.STANDARD));
+        long spot = market.rent(BOB, h100(8, 2, Tier.SPOT)).leaseId();
+        market.call(ALICE, "submit_job", Map.of("request_id", "1", "lease_id", 1, "command", "true"), JobView.class);
+
+        fail(cluster, "n1");
+        cluster.tick();
+
+        assertThat(cluster.plan().leases()).singleElement().satisfies(lease -> assertThat(lease.slots())
+                .extracting(Slot::node)
+                .containsExactly("n2", "n3"));
+        assertThat(cluster.plan().jobs()).singleElement().returns(2, JobOrder::attempt);
+        assertThat(market.lease(BOB, spot).notes().getLast().text()).isEqualTo("preempted");
+    }
+
+    @Test
+    void aSilentNodeIsReplacedOnlyByOneThatIsHeard() {
+        market.cluster(SELLER, 2, "2.00", 1);
+        market.rent(ALICE, h100(8, 100, Tier.STANDARD));
+
+        for (int i = 0; i < 3; i++) {
+            market.skip(10 * HOUR);
+        }
+        assertThat(market.lease(ALICE, 1).nodes()).containsExactly(new Slot("n1", 8));
+        market.agents.heartbeat(
+                new Heartbeat(Digests.hex("cluster-1"), List.of(NodeHealth.of("n2", NodeState.HEALTHY, null))));
+        market.skip(10);
+
+        assertThat(market.lease(ALICE, 1).nodes()).containsExactly(new Slot("n2", 8));
+    }
+
+    @Test
+    void theGuaranteedTierNeedsABondAndIsBoughtInAtTheSellersCost() {
+        SimulatedCluster cluster = market.cluster(SELLER, 1, "2.00", 0);
+        market.cluster(RIVAL, 1, "2.70", 0);
+        assertThatThrownBy(() -> market.rent(ALICE, h100(8, 10, Tier.GUARANTEED)))
+                .hasMessageContaining("bond");
+        bond(50);
+        assertThat(market.rent(ALICE, h100(8, 10, Tier.GUARANTEED)).price()).isEqualByComparingTo("2.20");
+        assertThatThrownBy(() -> bond(43)).hasMessageContaining("44.00 of the bond");
+
+        market.pass(4 * HOUR - 1);
+        fail(cluster, "n1");
+        assertThat(market.lease(ALICE, 1).provider()).isEqualTo("cluster-2");
+        market.pass(6 * HOUR);
+        market.settle();
+        bond(0);
+
+        assertThat(market.gain(RIVAL)).as("48 GPU-hours at its own price").isEqualByComparingTo("129.60");
+        assertThat(market.gain(ALICE))
+                .as("80 GPU-hours less 8 GPU-seconds at 2.20")
+                .isEqualByComparingTo("-175.995111");
+        assertThat(market.gain(SELLER))
+                .as("its 4 hours, less 0.50 for each of the 48")
+                .isEqualByComparingTo("46.395111");
+    }
+
+    @Test
+    void lostTimeOfTheGuaranteedTierEarnsACredit() {
+        SimulatedCluster cluster = market.cluster(SELLER, 1, "2.00", 0);
+        market.cluster(RIVAL, 1, "9.00", 0);
+        bond(44);
+        market.rent(ALICE, h100(8, 10, Tier.GUARANTEED));
+
+        fail(cluster, "n1");
+        market.pass(HOUR + 35);
+        cluster.set("n1", NodeState.HEALTHY);
+        market.pass(9 * HOUR);
+        market.settle();
+
+        assertThat(market.gain(RIVAL)).as("too dear for the bond").isZero();
+        assertThat(market.bill(ALICE))
+                .filteredOn(row -> row.get("ChargeCategory").equals("Credit"))
+                .as("3,636 s lost, of which 36 are allowed")
+                .extracting(row -> row.get("BilledCost"))
+                .containsExactly("-17.60");
+        assertThat(market.gain(ALICE)).isEqualByComparingTo(market.billed(ALICE).negate());
+    }
+
+    @Test
+    void aBuyerReplacesAllNodesOrNone() {
+        market.cluster(SELLER, 3, "2.00", 0);
+        market.rent(ALICE, h100(16, 2, Tier.STANDARD));
+
+        assertThatThrownBy(() -> market.act(ALICE, "replace", new Replace(1, Optional.empty())))
+                .hasMessageContaining("no free node");
+        assertThat(market.lease(ALICE, 1).nodes()).extracting(Slot::node).containsExactly("n1", "n2");
+        assertThat(market.act(ALICE, "replace", new Replace(1, Optional.of("n2")))
+                        .nodes())
+                .extracting(Slot::node)
+                .containsExactly("n1", "n3");
+    }
+}
