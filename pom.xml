@@ -36,6 +36,7 @@
     <module>services/operations</module>
     <module>services/records</module>
     <module>services/venue</module>
+    <module>services/provider</module>
     <module>services/grid</module>
     <module>testing/testkit-gateway</module>
     <module>lab</module>
@@ -113,6 +114,7 @@
       <dependency><groupId>org.calx</groupId><artifactId>operations</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>records</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>venue</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.calx</groupId><artifactId>provider</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>grid</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>lab</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>app</artifactId><version>${project.version}</version></dependency>

@@ -20,6 +20,7 @@
     <dependency><groupId>org.calx</groupId><artifactId>operations</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>records</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>venue</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>provider</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>grid</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>lab</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>index</artifactId></dependency>
