@@ -9,6 +9,8 @@
   <dependencies>
     <dependency><groupId>org.calx</groupId><artifactId>table</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>service</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>api</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>grid</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
   </dependencies>

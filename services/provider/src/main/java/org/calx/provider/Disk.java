@@ -1,0 +1,114 @@
+package org.calx.provider;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.calx.service.method.ApiJson;
+import tools.jackson.core.JacksonException;
+
+/** File operations whose failures are {@link ToolException}s. */
+public final class Disk {
+    private Disk() {}
+
+    /** Replaces a file that only its owner can read. After a crash it has the old content or the new. */
+    public static void save(Path file, Object json) {
+        Path next = file.resolveSibling(file.getFileName() + ".next");
+        try (FileChannel channel = FileChannel.open(
+                next,
+                Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
+            ByteBuffer bytes = ByteBuffer.wrap(ApiJson.MAPPER.writeValueAsBytes(json));
+            while (bytes.hasRemaining()) {
+                channel.write(bytes);
+            }
+            channel.force(true);
+            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw new ToolException("write " + file, e);
+        }
+    }
+
+    /** Empty if there is no such file. */
+    public static <T> Optional<T> load(Path file, Class<T> type) {
+        try {
+            return text(file).map(json -> ApiJson.MAPPER.readValue(json, type));
+        } catch (JacksonException e) {
+            throw new ToolException(file + " is damaged: " + e.getOriginalMessage());
+        }
+    }
+
+    /** A small file without surrounding white space; empty if there is none. */
+    public static Optional<String> text(Path file) {
+        try {
+            return Optional.of(new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip());
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        } catch (IOException e) {
+            throw new ToolException("read " + file, e);
+        }
+    }
+
+    public static void write(Path file, String text) {
+        try {
+            Files.writeString(file, text);
+        } catch (IOException e) {
+            throw new ToolException("write " + file, e);
+        }
+    }
+
+    /** Creates a folder with its parents, and sets its permissions, such as {@code rwx------}. */
+    public static Path folder(Path folder, String permissions) {
+        try {
+            return Files.setPosixFilePermissions(
+                    Files.createDirectories(folder), PosixFilePermissions.fromString(permissions));
+        } catch (IOException e) {
+            throw new ToolException("create " + folder, e);
+        }
+    }
+
+    /** A folder's entries by name; none if it does not exist. */
+    public static List<Path> list(Path folder) {
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.sorted().toList();
+        } catch (NoSuchFileException e) {
+            return List.of();
+        } catch (IOException e) {
+            throw new ToolException("list " + folder, e);
+        }
+    }
+
+    /** Removes a file or an empty folder, if it exists. */
+    public static void delete(Path path) {
+        try {
+            Files.deleteIfExists(path);
+        } catch (IOException e) {
+            throw new ToolException("remove " + path, e);
+        }
+    }
+
+    /** Up to {@code maxBytes} of a file from an offset, without following a link. */
+    public static byte[] read(Path file, long offset, int maxBytes) {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)) {
+            ByteBuffer bytes = ByteBuffer.allocate(maxBytes);
+            channel.read(bytes, offset);
+            return Arrays.copyOf(bytes.array(), bytes.position());
+        } catch (NoSuchFileException e) {
+            return new byte[0];
+        } catch (IOException e) {
+            throw new ToolException("read " + file, e);
+        }
+    }
+}

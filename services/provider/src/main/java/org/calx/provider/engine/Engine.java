@@ -1,0 +1,68 @@
+package org.calx.provider.engine;
+
+import java.util.List;
+import java.util.Set;
+import org.calx.grid.protocol.Work.Assignment;
+import org.calx.provider.Check;
+import org.calx.provider.ToolException;
+
+/**
+ * What holds leases and runs jobs: this machine, Slurm or Kubernetes.
+ *
+ * <p>Every method can be repeated, and keeps its state outside the process, so a new instance carries on where a killed
+ * one stopped. Each may throw {@link ToolException}. One thread uses an instance.
+ */
+public interface Engine {
+    /**
+     * A machine as the engine sees it.
+     *
+     * @param gpus what the engine advertises; time-slicing inflates it, so only UUIDs are sold
+     * @param reason why it is not up; otherwise empty
+     */
+    record Node(String name, int gpus, int cores, long memoryMib, Availability availability, String reason) {}
+
+    /** Whether a node takes jobs. */
+    enum Availability {
+        UP,
+        /** Its jobs go on, and it starts no new ones. */
+        DRAINED,
+        DOWN
+    }
+
+    /** Whether the engine is set up for renting. It changes nothing. */
+    List<Check> checks();
+
+    List<Node> nodes();
+
+    /** Keeps new jobs off a node. */
+    void drain(String node, String reason);
+
+    /** Undoes {@link #drain}. */
+    void resume(String node);
+
+    /** Reserves the lease's slots and sets up its isolation, or follows a change of its slots or end. */
+    void hold(Assignment lease);
+
+    /** The leases that are wholly or partly set up. */
+    Set<Long> held();
+
+    /** Removes the lease with its files and its jobs' records. Its jobs must have ended. */
+    void release(long leaseId);
+
+    /**
+     * Starts or queues a job on all slots of a held lease, unless this attempt was submitted before.
+     *
+     * @return false if another job has the slots and the engine has no queue
+     * @throws InvalidJobException if the job can never run
+     */
+    boolean submit(Assignment lease, Job job);
+
+    /** Stops a job. Repeat it until the run has ended. */
+    void cancel(JobKey job);
+
+    /** The accounting of every attempt in the held leases. */
+    List<Run> runs();
+
+    /** A piece of a job's output; empty at its present end. */
+    byte[] log(JobKey job, long offset, int maxBytes);
+}

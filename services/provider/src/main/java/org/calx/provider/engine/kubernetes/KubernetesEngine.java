@@ -1,0 +1,273 @@
+package org.calx.provider.engine.kubernetes;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.calx.grid.protocol.Enrolment;
+import org.calx.grid.protocol.Work.Assignment;
+import org.calx.grid.protocol.Work.Slot;
+import org.calx.provider.Check;
+import org.calx.provider.Disk;
+import org.calx.provider.ToolException;
+import org.calx.provider.Tools;
+import org.calx.provider.engine.Engine;
+import org.calx.provider.engine.Job;
+import org.calx.provider.engine.JobKey;
+import org.calx.provider.engine.Run;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Rents out nodes of a Kubernetes cluster. A lease is a namespace with a quota, and a job is one pod on each of its nodes.
+ * Kubernetes keeps no accounting of deleted pods, so each run's last status is also noted in the agent's folder.
+ */
+public final class KubernetesEngine implements Engine {
+    /** A job's folder travels in a Secret, which holds 1 MiB. */
+    private static final int MAX_FOLDER_BYTES = 900 << 10;
+
+    private static final int MAX_LOG_BYTES = 64 << 20;
+    private static final long MIB = 1 << 20;
+    /** Of a node's cores and memory; the rest is left to its daemons. */
+    private static final int SHARED_PERCENT = 90;
+
+    private final Tools tools;
+    private final Path folder;
+    private final KubernetesSettings settings;
+    private JobKey cachedJob;
+    private byte[] cachedLog;
+
+    public KubernetesEngine(Tools tools, Path folder, KubernetesSettings settings) {
+        this.tools = tools;
+        this.folder = folder;
+        this.settings = settings;
+    }
+
+    @Override
+    public List<Check> checks() {
+        List<Check> checks = new ArrayList<>();
+        try {
+            int nodes = nodes().size();
+            checks.add(Check.require(
+                    "kubernetes", nodes > 0, nodes + " nodes match " + settings.nodeSelector(), "at least one",
+                    "kubectl label node NAME " + settings.nodeSelector()));
+        } catch (ToolException e) {
+            return List.of(Check.require(
+                    "kubernetes", false, e.getMessage(), "the API server answers", "install kubectl, and check --kubeconfig"));
+        }
+        for (String resource : List.of("namespaces", "resourcequotas", "networkpolicies", "serviceaccounts", "secrets", "pods")) {
+            boolean allowed = tools.attempt(kubectl("auth", "can-i", "patch", resource, "-A"), "").status() == 0;
+            checks.add(Check.require(
+                    resource, allowed, allowed ? "allowed" : "forbidden", "the agent manages them",
+                    "grant the agent's user all verbs on " + resource + " in a ClusterRole"));
+        }
+        return checks;
+    }
+
+    @Override
+    public List<Node> nodes() {
+        return get("nodes", "--selector=" + settings.nodeSelector()).stream().map(this::node).toList();
+    }
+
+    private Node node(JsonNode node) {
+        boolean ready = node.at("/status/conditions").valueStream().anyMatch(condition ->
+                condition.path("type").asString("").equals("Ready") && condition.path("status").asString("").equals("True"));
+        boolean cordoned = node.at("/spec/unschedulable").asBoolean(false);
+        JsonNode allocatable = node.at("/status/allocatable");
+        return new Node(
+                node.at("/metadata/name").asString(),
+                (int) Pods.quantity(allocatable.path(settings.gpuResource())),
+                (int) Pods.quantity(allocatable.path("cpu")) * SHARED_PERCENT / 100,
+                Pods.quantity(allocatable.path("memory")) / MIB * SHARED_PERCENT / 100,
+                !ready ? Availability.DOWN : cordoned ? Availability.DRAINED : Availability.UP,
+                !ready ? "not ready" : cordoned ? "cordoned" : "");
+    }
+
+    @Override
+    public void drain(String node, String reason) {
+        tools.run(kubectl("cordon", node), "");
+    }
+
+    @Override
+    public void resume(String node) {
+        tools.run(kubectl("uncordon", node), "");
+    }
+
+    @Override
+    public void hold(Assignment lease) {
+        // A quota that names the GPUs as 0 keeps them from a lease of cores.
+        Map<String, Long> quota = new TreeMap<>(Map.of(settings.gpuResource(), 0L));
+        limits(lease).values().forEach(slot -> slot.forEach((resource, amount) -> quota.merge(resource, amount, Long::sum)));
+        Disk.folder(home(lease.leaseId()), "rwx------");
+        apply(Manifests.lease(lease.leaseId(), quota));
+    }
+
+    /** By node: each slot's GPUs, with the same share of the cores and memory. */
+    private Map<String, Map<String, Long>> limits(Assignment lease) {
+        Map<String, Node> nodes = nodes().stream().collect(Collectors.toMap(Node::name, node -> node));
+        boolean cores = lease.model().equals(Enrolment.CPU);
+        Map<String, Map<String, Long>> limits = new TreeMap<>();
+        for (Slot slot : lease.slots()) {
+            Node node = nodes.get(slot.node());
+            int nodeUnits = node == null ? 0 : cores ? node.cores() : node.gpus();
+            if (nodeUnits < slot.units()) {
+                throw new ToolException("node " + slot.node() + " lacks the units of lease " + lease.leaseId());
+            }
+            Map<String, Long> resources = new TreeMap<>();
+            resources.put("cpu", Math.max(1L, (long) node.cores() * slot.units() / nodeUnits));
+            resources.put("memory", node.memoryMib() * slot.units() / nodeUnits * MIB);
+            resources.put(cores ? "cpu" : settings.gpuResource(), (long) slot.units());
+            limits.put(slot.node(), resources);
+        }
+        return limits;
+    }
+
+    @Override
+    public Set<Long> held() {
+        return Disk.list(folder).stream()
+                .map(entry -> Long.valueOf(entry.getFileName().toString()))
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public void release(long leaseId) {
+        tools.run(kubectl("delete", "namespace", Manifests.namespace(leaseId), "--ignore-not-found", "--wait=false"), "");
+        Disk.list(home(leaseId)).forEach(Disk::delete);
+        Disk.delete(home(leaseId));
+    }
+
+    @Override
+    public boolean submit(Assignment lease, Job job) {
+        JobKey key = job.key();
+        if (Files.exists(note(key))) {
+            return true;
+        }
+        if (runs().stream().anyMatch(run -> run.job().leaseId() == lease.leaseId() && !run.hasEnded())) {
+            return false;
+        }
+        Map<String, byte[]> files = job.files(MAX_FOLDER_BYTES);
+        List<ObjectNode> objects = new ArrayList<>(List.of(Manifests.secret(key, files)));
+        limits(lease).forEach((node, limits) ->
+                objects.add(Manifests.pod(key, objects.size() - 1, node, settings.image(), limits, files)));
+        try {
+            apply(Manifests.list(objects));
+        } catch (ToolException e) {
+            // The quota controller is a moment behind a new lease or an ended pod.
+            if (e.getMessage().matches("(?s).*(exceeded quota|status unknown for quota).*")) {
+                return false;
+            }
+            throw e;
+        }
+        Disk.save(note(key), new Noted(objects.size() - 1, new Run(key, Run.State.QUEUED, null, null, null, 0)));
+        return true;
+    }
+
+    /** @param pods how many the job has */
+    private record Noted(int pods, Run run) {}
+
+    @Override
+    public void cancel(JobKey job) {
+        pods(job).forEach(this::stop);
+    }
+
+    /** A deadline ends a pod and keeps its status and log; deleting it would lose both. */
+    private void stop(JsonNode pod) {
+        if (!Pods.hasEnded(pod) && !pod.at("/metadata/labels").has(Manifests.CANCELLED)) {
+            String patch = "{\"metadata\":{\"labels\":{\"" + Manifests.CANCELLED + "\":\"true\"}},\"spec\":{\"activeDeadlineSeconds\":1}}";
+            String namespace = "--namespace=" + pod.at("/metadata/namespace").asString();
+            tools.run(kubectl("patch", "pod", pod.at("/metadata/name").asString(), namespace, "--patch=" + patch), "");
+        }
+    }
+
+    @Override
+    public List<Run> runs() {
+        cachedJob = null;
+        List<Noted> noted = held().stream()
+                .flatMap(leaseId -> Disk.list(home(leaseId)).stream())
+                .filter(file -> JobKey.parse(file.getFileName().toString()).isPresent())
+                .map(file -> Disk.load(file, Noted.class).orElseThrow())
+                .toList();
+        if (noted.stream().allMatch(each -> each.run().hasEnded())) {
+            return noted.stream().map(Noted::run).toList();
+        }
+        Map<String, List<JsonNode>> pods = get("pods", "--all-namespaces", "--selector=" + Manifests.JOB).stream()
+                .collect(Collectors.groupingBy(pod -> pod.at("/metadata/labels").path(Manifests.JOB).asString()));
+        Map<String, Availability> nodes = new HashMap<>();
+        nodes().forEach(node -> nodes.put(node.name(), node.availability()));
+        return noted.stream()
+                .map(each -> each.run().hasEnded()
+                        ? each.run()
+                        : update(each, pods.getOrDefault(each.run().job().name(), List.of()), nodes))
+                .toList();
+    }
+
+    private Run update(Noted noted, List<JsonNode> pods, Map<String, Availability> nodes) {
+        Run before = noted.run();
+        long nowS = Instant.now().getEpochSecond();
+        boolean down = pods.stream().anyMatch(pod -> nodes.get(pod.at("/spec/nodeName").asString("")) == Availability.DOWN);
+        Run run = pods.size() < noted.pods()
+                ? new Run(before.job(), Run.State.LOST, null, before.startS(), nowS, before.units())
+                : Pods.run(before.job(), pods, settings.gpuResource(), down, nowS);
+        if (pods.stream().anyMatch(pod -> pod.at("/status/phase").asString("").equals("Failed"))) {
+            pods.forEach(this::stop);
+        }
+        if (run.hasEnded()) {
+            // What is left has no kubelet to end it, and would use up the quota.
+            pods.stream().filter(pod -> !Pods.hasEnded(pod)).forEach(pod -> tools.run(kubectl(
+                    "delete", "pod", pod.at("/metadata/name").asString(), "--force", "--ignore-not-found",
+                    "--namespace=" + Manifests.namespace(run.job().leaseId())), ""));
+        }
+        if (!run.equals(before)) {
+            Disk.save(note(run.job()), new Noted(noted.pods(), run));
+        }
+        return run;
+    }
+
+    /** The API has no offset, so the first node's whole log is read once after each {@link #runs}. */
+    @Override
+    public byte[] log(JobKey job, long offset, int maxBytes) {
+        if (!job.equals(cachedJob)) {
+            String namespace = "--namespace=" + Manifests.namespace(job.leaseId());
+            cachedLog = tools.attempt(kubectl("logs", job.name() + "-0", namespace, "--limit-bytes=" + MAX_LOG_BYTES), "").output();
+            cachedJob = job;
+        }
+        int from = (int) Math.min(offset, cachedLog.length);
+        return Arrays.copyOfRange(cachedLog, from, Math.min(cachedLog.length, from + maxBytes));
+    }
+
+    private List<JsonNode> pods(JobKey job) {
+        return get("pods", "--namespace=" + Manifests.namespace(job.leaseId()), "--selector=" + Manifests.JOB + "=" + job.name());
+    }
+
+    private Path home(long leaseId) {
+        return folder.resolve(Long.toString(leaseId));
+    }
+
+    private Path note(JobKey job) {
+        return home(job.leaseId()).resolve(job.name());
+    }
+
+    private void apply(String manifests) {
+        tools.run(kubectl("apply", "--server-side", "--field-manager=calx", "--validate=false", "--filename=-"), manifests);
+    }
+
+    private List<JsonNode> get(String... arguments) {
+        List<String> command = kubectl("get", "--output=json");
+        command.addAll(List.of(arguments));
+        return JsonMapper.shared().readTree(tools.run(command, "")).path("items").valueStream().toList();
+    }
+
+    private List<String> kubectl(String... arguments) {
+        List<String> command = new ArrayList<>(List.of("kubectl", "--kubeconfig=" + settings.kubeconfig()));
+        command.addAll(List.of(arguments));
+        return command;
+    }
+}

@@ -1,0 +1,100 @@
+package org.calx.provider.engine.kubernetes;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.calx.provider.engine.JobKey;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The objects of a lease and of its jobs. They are built as trees, so no text can change their structure. */
+final class Manifests {
+    static final String LEASE = "calx.org/lease";
+    static final String JOB = "calx.org/job";
+    static final String CANCELLED = "calx.org/cancelled";
+
+    private static final JsonMapper JSON = JsonMapper.shared();
+    private static final long FIRST_UID = 1_950_000_000;
+    private static final String POD = """
+            {"restartPolicy": "Never", "serviceAccountName": "tenant", "automountServiceAccountToken": false,
+             "enableServiceLinks": false, "terminationGracePeriodSeconds": 10,
+             "securityContext": {"runAsNonRoot": true, "seccompProfile": {"type": "RuntimeDefault"}},
+             "containers": [{
+               "name": "job", "workingDir": "/work",
+               "command": ["sh", "/calx/run.sh", "/calx", "folder", "setup", "command"],
+               "securityContext": {"allowPrivilegeEscalation": false, "capabilities": {"drop": ["ALL"]}},
+               "volumeMounts": [{"name": "job", "mountPath": "/calx", "readOnly": true}, {"name": "work", "mountPath": "/work"}]}],
+             "volumes": [{"name": "job", "secret": {"defaultMode": 365}}, {"name": "work", "emptyDir": {}}]}
+            """;
+    private static final String OWN_PODS_ONLY = """
+            {"podSelector": {}, "policyTypes": ["Ingress", "Egress"],
+             "ingress": [{"from": [{"podSelector": {}}]}], "egress": [{"to": [{"podSelector": {}}]}]}
+            """;
+
+    private Manifests() {}
+
+    static String namespace(long leaseId) {
+        return "calx-" + leaseId;
+    }
+
+    /** A namespace that admits only unprivileged pods, its quota, and a network policy that shuts out everything else. */
+    static String lease(long leaseId, Map<String, Long> limits) {
+        ObjectNode namespace = object("v1", "Namespace", namespace(leaseId), leaseId);
+        namespace.withObject("/metadata").remove("namespace");
+        namespace.withObject("/metadata/labels").put("pod-security.kubernetes.io/enforce", "restricted");
+        ObjectNode quota = object("v1", "ResourceQuota", "lease", leaseId);
+        limits.forEach((resource, amount) -> quota.withObject("/spec/hard").put("requests." + resource, amount.toString()));
+        ObjectNode policy = object("networking.k8s.io/v1", "NetworkPolicy", "lease", leaseId);
+        policy.set("spec", JSON.readTree(OWN_PODS_ONLY));
+        return list(List.of(namespace, quota, policy, object("v1", "ServiceAccount", "tenant", leaseId)));
+    }
+
+    /** A job's files. A key cannot hold a path, so {@link #pod} maps numbers to paths. */
+    static ObjectNode secret(JobKey job, Map<String, byte[]> files) {
+        ObjectNode secret = object("v1", "Secret", job.name(), job.leaseId());
+        ObjectNode data = secret.withObject("/data");
+        new TreeMap<>(files).values().forEach(content -> data.put("f" + data.size(), content));
+        return secret;
+    }
+
+    /** The job on one of its nodes. */
+    static ObjectNode pod(JobKey job, int rank, String node, String image, Map<String, Long> limits, Map<String, byte[]> files) {
+        ObjectNode pod = object("v1", "Pod", job.name() + "-" + rank, job.leaseId());
+        pod.withObject("/metadata/labels").put(JOB, job.name());
+        ObjectNode spec = (ObjectNode) JSON.readTree(POD);
+        pod.set("spec", spec);
+        long uid = FIRST_UID + job.leaseId() % 100_000_000;
+        spec.withObject("/securityContext").put("runAsUser", uid).put("runAsGroup", uid);
+        spec.withArray("/affinity/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution/nodeSelectorTerms")
+                .addObject().withArray("/matchFields").addObject()
+                .put("key", "metadata.name").put("operator", "In").withArray("/values").add(node);
+        ObjectNode container = spec.withObject("/containers/0").put("image", image);
+        limits.forEach((resource, amount) -> container.withObject("/resources/limits").put(resource, amount.toString()));
+        ArrayNode env = container.withArray("/env");
+        env.addObject().put("name", "CALX_NODE_RANK").put("value", Integer.toString(rank));
+        if (limits.keySet().stream().noneMatch(resource -> resource.contains("/"))) {
+            // A pod that asks for no GPU would see them all.
+            env.addObject().put("name", "NVIDIA_VISIBLE_DEVICES").put("value", "void");
+        }
+        ArrayNode items = spec.withObject("/volumes/0/secret").put("secretName", job.name()).withArray("/items");
+        for (String path : new TreeMap<>(files).keySet()) {
+            String key = "f" + items.size();
+            items.addObject().put("key", key).put("path", path);
+        }
+        return pod;
+    }
+
+    static String list(List<ObjectNode> objects) {
+        ObjectNode list = JSON.createObjectNode().put("apiVersion", "v1").put("kind", "List");
+        list.putArray("items").addAll(objects);
+        return list.toString();
+    }
+
+    private static ObjectNode object(String apiVersion, String kind, String name, long leaseId) {
+        ObjectNode object = JSON.createObjectNode().put("apiVersion", apiVersion).put("kind", kind);
+        object.withObject("/metadata").put("name", name).put("namespace", namespace(leaseId));
+        object.withObject("/metadata/labels").put(LEASE, Long.toString(leaseId));
+        return object;
+    }
+}

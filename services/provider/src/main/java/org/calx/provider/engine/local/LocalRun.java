@@ -1,0 +1,101 @@
+package org.calx.provider.engine.local;
+
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.calx.provider.Disk;
+import org.calx.provider.ToolException;
+import org.calx.provider.Tools;
+import org.calx.provider.engine.JobKey;
+import org.calx.provider.engine.Run;
+
+/** The accounting of one attempt: a folder that a small supervisor writes, which outlives the agent. */
+record LocalRun(JobKey job, Path folder) {
+    /**
+     * Arguments: the folder, the log, cgroups, {@code --} and the sandbox. It stays outside the cgroups so that the
+     * tenant's memory limit cannot end it, and of two that are started for one attempt only one can link {@code start}.
+     */
+    private static final String SUPERVISOR = """
+            run=$1 log=$2; shift 2
+            echo "$$ $(date +%s)" >"$run/start.$$" && ln "$run/start.$$" "$run/start" || exit
+            echo
+            exec >/dev/null
+            sh -c 'while [ "$1" != -- ]; do echo $$ >"$1/cgroup.procs" || exit 126; shift; done; shift; exec "$@"' \\
+              sh "$@" >>"$log" 2>&1
+            echo "$? $(date +%s)" >"$run/end.next" && mv "$run/end.next" "$run/end"
+            """;
+
+    boolean hasStarted() {
+        return Files.exists(folder.resolve("start"));
+    }
+
+    /** Returns once the start is recorded. */
+    void start(Tools tools, Path log, List<String> cgroups, List<String> sandbox) {
+        Disk.folder(folder, "rwx------");
+        List<String> command = new ArrayList<>(List.of("setsid", "sh", "-c", SUPERVISOR, "calx-job"));
+        command.addAll(List.of(folder.toString(), log.toString()));
+        command.addAll(cgroups);
+        command.add("--");
+        command.addAll(sandbox);
+        // The tenant can read the environment of the sandbox's first process, so it must not be the agent's.
+        Tools bare = new Tools(Map.of("PATH", tools.environment().getOrDefault("PATH", "/usr/bin:/bin")), tools.timeout());
+        try {
+            Process supervisor = bare.builder(command)
+                    .redirectInput(Path.of("/dev/null").toFile())
+                    .redirectError(Redirect.DISCARD)
+                    .start();
+            if (supervisor.getInputStream().read() < 0 && !hasStarted()) {
+                throw new ToolException("cannot record the start of " + job.name() + " in " + folder);
+            }
+        } catch (IOException e) {
+            throw new ToolException("start " + job.name(), e);
+        }
+    }
+
+    /** The sandbox's first process takes all others with it. */
+    void cancel() {
+        supervisor().ifPresent(supervisor -> {
+            Disk.write(folder.resolve("cancelled"), "");
+            supervisor.descendants()
+                    .filter(process -> process.info().command().orElse("").endsWith("/bwrap"))
+                    .forEach(ProcessHandle::destroyForcibly);
+        });
+    }
+
+    Run read(int units, long nowS) {
+        long startS = number("start", 1).orElseThrow();
+        // Read before the end: a supervisor that is gone has written its end by then, or never will.
+        boolean alive = supervisor().isPresent();
+        Optional<Long> endS = number("end", 1);
+        if (endS.isPresent()) {
+            return Files.exists(folder.resolve("cancelled"))
+                    ? new Run(job, Run.State.CANCELLED, null, startS, endS.get(), units)
+                    : new Run(job, Run.State.EXITED, number("end", 0).orElseThrow().intValue(), startS, endS.get(), units);
+        }
+        if (alive) {
+            Disk.write(folder.resolve("seen"), Long.toString(nowS));
+            return new Run(job, Run.State.RUNNING, null, startS, null, units);
+        }
+        return new Run(job, Run.State.LOST, null, startS, number("seen", 0).orElse(startS), units);
+    }
+
+    /** After a restart of the machine its number may be another process's. */
+    private Optional<ProcessHandle> supervisor() {
+        return number("start", 0).flatMap(ProcessHandle::of).filter(process -> {
+            try {
+                return Disk.text(Path.of("/proc/" + process.pid() + "/cmdline")).orElse("").contains(folder + "\0");
+            } catch (ToolException endedMeanwhile) {
+                return false;
+            }
+        });
+    }
+
+    private Optional<Long> number(String file, int word) {
+        return Disk.text(folder.resolve(file)).filter(text -> !text.isEmpty()).map(text -> Long.valueOf(text.split(" ")[word]));
+    }
+}

@@ -1,0 +1,64 @@
+package org.calx.provider.engine.local;
+
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.calx.provider.Disk;
+
+/**
+ * What a single machine rents out.
+ *
+ * @param cores the kernel's numbers of the cores
+ * @param gpus device files; empty if cores are sold
+ * @param memoryMib shared among leases by their units
+ * @param maxProcesses threads and processes for each core
+ */
+public record Machine(List<Integer> cores, List<Path> gpus, long memoryMib, int maxProcesses) {
+    private static final int PROCESSES_PER_CORE = 512;
+
+    /**
+     * This machine, with three quarters of its memory for all its cores.
+     *
+     * @param maxCores how many cores to sell in place of GPUs; 0 for all GPUs, or all cores if it has none
+     */
+    public static Machine detect(int maxCores) {
+        List<Integer> all = Arrays.stream(field("/proc/self/status", "Cpus_allowed_list:", "0").split(","))
+                .map(range -> range.split("-"))
+                .flatMap(ends -> IntStream.rangeClosed(Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1]))
+                        .boxed())
+                .toList();
+        List<Integer> cores = maxCores == 0 ? all : all.stream().limit(maxCores).toList();
+        List<Path> gpus = Disk.list(Path.of("/dev")).stream()
+                .filter(device -> maxCores == 0 && device.toString().matches("/dev/nvidia\\d+"))
+                .toList();
+        long totalMib = Long.parseLong(field("/proc/meminfo", "MemTotal:", "0")) / 1024;
+        return new Machine(cores, gpus, totalMib * 3 / 4 * cores.size() / all.size(), PROCESSES_PER_CORE);
+    }
+
+    /** Whether this process can become other users. */
+    public static boolean isRoot() {
+        return field("/proc/self/status", "Uid:", "").equals("0");
+    }
+
+    int units() {
+        return gpus.isEmpty() ? cores.size() : gpus.size();
+    }
+
+    /** The cores that go with some GPUs or cores, which are given by position. */
+    List<Integer> coresOf(List<Integer> units) {
+        int each = Math.max(1, cores.size() / units());
+        return units.stream()
+                .flatMap(unit -> IntStream.range(unit * each, (unit + 1) * each).mapToObj(at -> cores.get(at % cores.size())))
+                .distinct()
+                .toList();
+    }
+
+    private static String field(String file, String name, String otherwise) {
+        return Disk.text(Path.of(file)).orElse("").lines()
+                .filter(line -> line.startsWith(name))
+                .map(line -> line.split("\\s+")[1])
+                .findFirst()
+                .orElse(otherwise);
+    }
+}
