@@ -16,6 +16,7 @@ import org.calx.app.pricing.ImpliedVolatilityCommand;
 import org.calx.app.pricing.PerpetualMarkCommand;
 import org.calx.app.pricing.PriceCommand;
 import org.calx.app.pricing.SurfaceCommand;
+import org.calx.app.provider.ProviderCommand;
 import org.calx.app.records.DrillCommand;
 import org.calx.app.records.StatementCommand;
 import org.calx.app.risk.FundCommand;
@@ -80,6 +81,7 @@ public final class Main implements Runnable {
             ScanRangeCommand.class,
             RiskArraysCommand.class,
             PublisherCommand.class,
+            ProviderCommand.class,
             MakerCommand.class,
             ServiceCommand.class,
             PriceCommand.class,

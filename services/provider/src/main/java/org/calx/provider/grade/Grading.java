@@ -62,7 +62,7 @@ public final class Grading {
     }
 
     /** A weighted geometric mean relative to an H100 SXM, so that no strength makes up for a missing one. */
-    static double standardUnits(Measurement measured) {
+    public static double standardUnits(Measurement measured) {
         double interconnect =
                 measured.allReduceGbps() == null ? NO_INTERCONNECT : measured.allReduceGbps() / UNIT.allReduceGbps();
         return Math.pow(measured.tflops() / UNIT.tflops(), 0.5)

@@ -35,6 +35,7 @@ final class ModuleRules {
             entry("grid", List.of("model", "table", "api", "view", "service", "fleet")),
             entry("records", List.of("model", "table", "api", "view", "service", "gateway")),
             entry("pricing", List.of("model")),
+            entry("provider", List.of("model", "table", "api", "service", "fleet", "grid")),
             entry("risk", List.of("model", "margin", "pricing", "api", "view", "service")),
             entry("files", List.of("model", "table", "margin", "api", "view", "service", "pricing", "risk", "index")),
             entry("fleet", List.of("table", "service")),

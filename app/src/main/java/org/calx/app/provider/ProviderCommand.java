@@ -1,0 +1,29 @@
+package org.calx.app.provider;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code calx provider}. */
+@Command(
+        name = "provider",
+        description = "Check, grade and rent out your machines.",
+        subcommands = {
+            ScanCommand.class,
+            InspectCommand.class,
+            GradeCommand.class,
+            JoinCommand.class,
+            ProviderPriceCommand.class,
+            RunAgentCommand.class,
+            ResumeCommand.class
+        })
+public final class ProviderCommand implements Runnable {
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public void run() {
+        throw new ParameterException(spec.commandLine(), "a command is missing");
+    }
+}

@@ -1,0 +1,2 @@
+/** {@code calx provider}. */
+package org.calx.app.provider;

@@ -1,0 +1,255 @@
+package org.calx.provider.agent;
+
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.calx.fleet.queue.QueueOrder;
+import org.calx.grid.client.RpcException;
+import org.calx.grid.protocol.Usage;
+import org.calx.grid.protocol.Work;
+import org.calx.grid.protocol.Work.Assignment;
+import org.calx.grid.protocol.Work.JobOrder;
+import org.calx.grid.protocol.Work.Metering;
+import org.calx.grid.protocol.Work.Slot;
+import org.calx.provider.Disk;
+import org.calx.provider.ToolException;
+import org.calx.provider.engine.Engine;
+import org.calx.provider.engine.JobKey;
+import org.calx.provider.engine.Run;
+import org.calx.service.method.ApiJson;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Makes the engine follow the venue's plan. Each {@link #cycle} compares the two and does what is missing, so a step that
+ * fails is tried again, and a killed agent has nothing to recover. Without the venue, leases run on until their end.
+ */
+final class Agent {
+    private static final System.Logger LOG = System.getLogger(Agent.class.getName());
+    private static final long MAX_SKEW_S = 30;
+    /** A rank is a Unix time and lowest first; a priority is 32 bits and highest first. */
+    private static final long MAX_PRIORITY = 4_000_000_000L;
+
+    private final Engine engine;
+    private final Link link;
+    private final InstantSource clock;
+    private final Path journalFile;
+    private final Journal journal;
+    private final Nodes nodes;
+    private final Jobs jobs;
+    private final int heartbeatS;
+    private final Map<String, String> problems = new HashMap<>();
+    /** Since this process started; a restart of the machine may have undone the others. */
+    private final Map<Long, Assignment> confirmed = new HashMap<>();
+
+    private Work.Plan plan;
+    private JsonNode saved;
+    private long revision;
+    private long sequence;
+    private long usageS;
+    private long nowS;
+
+    Agent(Engine engine, Probe probe, Link link, Path folder, int heartbeatS, InstantSource clock) {
+        this.engine = engine;
+        this.link = link;
+        this.clock = clock;
+        this.heartbeatS = heartbeatS;
+        journalFile = folder.resolve("journal.json");
+        journal = Disk.load(journalFile, Journal.class).orElseGet(Journal::new);
+        nodes = new Nodes(engine, probe, journal, folder, heartbeatS);
+        jobs = new Jobs(engine, link, folder);
+    }
+
+    /** Whether the engine holds no lease. */
+    boolean isIdle() {
+        return journal.leases().isEmpty();
+    }
+
+    void cycle() {
+        nowS = clock.instant().getEpochSecond();
+        attempt("get work", this::fetchPlan);
+        attempt("register nodes", () -> nodes.register(link, nowS));
+        boolean watched = attempt("watch nodes", () -> nodes.watch(nowS));
+        if (watched) {
+            attempt("report health", () -> nodes.report(link));
+            attempt("read the accounting", this::reconcile);
+        }
+        if (nowS - usageS >= heartbeatS) {
+            attempt("report usage", this::reportUsage);
+        }
+        attempt("save the journal", this::save);
+    }
+
+    /** Ends every job and lease, for a provider that leaves. Repeat it until {@link #isIdle}. */
+    void vacate() {
+        nowS = clock.instant().getEpochSecond();
+        plan = new Work.Plan(List.of(), List.of());
+        attempt("read the accounting", this::reconcile);
+        attempt("report usage", this::reportUsage);
+        attempt("save the journal", this::save);
+    }
+
+    private void fetchPlan() {
+        Work.Update update = link.api().getWork(new Work.GetWork(link.secret(), revision));
+        revision = update.revision();
+        plan = update.plan().orElse(plan);
+        if (Math.abs(update.nowS() - clock.instant().getEpochSecond()) > MAX_SKEW_S) {
+            throw new ToolException("this machine's clock is more than " + MAX_SKEW_S + " s off the venue's; usage may be rejected");
+        }
+    }
+
+    private void reconcile() {
+        Map<Long, Assignment> wanted = (plan == null ? List.copyOf(journal.leases().values()) : plan.leases()).stream()
+                .filter(lease -> lease.startS() <= nowS && nowS < lease.endS())
+                .collect(Collectors.toMap(Assignment::leaseId, lease -> lease));
+        List<Run> runs = engine.runs();
+        meter(runs);
+        Set<JobKey> ordered = (plan == null ? runs.stream().map(Run::job) : plan.jobs().stream().map(JobKey::of))
+                .filter(job -> wanted.containsKey(job.leaseId()))
+                .collect(Collectors.toSet());
+        Set<Long> busy = new HashSet<>();
+        for (Run run : runs) {
+            if (!run.hasEnded() && !ordered.contains(run.job())) {
+                busy.add(run.job().leaseId());
+                attempt("cancel " + run.job().name(), () -> engine.cancel(run.job()));
+            }
+        }
+        relay(runs);
+        Set<Long> held = new HashSet<>(engine.held());
+        held.addAll(journal.leases().keySet());
+        held.stream()
+                .filter(leaseId -> !wanted.containsKey(leaseId) && !busy.contains(leaseId))
+                .forEach(leaseId -> attempt("release lease " + leaseId, () -> release(leaseId)));
+        wanted.values().stream()
+                .filter(lease -> !busy.contains(lease.leaseId()))
+                .forEach(lease -> attempt("hold lease " + lease.leaseId(), () -> hold(lease, runs)));
+    }
+
+    private void meter(List<Run> runs) {
+        journal.leases().values().stream()
+                .filter(lease -> lease.metering() == Metering.RESERVATION)
+                .forEach(lease -> journal.meter().reservation(lease, nowS, nodes));
+        for (Run run : runs) {
+            Assignment lease = journal.leases().get(run.job().leaseId());
+            Journal.Attempt attempt = journal.attempts().get(run.job().name());
+            if (lease != null && attempt != null && lease.metering() == Metering.JOB) {
+                journal.meter().run(run, attempt.slots(), nowS, nodes);
+            }
+        }
+    }
+
+    /** Only jobs that the venue still waits for, also if their lease has just ended. */
+    private void relay(List<Run> runs) {
+        Set<JobKey> open = plan == null ? Set.of() : plan.jobs().stream().map(JobKey::of).collect(Collectors.toSet());
+        for (Run run : runs) {
+            Journal.Attempt attempt = journal.attempts().get(run.job().name());
+            if (attempt != null && open.contains(run.job())) {
+                boolean failed = attempt.slots().stream().map(Slot::node).anyMatch(journal.meter()::isFailed);
+                attempt("report " + run.job().name(), () -> {
+                    // A buyer who sees the job end should find it on the bill.
+                    if (run.hasEnded()) {
+                        reportUsage();
+                    }
+                    jobs.relay(run, failed, nowS);
+                });
+            }
+        }
+        if (plan != null) {
+            jobs.retain(open);
+        }
+    }
+
+    private void release(long leaseId) {
+        // The engine forgets the lease's accounting, so what was metered from it must be safe first.
+        save();
+        engine.release(leaseId);
+        confirmed.remove(leaseId);
+        journal.leases().remove(leaseId);
+        journal.attempts().keySet().removeIf(name -> JobKey.parse(name).orElseThrow().leaseId() == leaseId);
+        journal.meter().close(leaseId, nowS);
+        usageS = 0;
+    }
+
+    private void hold(Assignment lease, List<Run> runs) {
+        if (!lease.equals(confirmed.get(lease.leaseId()))) {
+            engine.hold(lease);
+            confirmed.put(lease.leaseId(), lease);
+            journal.leases().put(lease.leaseId(), lease);
+            if (lease.metering() == Metering.RESERVATION) {
+                journal.meter().reservation(lease, nowS, nodes);
+            }
+        }
+        if (plan == null || lease.slots().stream().map(Slot::node).anyMatch(journal.meter()::isFailed)) {
+            return;
+        }
+        Set<JobKey> submitted = runs.stream().map(Run::job).collect(Collectors.toSet());
+        List<JobOrder> waiting = plan.jobs().stream()
+                .filter(order -> order.leaseId() == lease.leaseId() && !submitted.contains(JobKey.of(order)))
+                .sorted(Comparator.comparingLong((JobOrder order) -> -priority(lease, order)).thenComparingLong(JobOrder::jobId))
+                .toList();
+        for (JobOrder order : waiting) {
+            journal.attempts().put(JobKey.of(order).name(), new Journal.Attempt(lease.slots(), seenS(order)));
+        }
+        if (!waiting.isEmpty()) {
+            // A run that the journal does not know could not be billed.
+            save();
+        }
+        for (JobOrder order : waiting) {
+            if (!jobs.submit(lease, order, priority(lease, order))) {
+                return;
+            }
+        }
+    }
+
+    private long seenS(JobOrder order) {
+        Journal.Attempt attempt = journal.attempts().get(JobKey.of(order).name());
+        return attempt == null ? nowS : attempt.seenS();
+    }
+
+    private long priority(Assignment lease, JobOrder order) {
+        int units = lease.slots().stream().mapToInt(Slot::units).sum();
+        return MAX_PRIORITY - (long) QueueOrder.DEFAULT.rankS(seenS(order), lease.endS() - lease.startS(), units);
+    }
+
+    private void reportUsage() {
+        while (true) {
+            sequence = Math.max(sequence + 1, clock.millis());
+            Optional<Usage.Report> report = journal.meter().next(sequence);
+            if (report.isEmpty()) {
+                usageS = nowS;
+                return;
+            }
+            link.report(report.get());
+            journal.meter().acknowledge(report.get());
+        }
+    }
+
+    private void save() {
+        JsonNode state = ApiJson.MAPPER.valueToTree(journal);
+        if (!state.equals(saved)) {
+            Disk.save(journalFile, state);
+            saved = state;
+        }
+    }
+
+    /** Logs a problem when it first appears, not in every cycle. */
+    private boolean attempt(String step, Runnable work) {
+        try {
+            work.run();
+            problems.remove(step);
+            return true;
+        } catch (ToolException | RpcException e) {
+            if (!e.getMessage().equals(problems.put(step, e.getMessage()))) {
+                LOG.log(Level.WARNING, "cannot " + step + ", and will try again: " + e.getMessage());
+            }
+            return false;
+        }
+    }
+}

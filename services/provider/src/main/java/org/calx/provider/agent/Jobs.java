@@ -1,0 +1,140 @@
+package org.calx.provider.agent;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.calx.grid.protocol.Work;
+import org.calx.grid.protocol.Work.Assignment;
+import org.calx.grid.protocol.Work.JobOrder;
+import org.calx.grid.protocol.Work.JobState;
+import org.calx.provider.Disk;
+import org.calx.provider.ToolException;
+import org.calx.provider.engine.Engine;
+import org.calx.provider.engine.InvalidJobException;
+import org.calx.provider.engine.Job;
+import org.calx.provider.engine.JobKey;
+import org.calx.provider.engine.Run;
+
+/** The agent's work on jobs: it fetches their folders, submits them, and relays their state and output. */
+final class Jobs {
+    /** For one job in one cycle, so that a large folder or log does not hold up the others. */
+    private static final int MAX_CHUNKS = 32;
+
+    /** How long a job that was lost with its node waits for the venue to move it. */
+    private static final long REPLACEMENT_WAIT_S = 120;
+
+    private record Reported(JobState state, long logOffset) {}
+
+    private final Engine engine;
+    private final Link link;
+    private final Path downloads;
+    private final Map<JobKey, Reported> reported = new HashMap<>();
+
+    Jobs(Engine engine, Link link, Path folder) {
+        this.engine = engine;
+        this.link = link;
+        this.downloads = Disk.folder(folder.resolve("downloads"), "rwx------");
+    }
+
+    /** @return whether the engine has the job now */
+    boolean submit(Assignment lease, JobOrder order, long priority) {
+        JobKey key = JobKey.of(order);
+        Path folder = order.folderBytes() == 0 ? null : downloads.resolve(key.name());
+        try {
+            return (folder == null || download(order, folder)) && engine.submit(lease, new Job(order, folder, priority));
+        } catch (InvalidJobException e) {
+            send(key, JobState.FAILED, null, e.getMessage(), 0, new byte[0]);
+            return false;
+        }
+    }
+
+    private boolean download(JobOrder order, Path file) {
+        try {
+            Files.write(file, new byte[0], StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            for (int chunks = 0; Files.size(file) < order.folderBytes(); chunks++) {
+                if (chunks == MAX_CHUNKS) {
+                    return false;
+                }
+                String data = link.api().getFolder(new Work.GetFolder(link.secret(), order.jobId(), Files.size(file))).data();
+                Files.write(file, Base64.getDecoder().decode(data), StandardOpenOption.APPEND);
+            }
+            byte[] digest = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file));
+            if (!HexFormat.of().formatHex(digest).equalsIgnoreCase(order.folderSha256())) {
+                throw new InvalidJobException("the folder does not match its SHA-256");
+            }
+            return true;
+        } catch (IOException | NoSuchAlgorithmException e) {
+            throw new ToolException("fetch the folder of job " + order.jobId(), e);
+        }
+    }
+
+    /**
+     * Sends new output, and then the state.
+     *
+     * @param onFailedNode whether the venue is looking for another node
+     */
+    void relay(Run run, boolean onFailedNode, long nowS) {
+        JobKey key = run.job();
+        JobState state = state(run, onFailedNode, nowS);
+        JobState meanwhile = state.isFinal() ? JobState.RUNNING : state;
+        for (int chunks = 0; run.state() != Run.State.QUEUED; chunks++) {
+            long offset = reported.containsKey(key) ? reported.get(key).logOffset() : 0;
+            byte[] log = engine.log(key, offset, Work.CHUNK_BYTES);
+            if (chunks == MAX_CHUNKS) {
+                return;
+            }
+            // An offset that stays means that the venue keeps no more of this log.
+            if (log.length == 0 || send(key, meanwhile, null, null, offset, log) == offset) {
+                break;
+            }
+        }
+        Reported before = reported.getOrDefault(key, new Reported(JobState.QUEUED, 0));
+        if (before.state() != state) {
+            String message = run.state() == Run.State.LOST ? "its node failed" : null;
+            send(key, state, run.exitCode(), message, before.logOffset(), new byte[0]);
+        }
+    }
+
+    private static JobState state(Run run, boolean onFailedNode, long nowS) {
+        return switch (run.state()) {
+            case QUEUED -> JobState.QUEUED;
+            case RUNNING -> JobState.RUNNING;
+            case CANCELLED -> onFailedNode ? JobState.QUEUED : JobState.CANCELLED;
+            case LOST -> onFailedNode || nowS - run.endS() < REPLACEMENT_WAIT_S ? JobState.QUEUED : JobState.FAILED;
+            case EXITED -> run.exitCode() == 0 ? JobState.SUCCEEDED : onFailedNode ? JobState.QUEUED : JobState.FAILED;
+        };
+    }
+
+    private long send(JobKey key, JobState state, Integer exitCode, String message, long offset, byte[] log) {
+        long next = link.api()
+                .reportJob(new Work.ReportJob(
+                        link.secret(),
+                        key.jobId(),
+                        key.attempt(),
+                        state,
+                        Optional.ofNullable(exitCode).filter(_ -> state.isFinal()),
+                        Optional.ofNullable(message),
+                        offset,
+                        Base64.getEncoder().encodeToString(log)))
+                .logOffset();
+        reported.put(key, new Reported(state, next));
+        return next;
+    }
+
+    /** Forgets all other jobs, and deletes their folders. */
+    void retain(Set<JobKey> keys) {
+        reported.keySet().retainAll(keys);
+        Disk.list(downloads).stream()
+                .filter(file -> JobKey.parse(file.getFileName().toString()).filter(keys::contains).isEmpty())
+                .forEach(Disk::delete);
+    }
+}

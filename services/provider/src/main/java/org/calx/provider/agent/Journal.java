@@ -1,0 +1,26 @@
+package org.calx.provider.agent;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.calx.grid.protocol.Work.Assignment;
+import org.calx.grid.protocol.Work.Slot;
+
+/**
+ * What the agent remembers through a crash, beside what its engine does.
+ *
+ * @param leases as the engine last held them
+ * @param attempts by the name of their job key
+ * @param units what each node was registered with
+ */
+record Journal(Map<Long, Assignment> leases, Map<String, Attempt> attempts, Map<String, Units> units, Meter meter, NodeWatch watch) {
+    /** @param slots where it was submitted, which its lease may have left since @param seenS when the agent learnt of it */
+    record Attempt(List<Slot> slots, long seenS) {}
+
+    record Units(int count, boolean gpus) {}
+
+    Journal() {
+        this(new TreeMap<>(), new HashMap<>(), new HashMap<>(), new Meter(), new NodeWatch());
+    }
+}

@@ -1,0 +1,119 @@
+package org.calx.provider.agent;
+
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.calx.grid.protocol.Enrolment;
+import org.calx.grid.protocol.Enrolment.NodeSpec;
+import org.calx.grid.protocol.Health.NodeHealth;
+import org.calx.grid.protocol.Health.NodeState;
+import org.calx.provider.Disk;
+import org.calx.provider.engine.Engine;
+
+/** The agent's work on nodes: it registers them, watches them, drains the failed ones and reports their health. */
+final class Nodes implements Meter.Power {
+    private static final System.Logger LOG = System.getLogger(Nodes.class.getName());
+    private static final long INVENTORY_S = 600;
+
+    private final Engine engine;
+    private final Probe probe;
+    private final Journal journal;
+    private final Path resumeRequests;
+    private final int heartbeatS;
+    private final Map<String, Reading> readings = new HashMap<>();
+    private final Map<String, NodeSpec> registered = new HashMap<>();
+    private Map<String, NodeHealth> health = Map.of();
+    private long readS;
+    private long reportedS;
+    private long inventoryS;
+
+    Nodes(Engine engine, Probe probe, Journal journal, Path folder, int heartbeatS) {
+        this.engine = engine;
+        this.probe = probe;
+        this.journal = journal;
+        this.resumeRequests = resumeRequests(folder);
+        this.heartbeatS = heartbeatS;
+    }
+
+    /** A file in this folder asks the agent to resume the node of its name. */
+    static Path resumeRequests(Path folder) {
+        return folder.resolve("resume");
+    }
+
+    /** Registers new nodes and renewed grades. */
+    void register(Link link, long nowS) {
+        if (nowS - inventoryS < INVENTORY_S) {
+            return;
+        }
+        List<NodeSpec> changed = engine.nodes().stream()
+                .flatMap(node -> Inventory.of(node, probe, nowS).spec().stream())
+                .filter(spec -> !spec.equals(registered.get(spec.name())))
+                .toList();
+        Map<String, String> rejected = new HashMap<>();
+        link.register(changed).forEach(rejection -> rejected.put(rejection.name(), rejection.reason()));
+        rejected.forEach((node, reason) -> LOG.log(Level.WARNING, "node " + node + " is not offered: " + reason));
+        changed.stream().filter(spec -> !rejected.containsKey(spec.name())).forEach(spec -> {
+            registered.put(spec.name(), spec);
+            journal.units().put(spec.name(), new Journal.Units(spec.units(), !spec.model().equals(Enrolment.CPU)));
+        });
+        inventoryS = nowS;
+    }
+
+    /** Asks the engine in every cycle while it holds leases, and the tools once in each heartbeat. */
+    void watch(long nowS) {
+        for (Path request : Disk.list(resumeRequests)) {
+            engine.resume(request.getFileName().toString());
+            journal.watch().faults().remove(request.getFileName().toString());
+            Disk.delete(request);
+            readS = 0;
+            inventoryS = 0;
+        }
+        if (nowS - readS >= heartbeatS) {
+            readings.clear();
+            readS = nowS;
+        } else if (journal.leases().isEmpty() && health.size() == journal.units().size()) {
+            return;
+        }
+        Map<String, Engine.Node> nodes = new HashMap<>();
+        engine.nodes().forEach(node -> nodes.put(node.name(), node));
+        Map<String, NodeHealth> now = new TreeMap<>();
+        journal.units().forEach((name, units) -> now.put(name, judge(
+                nodes.getOrDefault(name, new Engine.Node(name, 0, 0, 0, Engine.Availability.DOWN, "it has left the engine")), units, nowS)));
+        health = now;
+    }
+
+    private NodeHealth judge(Engine.Node node, Journal.Units units, long nowS) {
+        Reading reading = readings.computeIfAbsent(node.name(), name -> probe.read(name, nowS));
+        NodeHealth judged = journal.watch().judge(node, reading, units.gpus() ? units.count() : 0);
+        boolean failed = judged.state() == NodeState.FAILED;
+        journal.meter().health(node.name(), failed, nowS);
+        NodeHealth before = health.get(node.name());
+        if (before == null || before.state() != judged.state()) {
+            reportedS = 0;
+            judged.reason().ifPresent(reason -> LOG.log(Level.WARNING, "node " + node.name() + " is " + judged.state() + ": " + reason));
+        }
+        if (failed && node.availability() == Engine.Availability.UP) {
+            engine.drain(node.name(), judged.reason().orElse("failed"));
+        }
+        return judged;
+    }
+
+    /** Sends fresh readings, and a change of state at once. A silent engine thus makes the cluster silent. */
+    void report(Link link) {
+        if (reportedS != readS) {
+            link.heartbeat(List.copyOf(health.values()));
+            reportedS = readS;
+        }
+    }
+
+    @Override
+    public Optional<Double> unitW(String node) {
+        return Optional.ofNullable(health.get(node))
+                .flatMap(NodeHealth::powerW)
+                .map(powerW -> (double) powerW / journal.units().get(node).count());
+    }
+}

@@ -1,0 +1,12 @@
+package org.calx.provider.agent;
+
+import java.util.Optional;
+import org.calx.provider.grade.Measurement;
+
+/** Where a node's telemetry and measurement come from. */
+interface Probe {
+    Reading read(String node, long nowS);
+
+    /** The last result of {@code calx provider grade} on the node. */
+    Optional<Measurement> measurement(String node);
+}

@@ -1,0 +1,171 @@
+package org.calx.provider.agent;
+
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.grid.client.AgentClient;
+import org.calx.grid.client.HttpRpc;
+import org.calx.grid.protocol.Enrolment;
+import org.calx.grid.protocol.Enrolment.NodeSpec;
+import org.calx.grid.protocol.Enrolment.Rejection;
+import org.calx.provider.Check;
+import org.calx.provider.Disk;
+import org.calx.provider.ToolException;
+import org.calx.provider.Tools;
+import org.calx.provider.engine.Engine;
+import org.calx.provider.engine.local.LocalEngine;
+import org.calx.provider.engine.local.Machine;
+import org.calx.provider.grade.Grading;
+import org.calx.provider.grade.Measurement;
+
+/**
+ * What a provider does: scan, join, set prices and run the agent.
+ *
+ * @param folder holds the cluster's secret, its signing key and the agent's state
+ */
+public record Provider(Tools tools, Path folder) {
+    private static final Duration CPU_MEASUREMENT = Duration.ofSeconds(1);
+    private static final int SECRET_BYTES = 32;
+
+    /** How a cluster appears to buyers. */
+    public record Listing(String name, String region, String interconnect, boolean simulated) {}
+
+    /** The outcome of joining. */
+    public record Registration(Enrolment.Joined joined, List<NodeSpec> nodes, List<Rejection> rejected) {}
+
+    /** A node's measurement with the grade that it earns. */
+    public record Graded(String model, Measurement measurement, Enrolment.Grade grade) {}
+
+    /**
+     * Sells this machine's cores until closed, for a demo. Only the sandbox is required: without root, tenants have no
+     * users or limits of their own.
+     */
+    public static RunningAgent startLocal(String url, String token, Path folder, BigDecimal price) {
+        Provider provider = new Provider(Tools.system(), folder);
+        Site site = Site.local(Runtime.getRuntime().availableProcessors());
+        require(List.of(new LocalEngine(provider.tools, folder, Machine.detect(site.cores())).sandboxCheck()));
+        provider.enrol(url, token, site, new Listing("This machine", "local", "none", false));
+        provider.setPrice(new Enrolment.Price(Enrolment.CPU, price, false, Optional.empty(), 0));
+        return provider.start(true);
+    }
+
+    /** Checks the engine and every node. It needs no account and changes nothing. */
+    public List<Check> scan(Site site) {
+        Engine engine = site.engine(tools, folder);
+        List<Check> checks = new ArrayList<>(engine.checks());
+        try {
+            inventory(site).forEach(node -> checks.addAll(node.checks()));
+        } catch (ToolException e) {
+            if (checks.stream().noneMatch(check -> check.status() == Check.Status.FAIL)) {
+                throw e;
+            }
+        }
+        return checks;
+    }
+
+    /** Measures this machine. @param cores as for {@link Machine#detect} */
+    public Graded grade(int cores) {
+        LocalProbe probe = new LocalProbe(tools, folder, cores > 0);
+        int allCores = Machine.detect(cores).cores().size();
+        var gpus = probe.read(LocalEngine.NODE, Instant.now().getEpochSecond()).gpus();
+        String model = gpus.isEmpty() ? Enrolment.CPU : String.valueOf(gpus.getFirst().product());
+        Measurement measured = probe.measure(allCores, CPU_MEASUREMENT);
+        return new Graded(model, measured, Grading.grade(model, gpus.isEmpty() ? allCores : gpus.size(), null, measured));
+    }
+
+    /** Spends a token and registers the nodes that pass their checks. Repeat it with the same token after any failure. */
+    public Registration join(String url, String token, Site site, Listing listing) {
+        require(site.engine(tools, folder).checks());
+        return enrol(url, token, site, listing);
+    }
+
+    private Registration enrol(String url, String token, Site site, Listing listing) {
+        try (HttpRpc rpc = new HttpRpc(url)) {
+            Disk.folder(folder, "rwx------");
+            Optional<Membership> before = Disk.load(Membership.file(folder), Membership.class);
+            if (before.filter(old -> old.joined() != null && !old.url().equals(url)).isPresent()) {
+                throw new UserError(ExitCode.CONFLICT, folder + " belongs to a cluster at " + before.get().url() + "; give another --dir");
+            }
+            renewGrade(site);
+            List<Inventory> inventory = inventory(site);
+            List<NodeSpec> nodes = inventory.stream().flatMap(node -> node.spec().stream()).toList();
+            if (nodes.isEmpty()) {
+                throw new UserError(ExitCode.UNAVAILABLE, "no node is graded and passes its checks; calx provider scan names the remedies");
+            }
+            String secret = before.map(Membership::secret).orElseGet(Provider::newSecret);
+            Disk.save(Membership.file(folder), new Membership(url, secret, site, before.map(Membership::joined).orElse(null)));
+            AgentClient api = new AgentClient(rpc);
+            Enrolment.Joined joined = api.join(new Enrolment.Join(
+                    token, secret, Membership.key(folder).publicKey().hex(), listing.name(), listing.region(),
+                    site.engineName(), listing.interconnect(), listing.simulated()));
+            Disk.save(Membership.file(folder), new Membership(url, secret, site, joined));
+            List<Rejection> rejected = new ArrayList<>(new Link(api, secret, joined.clusterId(), Membership.key(folder)).register(nodes));
+            List<NodeSpec> accepted = nodes.stream()
+                    .filter(node -> rejected.stream().noneMatch(rejection -> rejection.name().equals(node.name())))
+                    .toList();
+            inventory.stream()
+                    .filter(node -> node.spec().isEmpty())
+                    .flatMap(node -> node.checks().stream().filter(check -> check.status() != Check.Status.PASS))
+                    .forEach(check -> rejected.add(new Rejection(check.name(), check.found() + "; " + check.remedy())));
+            return new Registration(joined, accepted, rejected);
+        }
+    }
+
+    /** Measures a single machine whose grade is missing or in its last week. A cluster's nodes are measured on the nodes. */
+    void renewGrade(Site site) {
+        Instant due = Instant.now().minus(Grading.VALIDITY).plus(Duration.ofDays(7));
+        if (site.probe(tools, folder) instanceof LocalProbe probe
+                && probe.measurement(LocalEngine.NODE).filter(old -> old.measuredS() > due.getEpochSecond()).isEmpty()) {
+            Disk.save(folder.resolve(FolderProbe.GRADE), grade(site.cores()).measurement());
+        }
+    }
+
+    /** Sets a model's price for new leases. */
+    public Enrolment.Price setPrice(Enrolment.Price price) {
+        Membership membership = Membership.load(folder);
+        try (HttpRpc rpc = new HttpRpc(membership.url())) {
+            return new AgentClient(rpc).setPrice(new Enrolment.SetPrice(membership.secret(), price));
+        }
+    }
+
+    /** Asks the agent to put a repaired node back into service. */
+    public void resume(String node) {
+        if (Membership.load(folder).site().engine(tools, folder).nodes().stream().noneMatch(each -> each.name().equals(node))) {
+            throw new UserError(ExitCode.NOT_FOUND, "the engine has no node " + node);
+        }
+        Disk.write(Disk.folder(Nodes.resumeRequests(folder), "rwx------").resolve(node), "");
+    }
+
+    /** Starts the agent on a thread. @param vacate whether closing it ends its leases; otherwise they wait for the next agent */
+    public RunningAgent start(boolean vacate) {
+        return new RunningAgent(this, Membership.load(folder), vacate);
+    }
+
+    private List<Inventory> inventory(Site site) {
+        Probe probe = site.probe(tools, folder);
+        long nowS = Instant.now().getEpochSecond();
+        return site.engine(tools, folder).nodes().stream().map(node -> Inventory.of(node, probe, nowS)).toList();
+    }
+
+    private static void require(List<Check> checks) {
+        checks.stream().filter(check -> check.status() == Check.Status.FAIL).findFirst().ifPresent(check -> {
+            throw new UserError(
+                    ExitCode.UNAVAILABLE,
+                    check.name() + ": " + check.found() + "; required: " + check.required() + "; remedy: " + check.remedy());
+        });
+    }
+
+    private static String newSecret() {
+        byte[] bytes = new byte[SECRET_BYTES];
+        new SecureRandom().nextBytes(bytes);
+        return HexFormat.of().formatHex(bytes);
+    }
+}

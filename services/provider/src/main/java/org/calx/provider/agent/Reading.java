@@ -1,0 +1,40 @@
+package org.calx.provider.agent;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.DoubleStream;
+import org.calx.provider.telemetry.Gpu;
+import org.calx.provider.telemetry.Metric;
+import org.calx.provider.telemetry.Report;
+
+/**
+ * What all tools say of one node.
+ *
+ * @param gaps why some of its telemetry is missing or out of date
+ */
+record Reading(List<Report> reports, List<String> gaps) {
+    /** The fullest list of GPUs with their identities. Tools repeat each other, so lists are never joined. */
+    List<Gpu> gpus() {
+        return reports.stream()
+                .filter(report -> !report.format().equals("kernel-log"))
+                .map(Report::gpus)
+                .max(Comparator.<List<Gpu>>comparingLong(gpus -> known(gpus, Metric.UUID))
+                        .thenComparingInt(List::size)
+                        .thenComparingLong(gpus -> known(gpus, Metric.MEMORY_MIB)))
+                .orElse(List.of());
+    }
+
+    private static long known(List<Gpu> gpus, Metric metric) {
+        return gpus.stream().filter(gpu -> gpu.toMap().get(metric.jsonName()) != null).count();
+    }
+
+    /** A metric of every GPU, from the first tool that has it for all of them. */
+    Optional<DoubleStream> all(Metric metric) {
+        return reports.stream()
+                .map(Report::gpus)
+                .filter(gpus -> !gpus.isEmpty() && gpus.stream().allMatch(gpu -> gpu.number(metric) != null))
+                .findFirst()
+                .map(gpus -> gpus.stream().mapToDouble(gpu -> gpu.number(metric)));
+    }
+}

@@ -1,0 +1,104 @@
+package org.calx.provider.agent;
+
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.InstantSource;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.grid.client.AgentClient;
+import org.calx.grid.client.HttpRpc;
+import org.calx.provider.ToolException;
+
+/** An agent on its own thread. A lock keeps a second one out of its folder. */
+public final class RunningAgent implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(RunningAgent.class.getName());
+    private static final long PAUSE_MS = 500;
+    private static final long RENEWAL_NS = TimeUnit.HOURS.toNanos(1);
+    private static final int MAX_VACATE_CYCLES = 100;
+
+    private final CountDownLatch stop = new CountDownLatch(1);
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
+    RunningAgent(Provider provider, Membership membership, boolean vacate) {
+        FileChannel lock = lock(provider.folder());
+        Thread.ofPlatform().name("calx-agent").start(() -> {
+            try (lock;
+                    HttpRpc rpc = new HttpRpc(membership.url())) {
+                run(provider, membership, rpc, vacate);
+            } catch (IOException | InterruptedException | RuntimeException e) {
+                LOG.log(Level.ERROR, "the agent has stopped", e);
+                ended.completeExceptionally(e);
+            } finally {
+                ended.complete(null);
+            }
+        });
+    }
+
+    private void run(Provider provider, Membership membership, HttpRpc rpc, boolean vacate) throws InterruptedException {
+        Path folder = provider.folder();
+        Site site = membership.site();
+        Agent agent = new Agent(
+                site.engine(provider.tools(), folder),
+                site.probe(provider.tools(), folder),
+                new Link(new AgentClient(rpc), membership.secret(), membership.joined().clusterId(), Membership.key(folder)),
+                folder,
+                membership.joined().heartbeatS(),
+                InstantSource.system());
+        long renewalNs = System.nanoTime();
+        do {
+            agent.cycle();
+            if (agent.isIdle() && System.nanoTime() - renewalNs >= 0) {
+                renewalNs = System.nanoTime() + RENEWAL_NS;
+                try {
+                    provider.renewGrade(site);
+                } catch (ToolException e) {
+                    LOG.log(Level.WARNING, "cannot renew the grade: " + e.getMessage());
+                }
+            }
+        } while (!stop.await(PAUSE_MS, TimeUnit.MILLISECONDS));
+        for (int cycles = 0; vacate && !agent.isIdle() && cycles < MAX_VACATE_CYCLES; cycles++) {
+            agent.vacate();
+            Thread.sleep(PAUSE_MS / 5);
+        }
+    }
+
+    private static FileChannel lock(Path folder) {
+        try {
+            FileChannel channel = FileChannel.open(folder.resolve("agent.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            try {
+                if (channel.tryLock() != null) {
+                    return channel;
+                }
+            } catch (OverlappingFileLockException heldHere) {
+                LOG.log(Level.DEBUG, "this process holds the lock", heldHere);
+            }
+            channel.close();
+            throw new UserError(ExitCode.CONFLICT, "an agent already runs in " + folder);
+        } catch (IOException e) {
+            throw new ToolException("lock " + folder, e);
+        }
+    }
+
+    /** Asks it to stop after its present cycle. */
+    public void stop() {
+        stop.countDown();
+    }
+
+    /** Waits for its end, and throws what stopped it. */
+    public void await() {
+        ended.join();
+    }
+
+    @Override
+    public void close() {
+        stop();
+        await();
+    }
+}

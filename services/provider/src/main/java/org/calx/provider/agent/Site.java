@@ -1,0 +1,43 @@
+package org.calx.provider.agent;
+
+import java.nio.file.Path;
+import org.calx.provider.Tools;
+import org.calx.provider.engine.Engine;
+import org.calx.provider.engine.kubernetes.KubernetesEngine;
+import org.calx.provider.engine.kubernetes.KubernetesSettings;
+import org.calx.provider.engine.local.LocalEngine;
+import org.calx.provider.engine.local.Machine;
+import org.calx.provider.engine.slurm.SlurmEngine;
+import org.calx.provider.engine.slurm.SlurmSettings;
+
+/**
+ * The machines that a provider rents out. With neither {@code slurm} nor {@code kubernetes}, it is this machine.
+ *
+ * @param cores of this machine; see {@link Machine#detect}
+ * @param telemetry a folder with a subfolder of saved outputs for each node; null to run the tools here
+ */
+public record Site(int cores, SlurmSettings slurm, KubernetesSettings kubernetes, Path telemetry) {
+    /** This machine. */
+    public static Site local(int cores) {
+        return new Site(cores, null, null, null);
+    }
+
+    String engineName() {
+        return slurm != null ? "slurm" : kubernetes != null ? "kubernetes" : "local";
+    }
+
+    /** @param folder the agent's */
+    Engine engine(Tools tools, Path folder) {
+        Path leases = folder.resolve("leases");
+        if (slurm != null) {
+            return new SlurmEngine(tools, leases, slurm);
+        }
+        return kubernetes != null
+                ? new KubernetesEngine(tools, leases, kubernetes)
+                : new LocalEngine(tools, leases, Machine.detect(cores));
+    }
+
+    Probe probe(Tools tools, Path folder) {
+        return telemetry != null ? new FolderProbe(telemetry) : new LocalProbe(tools, folder, cores > 0);
+    }
+}
