@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.calx.fleet.queue.QueueOrder;
 import org.calx.grid.client.RpcException;
 import org.calx.grid.protocol.Usage;
 import org.calx.grid.protocol.Work;
@@ -214,11 +213,12 @@ final class Agent {
     }
 
     private long priority(Assignment lease, JobOrder order) {
-        int units = lease.slots().stream().mapToInt(Slot::units).sum();
-        return MAX_PRIORITY - (long) QueueOrder.DEFAULT.rankS(seenS(order), lease.endS() - lease.startS(), units);
+        return MAX_PRIORITY - (seenS(order) + lease.endS() - lease.startS());
     }
 
     private void reportUsage() {
+        // Time that was stated and then forgotten could not be corrected.
+        save();
         while (true) {
             sequence = Math.max(sequence + 1, clock.millis());
             Optional<Usage.Report> report = journal.meter().next(sequence);

@@ -93,7 +93,7 @@ public final class SlurmEngine implements Engine {
 
     @Override
     public void resume(String node) {
-        if (nodes().stream().anyMatch(each -> each.name().equals(node) && each.availability() != Availability.UP)) {
+        if (nodes().stream().anyMatch(each -> each.name().equals(node) && each.reason().matches("(drain|down|fail).*"))) {
             tools.run("scontrol", "update", "NodeName=" + node, "State=RESUME");
         }
     }
@@ -122,7 +122,7 @@ public final class SlurmEngine implements Engine {
         unreserve(name);
         List<Node> nodes = nodesOf(lease);
         String cores = nodes.stream()
-                .map(node -> Long.toString(share(node.cores(), node, lease)))
+                .map(node -> Integer.toString(cores(node, lease)))
                 .collect(Collectors.joining(","));
         tools.run("scontrol", "create", "reservation", "ReservationName=" + name, "StartTime=now", end,
                 "Accounts=" + name, "Nodes=" + names(nodes), "CoreCnt=" + cores);
@@ -162,7 +162,8 @@ public final class SlurmEngine implements Engine {
 
     /** In Slurm's order, which is the order that it expects core counts in. */
     private List<Node> nodesOf(Assignment lease) {
-        List<Node> nodes = nodes().stream().filter(node -> units(node, lease) > 0).toList();
+        List<Node> nodes = nodes().stream().filter(node -> units(node, lease) > 0)
+                .filter(node -> node.gpus() > 0 || lease.model().equals(Enrolment.CPU)).toList();
         if (nodes.isEmpty() || nodes.size() != lease.slots().size()) {
             throw new ToolException("the partition " + settings.partition() + " lacks a node of lease " + lease.leaseId());
         }
@@ -173,9 +174,9 @@ public final class SlurmEngine implements Engine {
         return lease.slots().stream().filter(slot -> slot.node().equals(node.name())).mapToInt(Slot::units).sum();
     }
 
-    private static long share(long total, Node node, Assignment lease) {
-        int nodeUnits = lease.model().equals(Enrolment.CPU) ? node.cores() : node.gpus();
-        return Math.max(1, total * units(node, lease) / Math.max(1, nodeUnits));
+    private static int cores(Node node, Assignment lease) {
+        int unitCores = lease.model().equals(Enrolment.CPU) ? 1 : Math.max(1, node.cores() / node.gpus());
+        return unitCores * units(node, lease);
     }
 
     private static String names(List<Node> nodes) {
@@ -239,18 +240,19 @@ public final class SlurmEngine implements Engine {
         List<Node> nodes = nodesOf(lease);
         List<String> command = new ArrayList<>(holding.user().become());
         String name = name(lease.leaseId());
-        long cores = nodes.stream().mapToLong(node -> share(node.cores(), node, lease)).sum();
         long coreMib = nodes.stream().mapToLong(node -> node.memoryMib() / node.cores()).min().orElseThrow();
         command.addAll(List.of("sbatch", "--parsable", "--no-requeue", "--export=SLURM_CONF", "--open-mode=append",
                 "--job-name=" + job.name(), "--account=" + name, "--reservation=" + name,
                 "--partition=" + settings.partition(), "--nodelist=" + names(nodes), "--nodes=" + nodes.size(),
-                "--ntasks=" + cores, "--mem-per-cpu=" + coreMib, "--time=UNLIMITED", "--time-min=1",
+                "--mem-per-cpu=" + coreMib, "--time=UNLIMITED", "--time-min=1",
                 "--chdir=" + scratch.work(), "--output=" + scratch.log(job)));
-        if (!holding.sellsCores()) {
-            List<Integer> gpus = lease.slots().stream().map(Slot::units).toList();
-            command.add(gpus.stream().distinct().count() == 1
-                    ? "--gres=gpu:" + gpus.getFirst()
-                    : "--gpus=" + gpus.stream().mapToInt(Integer::intValue).sum());
+        int units = lease.slots().stream().mapToInt(Slot::units).sum();
+        if (holding.sellsCores()) {
+            command.add("--ntasks=" + units);
+        } else {
+            // A node's reserved cores then limit its GPUs, which keeps the job to slots of unequal size.
+            int gpuCores = nodes.stream().mapToInt(node -> Math.max(1, node.cores() / node.gpus())).min().orElseThrow();
+            command.addAll(List.of("--gpus=" + units, "--cpus-per-gpu=" + gpuCores));
         }
         Path batch = scratch.files(job).resolve("batch.sh");
         Disk.write(batch, BATCH);

@@ -1,0 +1,93 @@
+package org.calx.provider.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import org.calx.grid.protocol.Work.Assignment;
+import org.calx.grid.protocol.Work.Slot;
+import org.calx.provider.Tools;
+import org.calx.provider.engine.kubernetes.KubernetesEngine;
+import org.calx.provider.engine.kubernetes.KubernetesSettings;
+import org.calx.testkit.process.Poll;
+import org.calx.testkit.process.ScriptedCluster;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Against a real API server, scheduler and quota controller, with simulated nodes. */
+@Tag("long")
+class KubernetesEngineTest extends EngineConformance {
+    private static ScriptedCluster cluster;
+    private static SimulatedKubelet kubelet;
+    private static Tools tools;
+
+    @BeforeAll
+    static void startCluster() throws Exception {
+        assumeTrue(Tools.system().find("bwrap").isPresent(), "needs: apt-get install bubblewrap");
+        cluster = ScriptedCluster.kubernetes();
+        tools = Tools.system().with("PATH", cluster.ready() + ":/usr/bin:/bin").with("HOME", cluster.folder().toString());
+        kubelet = new SimulatedKubelet(tools, cluster.folder());
+    }
+
+    @AfterAll
+    static void stopCluster() {
+        if (kubelet != null) {
+            kubelet.close();
+        }
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    @Override
+    Engine engine() {
+        String kubeconfig = cluster.folder().resolve("kubeconfig").toString();
+        return new KubernetesEngine(
+                tools, folder.resolve("leases"), new KubernetesSettings(kubeconfig, "calx.org/rent=true", "test", "nvidia.com/gpu"));
+    }
+
+    @Override
+    String model() {
+        return "H100";
+    }
+
+    @Override
+    Slot slot() {
+        return new Slot("k1", 2);
+    }
+
+    @Test
+    void theApiServerHoldsANamespaceToItsQuotaAndToUnprivilegedPods() {
+        Assignment lease = hold(slot());
+        String namespace = "--namespace=calx-" + lease.leaseId();
+        Job job = job(lease, "sleep 600");
+        submit(lease, job);
+        String pod = kubelet.kubectl("", "get", "pod", job.key().name() + "-0", namespace, "-ojson")
+                .replace(job.key().name() + "-0", "another")
+                .replaceAll("\"resourceVersion\": \"\\d+\",", "");
+
+        assertThatThrownBy(() -> kubelet.kubectl(pod, "create", "-f", "-")).hasMessageContaining("exceeded quota");
+        assertThatThrownBy(() -> kubelet.kubectl(pod.replace("\"runAsNonRoot\": true", "\"runAsNonRoot\": false"), "create", "-f", "-"))
+                .hasMessageContaining("violates PodSecurity");
+        assertThatThrownBy(() -> kubelet.kubectl("", "get", "secrets", "-A", "--as=system:serviceaccount:calx-" + lease.leaseId() + ":tenant"))
+                .hasMessageContaining("Forbidden");
+    }
+
+    @Test
+    void aJobOnTwoNodesIsLostWithOneOfThemAndItsNamespaceGoesWithTheLease() {
+        Assignment lease = hold(new Slot("k1", 4), new Slot("k2", 8));
+        Job job = job(lease, "sleep 600");
+        submit(lease, job);
+        assertThat(await(job, run -> run.state() == Run.State.RUNNING).units()).isEqualTo(12);
+
+        kubelet.setReady("k2", false);
+
+        assertThat(availability("k2")).isEqualTo(Engine.Availability.DOWN);
+        assertThat(await(job, Run::hasEnded).state()).isEqualTo(Run.State.LOST);
+        kubelet.setReady("k2", true);
+        release(lease.leaseId());
+        Poll.slowly("the namespace is gone", () -> !kubelet.kubectl("", "get", "namespaces", "-oname").contains("/calx-" + lease.leaseId() + "\n"));
+    }
+}

@@ -1,0 +1,109 @@
+package org.calx.provider.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.util.List;
+import org.calx.grid.protocol.Enrolment;
+import org.calx.grid.protocol.Work.Assignment;
+import org.calx.grid.protocol.Work.Slot;
+import org.calx.provider.Check;
+import org.calx.provider.ToolException;
+import org.calx.provider.Tools;
+import org.calx.provider.engine.local.LocalEngine;
+import org.calx.provider.engine.local.Machine;
+import org.calx.testkit.process.Poll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Two tenants with a core, 64 MiB and 40 processes each. */
+class LocalEngineTest extends EngineConformance {
+    private final Machine machine = new Machine(Machine.detect(2).cores(), List.of(), 128, 40);
+
+    @Override
+    Engine engine() {
+        return new LocalEngine(Tools.system().with("AGENT_SECRET", "hunter2"), folder.resolve("leases"), machine);
+    }
+
+    @Override
+    String model() {
+        return Enrolment.CPU;
+    }
+
+    @Override
+    Slot slot() {
+        return new Slot(LocalEngine.NODE, 1);
+    }
+
+    @BeforeEach
+    void assumeIsolation() {
+        assumeTrue(machine.cores().size() == 2, "needs a processor with two cores");
+        for (Check check : engine().checks()) {
+            assumeTrue(check.status() != Check.Status.FAIL, "this machine cannot isolate tenants: " + check.toText());
+        }
+    }
+
+    @Test
+    void aTenantSeesNothingOfAnotherOrOfTheHost() throws IOException {
+        Assignment first = hold(slot());
+        Assignment second = hold(slot());
+        Job holder = job(first, "id -u; echo private | tee first-secret /tmp/first-secret /dev/shm/first-secret; sleep 612");
+        submit(first, holder);
+        Poll.slowly("the secret is written", () -> log(holder).contains("private"));
+
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String seen = output(second, """
+                    set +e; id -u
+                    echo "files: $(find /work /tmp /dev/shm /calx -name first-secret)$(ls -d /home /root /sys %s 2>/dev/null)"
+                    echo "processes: $(cat /proc/[0-9]*/cmdline | grep -ac 'sleep.612')"
+                    echo "agent's variables: $(cat /proc/[0-9]*/environ 2>/dev/null | grep -ac hunter2)"
+                    grep -E '^(CapEff|NoNewPrivs)' /proc/self/status | tr -d '\\t'
+                    (: <>/dev/tcp/127.0.0.1/%d) 2>/dev/null; echo "connect: $?"
+                    touch /usr/calx-test /calx/calx-test 2>&1 | grep -c Read-only
+                    """.formatted(folder, server.getLocalPort()));
+
+            List<String> lines = seen.lines().toList();
+            assertThat(lines.getFirst()).isNotIn("0", log(holder).lines().findFirst().orElseThrow());
+            assertThat(lines.subList(1, lines.size()))
+                    .containsExactly("files: ", "processes: 0", "agent's variables: 0", "CapEff:0000000000000000", "NoNewPrivs:1", "connect: 1", "2");
+        }
+    }
+
+    @Test
+    void aGreedyTenantHitsItsOwnLimitsWhileAnotherWorks() {
+        Assignment greedy = hold(slot());
+        Assignment modest = hold(slot());
+        String cores = "taskset -c " + machine.cores().getFirst() + "," + machine.cores().getLast() + " grep Cpus_allowed_list /proc/self/status";
+        Job neighbour = job(modest, cores + "; sleep 600");
+        submit(modest, neighbour);
+
+        assertThat(output(greedy, cores)).endsWith("\t" + machine.cores().getFirst() + "\n");
+        assertThat(output(greedy, "set +e; dd if=/dev/zero of=/dev/null bs=200M count=1; echo status $?")).contains("status 137");
+        assertThat(output(greedy, "exec sh -c 'for i in $(seq 100); do sleep 600 & done'")).containsIgnoringCase("fork");
+        assertThat(output(greedy, "e=$(head -c 40M /dev/zero 2>&1 >big) || rm big; echo $e")).contains("No space left");
+
+        Poll.slowly("the neighbour has written", () -> !log(neighbour).isEmpty());
+        assertThat(log(neighbour)).endsWith("\t" + machine.cores().getLast() + "\n");
+        assertThat(await(neighbour, _ -> true).state()).isEqualTo(Run.State.RUNNING);
+        assertThatThrownBy(() -> hold(slot())).isInstanceOf(ToolException.class).hasMessageContaining("0 are free");
+    }
+
+    @Test
+    void filesLastAsLongAsTheLeaseAndWipingFollowsNoLink() throws IOException {
+        Files.writeString(folder.resolve("hosts-file"), "kept");
+        Assignment first = hold(slot());
+        output(first, "echo data > result; ln -s " + folder + " link; mkdir -m 0 closed");
+        assertThat(output(first, "cat result")).isEqualTo("data\n");
+
+        release(first.leaseId());
+
+        assertThat(folder.resolve("leases")).isEmptyDirectory();
+        assertThat(folder.resolve("hosts-file")).hasContent("kept");
+        assertThat(output(hold(slot()), "ls -A")).isEmpty();
+    }
+}

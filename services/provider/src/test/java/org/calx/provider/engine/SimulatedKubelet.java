@@ -1,0 +1,148 @@
+package org.calx.provider.engine;
+
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import org.calx.provider.ToolException;
+import org.calx.provider.Tools;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Nodes k1 and k2 for a real control plane. It runs each bound pod's command in bubblewrap, and serves its status and log. */
+final class SimulatedKubelet implements AutoCloseable {
+    private final Tools programs;
+    private final Path folder;
+    private final HttpsServer server;
+    private final ScheduledExecutorService loop = Executors.newSingleThreadScheduledExecutor();
+    private final Map<String, Process> containers = new HashMap<>();
+
+    SimulatedKubelet(Tools programs, Path folder) throws IOException, GeneralSecurityException {
+        this.programs = programs;
+        this.folder = folder;
+        server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.setHttpsConfigurator(new HttpsConfigurator(selfSigned()));
+        server.createContext("/containerLogs/", exchange -> {
+            Path log = folder.resolve(exchange.getRequestURI().getPath().split("/")[3]).resolve("log");
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write(Files.exists(log) ? Files.readAllBytes(log) : new byte[0]);
+            exchange.close();
+        });
+        server.start();
+        for (String node : List.of("k1", "k2")) {
+            kubectl("""
+                    {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "%s", "labels": {"calx.org/rent": "true"}},
+                     "status": {"capacity": {"cpu": "20", "memory": "64Gi", "pods": "100", "nvidia.com/gpu": "8"},
+                       "conditions": [{"type": "Ready", "status": "True"}],
+                       "addresses": [{"type": "InternalIP", "address": "127.0.0.1"}],
+                       "daemonEndpoints": {"kubeletEndpoint": {"Port": %d}}}}
+                    """.formatted(node, server.getAddress().getPort()), "create", "-f", "-");
+        }
+        loop.scheduleWithFixedDelay(this::sync, 0, 500, TimeUnit.MILLISECONDS);
+    }
+
+    String kubectl(String input, String... arguments) {
+        List<String> command = new ArrayList<>(List.of("kubectl", "--kubeconfig=" + folder.resolve("kubeconfig")));
+        command.addAll(List.of(arguments));
+        return programs.run(command, input);
+    }
+
+    void setReady(String node, boolean ready) {
+        String patch = "{\"status\": {\"conditions\": [{\"type\": \"Ready\", \"status\": \"%s\"}]}}".formatted(ready ? "True" : "Unknown");
+        kubectl("", "patch", "node", node, "--subresource=status", "-p", patch);
+    }
+
+    private void sync() {
+        try {
+            for (JsonNode pod : JsonMapper.shared().readTree(kubectl("", "get", "--raw=/api/v1/pods")).path("items")) {
+                if (pod.at("/spec/nodeName").isString() && pod.at("/status/phase").asString().matches("Pending|Running")) {
+                    sync(pod, pod.at("/metadata/name").asString());
+                }
+            }
+        } catch (ToolException podIsGone) {
+            System.err.println(podIsGone.getMessage());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void sync(JsonNode pod, String name) throws IOException {
+        String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
+        Process container = containers.get(name);
+        if (container == null) {
+            containers.put(name, start(pod, folder.resolve(name)));
+            status(pod, "Running", "\"running\": {\"startedAt\": \"" + now + "\"}");
+        } else if (!container.isAlive()) {
+            String started = pod.at("/status/containerStatuses/0/state/running/startedAt").asString();
+            status(pod, container.exitValue() == 0 ? "Succeeded" : "Failed",
+                    "\"terminated\": {\"exitCode\": %d, \"startedAt\": \"%s\", \"finishedAt\": \"%s\"}".formatted(container.exitValue(), started, now));
+        } else if (pod.at("/spec/activeDeadlineSeconds").isNumber()) {
+            container.destroyForcibly();
+        }
+    }
+
+    private Process start(JsonNode pod, Path home) throws IOException {
+        JsonNode volume = pod.at("/spec/volumes/0/secret");
+        JsonNode data = JsonMapper.shared()
+                .readTree(kubectl("", "get", "secret", volume.path("secretName").asString(), "-ojson", namespace(pod)))
+                .path("data");
+        for (JsonNode item : volume.path("items")) {
+            Path file = home.resolve("job").resolve(item.path("path").asString());
+            Files.createDirectories(file.getParent());
+            Files.write(file, data.path(item.path("key").asString()).binaryValue()).toFile().setExecutable(true);
+        }
+        List<String> command = new ArrayList<>(List.of(("bwrap --unshare-all --die-with-parent --dev /dev --ro-bind /usr /usr --ro-bind /bin /bin"
+                + " --ro-bind /lib /lib --ro-bind-try /lib64 /lib64 --tmpfs /work --chdir /work --ro-bind " + home.resolve("job") + " /calx").split(" ")));
+        pod.at("/spec/containers/0/env").forEach(variable ->
+                command.addAll(List.of("--setenv", variable.path("name").asString(), variable.path("value").asString())));
+        pod.at("/spec/containers/0/command").forEach(word -> command.add(word.asString()));
+        return programs.builder(command).redirectErrorStream(true).redirectOutput(home.resolve("log").toFile()).start();
+    }
+
+    private void status(JsonNode pod, String phase, String state) {
+        String patch = """
+                {"status": {"phase": "%s", "containerStatuses": [
+                  {"name": "job", "image": "test", "imageID": "", "ready": false, "restartCount": 0, "state": {%s}}]}}
+                """.formatted(phase, state);
+        kubectl("", "patch", "pod", pod.at("/metadata/name").asString(), namespace(pod), "--subresource=status", "--type=merge", "-p", patch);
+    }
+
+    private static String namespace(JsonNode pod) {
+        return "--namespace=" + pod.at("/metadata/namespace").asString();
+    }
+
+    private SSLContext selfSigned() throws IOException, GeneralSecurityException {
+        Path file = folder.resolve("kubelet.p12");
+        programs.run(Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-genkeypair", "-keyalg", "EC",
+                "-dname", "CN=kubelet", "-storepass", "kubelet", "-keystore", file.toString());
+        KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        keys.init(KeyStore.getInstance(file.toFile(), "kubelet".toCharArray()), "kubelet".toCharArray());
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(keys.getKeyManagers(), null, null);
+        return context;
+    }
+
+    @Override
+    public void close() {
+        loop.close();
+        containers.values().forEach(Process::destroyForcibly);
+        server.stop(0);
+    }
+}

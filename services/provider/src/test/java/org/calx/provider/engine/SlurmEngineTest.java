@@ -1,0 +1,107 @@
+package org.calx.provider.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.calx.grid.protocol.Work.Assignment;
+import org.calx.grid.protocol.Work.Slot;
+import org.calx.provider.Tools;
+import org.calx.provider.engine.slurm.SlurmEngine;
+import org.calx.provider.engine.slurm.SlurmSettings;
+import org.calx.testkit.process.Poll;
+import org.calx.testkit.process.ScriptedCluster;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Against real Slurm. {@code SlurmRentalTest} is the short case that runs on every commit. */
+@Tag("long")
+class SlurmEngineTest extends EngineConformance {
+    private static ScriptedCluster cluster;
+    private static Tools tools;
+
+    @BeforeAll
+    static void startCluster() throws IOException {
+        cluster = ScriptedCluster.slurm();
+        tools = Tools.system().with("SLURM_CONF", cluster.folder().resolve("slurm.conf").toString());
+    }
+
+    @AfterAll
+    static void stopCluster() {
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    @Override
+    Engine engine() {
+        return new SlurmEngine(tools, folder.resolve("leases"), new SlurmSettings("calx", cluster.ready(), scratch()));
+    }
+
+    @Override
+    String model() {
+        return "H100";
+    }
+
+    @Override
+    Slot slot() {
+        return new Slot("n1", 2);
+    }
+
+    private static Path scratch() {
+        return cluster.folder().resolve("scratch");
+    }
+
+    @Test
+    void twoTenantsShareANodeWithoutReadingEachOtherOrTakingMoreGpus() {
+        Assignment first = hold(slot());
+        Assignment second = hold(slot());
+        Job holder = job(first, "echo private > secret; id -u; sleep 600");
+        submit(first, holder);
+        Poll.slowly("the secret is written", () -> !log(holder).isEmpty());
+
+        List<String> seen = output(second, """
+                        set +e; id -u
+                        cat %s/calx-%d/work/secret
+                        squeue -h | wc -l
+                        sbatch --qos=normal --account=calx-%d --wrap=true 2>&1 | grep -c Invalid
+                        """.formatted(scratch(), first.leaseId(), first.leaseId()))
+                .lines()
+                .toList();
+
+        assertThat(seen.get(0)).isNotIn("0", log(holder).strip());
+        assertThat(seen.get(1)).endsWith("Permission denied");
+        assertThat(seen.subList(2, 4)).containsExactly("1", "1");
+        assertThat(tools.run("sacctmgr", "-nP", "show", "assoc", "account=calx-" + second.leaseId(), "format=GrpTRES")).contains("gres/gpu=2");
+        release(second.leaseId());
+        assertThat(scratch().resolve("calx-" + second.leaseId())).doesNotExist();
+    }
+
+    @Test
+    void aJobRunsOnEachNodeOfItsLease() {
+        Assignment lease = hold(new Slot("n3", 8), new Slot("n2", 4));
+
+        assertThat(output(lease, "echo $CALX_NODE_RANK $SLURMD_NODENAME $CUDA_VISIBLE_DEVICES").lines())
+                .containsExactlyInAnyOrder("0 n2 0,1,2,3", "1 n3 0,1,2,3,4,5,6,7");
+        assertThat(engine().runs()).singleElement().returns(12, Run::units);
+    }
+
+    @Test
+    void theJobWithTheHigherPriorityStartsFirst() {
+        Assignment lease = hold(slot());
+        Job blocker = job(lease, "sleep 600");
+        submit(lease, blocker);
+        await(blocker, run -> run.state() == Run.State.RUNNING);
+        Job low = new Job(job(lease, "echo low >> order; cat order").order(), null, 2_200_000_000L);
+        submit(lease, low);
+        submit(lease, new Job(job(lease, "echo high >> order").order(), null, 2_200_000_001L));
+
+        engine().cancel(blocker.key());
+
+        await(low, Run::hasEnded);
+        assertThat(log(low)).isEqualTo("high\nlow\n");
+    }
+}
