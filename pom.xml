@@ -36,8 +36,8 @@
     <module>services/operations</module>
     <module>services/records</module>
     <module>services/venue</module>
-    <module>services/provider</module>
     <module>services/grid</module>
+    <module>services/provider</module>
     <module>testing/testkit-gateway</module>
     <module>lab</module>
     <module>app</module>

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.calx.fleet.queue.QueueOrder;
 import org.calx.grid.client.RpcException;
 import org.calx.grid.protocol.Usage;
 import org.calx.grid.protocol.Work;
@@ -213,7 +214,8 @@ final class Agent {
     }
 
     private long priority(Assignment lease, JobOrder order) {
-        return MAX_PRIORITY - (seenS(order) + lease.endS() - lease.startS());
+        int units = lease.slots().stream().mapToInt(Slot::units).sum();
+        return MAX_PRIORITY - (long) QueueOrder.DEFAULT.rankS(seenS(order), lease.endS() - lease.startS(), units);
     }
 
     private void reportUsage() {

@@ -12,6 +12,7 @@ import org.calx.grid.protocol.Enrolment.NodeSpec;
 import org.calx.grid.protocol.Health.NodeHealth;
 import org.calx.grid.protocol.Health.NodeState;
 import org.calx.provider.Disk;
+import org.calx.provider.ToolException;
 import org.calx.provider.engine.Engine;
 
 /** The agent's work on nodes: it registers them, watches them, drains the failed ones and reports their health. */
@@ -66,9 +67,9 @@ final class Nodes implements Meter.Power {
     /** Asks the engine in every cycle while it holds leases, and the tools once in each heartbeat. */
     void watch(long nowS) {
         for (Path request : Disk.list(resumeRequests)) {
+            Disk.delete(request);
             engine.resume(request.getFileName().toString());
             journal.watch().faults().remove(request.getFileName().toString());
-            Disk.delete(request);
             readS = 0;
             inventoryS = 0;
         }
@@ -97,7 +98,12 @@ final class Nodes implements Meter.Power {
             judged.reason().ifPresent(reason -> LOG.log(Level.WARNING, "node " + node.name() + " is " + judged.state() + ": " + reason));
         }
         if (failed && node.availability() == Engine.Availability.UP) {
-            engine.drain(node.name(), judged.reason().orElse("failed"));
+            try {
+                engine.drain(node.name(), judged.reason().orElse("failed"));
+            } catch (ToolException e) {
+                // The venue must still learn of the failure.
+                LOG.log(Level.WARNING, "cannot drain " + node.name() + ": " + e.getMessage());
+            }
         }
         return judged;
     }

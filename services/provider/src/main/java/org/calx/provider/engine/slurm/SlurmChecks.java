@@ -54,6 +54,9 @@ final class SlurmChecks {
                 timeout,
                 "1 to " + MAX_NODE_TIMEOUT_S + " sec",
                 "lower it in slurm.conf: a dead node is billed until Slurm notices"));
+        String maxTime = tools.run("sinfo", "-h", "-p", settings.partition(), "-o", "%l").strip();
+        checks.add(Check.require("partition", maxTime.equals("infinite"), maxTime.isEmpty() ? "there is none named " + settings.partition() : "MaxTime=" + maxTime,
+                "no time limit, as a lease can be extended", "in slurm.conf: PartitionName=" + settings.partition() + " Nodes=... MaxTime=UNLIMITED"));
         boolean root = Machine.isRoot();
         checks.add(Check.require("agent user", root, root ? "root" : "not root", "root", "run the agent as root: it submits jobs as each tenant"));
         int users;

@@ -244,7 +244,7 @@ public final class SlurmEngine implements Engine {
         command.addAll(List.of("sbatch", "--parsable", "--no-requeue", "--export=SLURM_CONF", "--open-mode=append",
                 "--job-name=" + job.name(), "--account=" + name, "--reservation=" + name,
                 "--partition=" + settings.partition(), "--nodelist=" + names(nodes), "--nodes=" + nodes.size(),
-                "--mem-per-cpu=" + coreMib, "--time=UNLIMITED", "--time-min=1",
+                "--mem-per-cpu=" + coreMib, "--time=UNLIMITED",
                 "--chdir=" + scratch.work(), "--output=" + scratch.log(job)));
         int units = lease.slots().stream().mapToInt(Slot::units).sum();
         if (holding.sellsCores()) {
