@@ -17,7 +17,10 @@ public final class GradeCommand implements Callable<Integer> {
     @Mixin
     private ProviderOptions options;
 
-    @Option(names = "--cores", paramLabel = "N", description = "Measure this many cores. Default: all GPUs, or all cores without any.")
+    @Option(
+            names = "--cores",
+            paramLabel = "N",
+            description = "Measure this many cores. Default: all GPUs, or all cores without any.")
     private int cores;
 
     @Option(names = "--json", description = "Print the measurement as a node's grade.json.")
@@ -31,11 +34,16 @@ public final class GradeCommand implements Callable<Integer> {
             System.out.println(ApiJson.MAPPER.writeValueAsString(graded.measurement()));
             return ExitCode.OK;
         }
-        System.out.println(graded.model() + ": class " + grade.gradeClass() + " until " + Instant.ofEpochSecond(grade.expiresS()));
-        System.out.println("standard units    " + grade.standardUnits().toPlainString() + " (version " + grade.unitVersion() + ")");
+        System.out.println(
+                graded.model() + ": class " + grade.gradeClass() + " until " + Instant.ofEpochSecond(grade.expiresS()));
+        System.out.println("standard units    " + grade.standardUnits().toPlainString() + " (version "
+                + grade.unitVersion() + ")");
         System.out.println("matrix multiply   " + grade.tflops().orElseThrow().toPlainString() + " TFLOPS");
-        System.out.println("memory bandwidth  " + grade.memoryGbps().orElseThrow().toPlainString() + " GB/s");
-        grade.allReduceGbps().map(BigDecimal::toPlainString).ifPresent(gbps -> System.out.println("all-reduce        " + gbps + " GB/s"));
+        System.out.println(
+                "memory bandwidth  " + grade.memoryGbps().orElseThrow().toPlainString() + " GB/s");
+        grade.allReduceGbps()
+                .map(BigDecimal::toPlainString)
+                .ifPresent(gbps -> System.out.println("all-reduce        " + gbps + " GB/s"));
         return ExitCode.OK;
     }
 }

@@ -17,12 +17,19 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code calx provider inspect}. */
-@Command(name = "inspect", description = "Read a saved output of nvidia-smi, dcgm-exporter, rocm-smi, amd-smi, npu-smi, nccl-tests, gpu-burn, sacct or dmesg.")
+@Command(
+        name = "inspect",
+        description =
+                "Read a saved output of nvidia-smi, dcgm-exporter, rocm-smi, amd-smi, npu-smi, nccl-tests, gpu-burn, sacct or dmesg.")
 public final class InspectCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", description = "The output; its kind is recognised.")
     private Path file;
 
-    @Option(names = "--columns", split = ",", paramLabel = "NAME", description = "The queried fields of a table without a header.")
+    @Option(
+            names = "--columns",
+            split = ",",
+            paramLabel = "NAME",
+            description = "The queried fields of a table without a header.")
     private List<String> columns;
 
     @Option(names = "--json", description = "Print JSON. An unknown value is null.")
@@ -35,7 +42,10 @@ public final class InspectCommand implements Callable<Integer> {
         }
         try {
             Report report = ToolOutput.read(file, columns == null ? List.of() : columns);
-            System.out.println(json ? ApiJson.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(report.toMap()) : report.toText());
+            System.out.println(
+                    json
+                            ? ApiJson.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(report.toMap())
+                            : report.toText());
             return ExitCode.OK;
         } catch (TableFault e) {
             throw new UserError(ExitCode.USAGE, e.getMessage(), e);

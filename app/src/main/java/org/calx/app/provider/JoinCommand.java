@@ -20,19 +20,34 @@ public final class JoinCommand implements Callable<Integer> {
     @Mixin
     private PriceOptions price;
 
-    @Option(names = "--url", required = true, description = "The venue's gateway. Use https unless it is on this machine.")
+    @Option(
+            names = "--url",
+            required = true,
+            description = "The venue's gateway. Use https unless it is on this machine.")
     private String url;
 
-    @Option(names = "--token", required = true, description = "From calx compute token, or from the page. It works once.")
+    @Option(
+            names = "--token",
+            required = true,
+            description = "From calx compute token, or from the page. It works once.")
     private String token;
 
-    @Option(names = "--name", defaultValue = "cluster", description = "The name that buyers see. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--name",
+            defaultValue = "cluster",
+            description = "The name that buyers see. Default: ${DEFAULT-VALUE}.")
     private String name;
 
-    @Option(names = "--region", defaultValue = "unknown", description = "The power grid's zone, such as DE or US-TEX. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--region",
+            defaultValue = "unknown",
+            description = "The power grid's zone, such as DE or US-TEX. Default: ${DEFAULT-VALUE}.")
     private String region;
 
-    @Option(names = "--interconnect", defaultValue = "none", description = "Such as infiniband or ethernet. With none, the default, a lease stays on one node.")
+    @Option(
+            names = "--interconnect",
+            defaultValue = "none",
+            description = "Such as infiniband or ethernet. With none, the default, a lease stays on one node.")
     private String interconnect;
 
     @Option(names = "--simulated", description = "Tell buyers that the machines are not real.")
@@ -41,13 +56,20 @@ public final class JoinCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         boolean priced = price.isGiven();
-        Provider.Registration done = options.with(provider -> provider.join(url, token, site.site(), new Provider.Listing(name, region, interconnect, simulated)));
-        System.out.println("joined as cluster " + done.joined().clusterId() + " of account " + done.joined().accountId());
-        done.nodes().forEach(node -> System.out.println(node.name() + ": " + node.units() + " x " + node.model() + ", class " + node.grade().gradeClass()));
+        Provider.Registration done = options.with(provider ->
+                provider.join(url, token, site.site(), new Provider.Listing(name, region, interconnect, simulated)));
+        System.out.println("joined as cluster " + done.joined().clusterId() + " of account "
+                + done.joined().accountId());
+        done.nodes()
+                .forEach(node -> System.out.println(node.name() + ": " + node.units() + " x " + node.model()
+                        + ", class " + node.grade().gradeClass()));
         done.rejected().forEach(node -> System.err.println("not offered: " + node.name() + ": " + node.reason()));
         if (priced) {
-            done.nodes().stream().map(NodeSpec::model).distinct().forEach(model ->
-                    System.out.println(PriceOptions.describe(options.with(provider -> provider.setPrice(price.of(model))))));
+            done.nodes().stream()
+                    .map(NodeSpec::model)
+                    .distinct()
+                    .forEach(model -> System.out.println(
+                            PriceOptions.describe(options.with(provider -> provider.setPrice(price.of(model))))));
         }
         System.out.println("next: " + (priced ? "" : "calx provider price, then ") + "calx provider run");
         return done.nodes().isEmpty() ? ExitCode.FAILED : ExitCode.OK;

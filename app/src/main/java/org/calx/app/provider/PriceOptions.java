@@ -12,13 +12,22 @@ final class PriceOptions {
     @Option(names = "--price", description = "A fixed price of a GPU-hour or core-hour.")
     private BigDecimal price;
 
-    @Option(names = "--floor", paramLabel = "PRICE", description = "Let the price follow the index and your utilisation, but not below this.")
+    @Option(
+            names = "--floor",
+            paramLabel = "PRICE",
+            description = "Let the price follow the index and your utilisation, but not below this.")
     private BigDecimal floor;
 
-    @Option(names = "--spot-price", paramLabel = "PRICE", description = "The price of preemptible hours. Default: that of a lease.")
+    @Option(
+            names = "--spot-price",
+            paramLabel = "PRICE",
+            description = "The price of preemptible hours. Default: that of a lease.")
     private BigDecimal spotPrice;
 
-    @Option(names = "--spares", paramLabel = "N", description = "Nodes that are not sold, and replace failed ones. Default: 0.")
+    @Option(
+            names = "--spares",
+            paramLabel = "N",
+            description = "Nodes that are not sold, and replace failed ones. Default: 0.")
     private int spares;
 
     boolean isGiven() {
@@ -36,7 +45,10 @@ final class PriceOptions {
     }
 
     static String describe(Price price) {
-        return price.model() + (price.dynamic() ? ": dynamic, at least " : ": ") + price.price().toPlainString() + " an hour"
-                + price.spotPrice().map(spot -> ", spot " + spot.toPlainString()).orElse("") + ", spares: " + price.spareNodes();
+        return price.model() + (price.dynamic() ? ": dynamic, at least " : ": ")
+                + price.price().toPlainString() + " an hour"
+                + price.spotPrice()
+                        .map(spot -> ", spot " + spot.toPlainString())
+                        .orElse("") + ", spares: " + price.spareNodes();
     }
 }

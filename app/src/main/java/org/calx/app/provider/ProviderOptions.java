@@ -12,13 +12,18 @@ import picocli.CommandLine.Option;
 
 /** The agent's folder. */
 final class ProviderOptions {
-    @Option(names = "--dir", paramLabel = "FOLDER", defaultValue = "calx-provider", description = "The cluster's keys and state. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--dir",
+            paramLabel = "FOLDER",
+            defaultValue = "calx-provider",
+            description = "The cluster's keys and state. Default: ${DEFAULT-VALUE}.")
     private Path folder;
 
     /** Turns a failure of a tool or of the venue into one line. */
     <T> T with(Function<Provider, T> action) {
         try {
-            return action.apply(new Provider(Tools.system(), folder.toAbsolutePath().normalize()));
+            return action.apply(
+                    new Provider(Tools.system(), folder.toAbsolutePath().normalize()));
         } catch (ToolException e) {
             throw new UserError(ExitCode.UNAVAILABLE, e.getMessage(), e);
         } catch (RpcException e) {

@@ -14,7 +14,9 @@ public final class RunAgentCommand implements Callable<Integer> {
     @Mixin
     private ProviderOptions options;
 
-    @Option(names = "--vacate", description = "When stopped, end all jobs and leases. Otherwise they run on for the next agent.")
+    @Option(
+            names = "--vacate",
+            description = "When stopped, end all jobs and leases. Otherwise they run on for the next agent.")
     private boolean vacate;
 
     @Override

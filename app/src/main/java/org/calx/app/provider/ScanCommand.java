@@ -11,7 +11,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code calx provider scan}. */
-@Command(name = "scan", description = "Check that machines can be rented out, and name a remedy for each failure. Needs no account.")
+@Command(
+        name = "scan",
+        description = "Check that machines can be rented out, and name a remedy for each failure. Needs no account.")
 public final class ScanCommand implements Callable<Integer> {
     @Mixin
     private ProviderOptions options;
@@ -26,10 +28,13 @@ public final class ScanCommand implements Callable<Integer> {
     public Integer call() {
         List<Check> checks = options.with(provider -> provider.scan(site.site()));
         if (json) {
-            System.out.println(ApiJson.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(Map.of("checks", checks)));
+            System.out.println(
+                    ApiJson.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(Map.of("checks", checks)));
         } else {
             checks.forEach(check -> System.out.println(check.toText()));
         }
-        return checks.stream().anyMatch(check -> check.status() == Check.Status.FAIL) ? ExitCode.UNAVAILABLE : ExitCode.OK;
+        return checks.stream().anyMatch(check -> check.status() == Check.Status.FAIL)
+                ? ExitCode.UNAVAILABLE
+                : ExitCode.OK;
     }
 }

@@ -97,7 +97,11 @@ public record Tools(Map<String, String> environment, Duration timeout) {
     public ProcessBuilder builder(List<String> command) {
         List<String> resolved = new ArrayList<>(command);
         String program = command.getFirst();
-        resolved.set(0, find(program).orElseThrow(() -> new ToolException(program + " is not installed")).toString());
+        resolved.set(
+                0,
+                find(program)
+                        .orElseThrow(() -> new ToolException(program + " is not installed"))
+                        .toString());
         ProcessBuilder builder = new ProcessBuilder(resolved);
         builder.environment().clear();
         builder.environment().putAll(environment);

@@ -101,17 +101,23 @@ final class Agent {
         revision = update.revision();
         plan = update.plan().orElse(plan);
         if (Math.abs(update.nowS() - clock.instant().getEpochSecond()) > MAX_SKEW_S) {
-            throw new ToolException("this machine's clock is more than " + MAX_SKEW_S + " s off the venue's; usage may be rejected");
+            throw new ToolException(
+                    "this machine's clock is more than " + MAX_SKEW_S + " s off the venue's; usage may be rejected");
         }
     }
 
     private void reconcile() {
-        Map<Long, Assignment> wanted = (plan == null ? List.copyOf(journal.leases().values()) : plan.leases()).stream()
-                .filter(lease -> lease.startS() <= nowS && nowS < lease.endS())
-                .collect(Collectors.toMap(Assignment::leaseId, lease -> lease));
+        Map<Long, Assignment> wanted = (plan == null
+                        ? List.copyOf(journal.leases().values())
+                        : plan.leases())
+                .stream()
+                        .filter(lease -> lease.startS() <= nowS && nowS < lease.endS())
+                        .collect(Collectors.toMap(Assignment::leaseId, lease -> lease));
         List<Run> runs = engine.runs();
         meter(runs);
-        Set<JobKey> ordered = (plan == null ? runs.stream().map(Run::job) : plan.jobs().stream().map(JobKey::of))
+        Set<JobKey> ordered = (plan == null
+                        ? runs.stream().map(Run::job)
+                        : plan.jobs().stream().map(JobKey::of))
                 .filter(job -> wanted.containsKey(job.leaseId()))
                 .collect(Collectors.toSet());
         Set<Long> busy = new HashSet<>();
@@ -147,7 +153,8 @@ final class Agent {
 
     /** Only jobs that the venue still waits for, also if their lease has just ended. */
     private void relay(List<Run> runs) {
-        Set<JobKey> open = plan == null ? Set.of() : plan.jobs().stream().map(JobKey::of).collect(Collectors.toSet());
+        Set<JobKey> open =
+                plan == null ? Set.of() : plan.jobs().stream().map(JobKey::of).collect(Collectors.toSet());
         for (Run run : runs) {
             Journal.Attempt attempt = journal.attempts().get(run.job().name());
             if (attempt != null && open.contains(run.job())) {
@@ -172,7 +179,9 @@ final class Agent {
         engine.release(leaseId);
         confirmed.remove(leaseId);
         journal.leases().remove(leaseId);
-        journal.attempts().keySet().removeIf(name -> JobKey.parse(name).orElseThrow().leaseId() == leaseId);
+        journal.attempts()
+                .keySet()
+                .removeIf(name -> JobKey.parse(name).orElseThrow().leaseId() == leaseId);
         journal.meter().close(leaseId, nowS);
         usageS = 0;
     }
@@ -192,7 +201,8 @@ final class Agent {
         Set<JobKey> submitted = runs.stream().map(Run::job).collect(Collectors.toSet());
         List<JobOrder> waiting = plan.jobs().stream()
                 .filter(order -> order.leaseId() == lease.leaseId() && !submitted.contains(JobKey.of(order)))
-                .sorted(Comparator.comparingLong((JobOrder order) -> -priority(lease, order)).thenComparingLong(JobOrder::jobId))
+                .sorted(Comparator.comparingLong((JobOrder order) -> -priority(lease, order))
+                        .thenComparingLong(JobOrder::jobId))
                 .toList();
         for (JobOrder order : waiting) {
             journal.attempts().put(JobKey.of(order).name(), new Journal.Attempt(lease.slots(), seenS(order)));

@@ -32,7 +32,8 @@ record FolderProbe(Path folder) implements Probe {
                 Report report = ToolOutput.read(file, List.of());
                 long ageS = nowS - Files.getLastModifiedTime(file).toInstant().getEpochSecond();
                 // An inventory or a log can be old; sensor readings cannot.
-                if (ageS > MAX_AGE_S && report.gpus().stream().anyMatch(gpu -> gpu.number(Metric.TEMPERATURE_C) != null)) {
+                if (ageS > MAX_AGE_S
+                        && report.gpus().stream().anyMatch(gpu -> gpu.number(Metric.TEMPERATURE_C) != null)) {
                     gaps.add(name + " is more than " + MAX_AGE_S + " s old");
                 }
                 reports.add(report);

@@ -29,17 +29,35 @@ record Inventory(List<Check> checks, Optional<NodeSpec> spec) {
         List<Gpu> gpus = reading.gpus();
         List<Check> checks = new ArrayList<>();
         boolean up = node.availability() == Engine.Availability.UP;
-        checks.add(Check.advise(node.name() + " state", up, up ? "up" : node.reason(), "up", "repair it, then run calx provider resume " + node.name()));
-        reading.gaps().forEach(gap -> checks.add(Check.require(
-                node.name() + " telemetry", false, gap, "a fresh, whole output", "run the tool on the node and read its error")));
-        reading.reports().forEach(report -> report.findings().forEach(finding -> checks.add(Check.of(node.name(), finding))));
-        Long memoryMib = reading.all(Metric.MEMORY_MIB).map(sizes -> (long) sizes.min().orElseThrow()).orElse(null);
-        List<String> uuids = gpus.stream().map(gpu -> gpu.text(Metric.UUID)).filter(Objects::nonNull).distinct().toList();
+        checks.add(Check.advise(
+                node.name() + " state",
+                up,
+                up ? "up" : node.reason(),
+                "up",
+                "repair it, then run calx provider resume " + node.name()));
+        reading.gaps()
+                .forEach(gap -> checks.add(Check.require(
+                        node.name() + " telemetry",
+                        false,
+                        gap,
+                        "a fresh, whole output",
+                        "run the tool on the node and read its error")));
+        reading.reports()
+                .forEach(report -> report.findings().forEach(finding -> checks.add(Check.of(node.name(), finding))));
+        Long memoryMib = reading.all(Metric.MEMORY_MIB)
+                .map(sizes -> (long) sizes.min().orElseThrow())
+                .orElse(null);
+        List<String> uuids = gpus.stream()
+                .map(gpu -> gpu.text(Metric.UUID))
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList();
         boolean cores = node.gpus() == 0 && gpus.isEmpty();
         if (!cores) {
             gpuChecks(node, gpus, uuids.size(), memoryMib, checks);
         }
-        String model = cores ? Enrolment.CPU : gpus.isEmpty() ? null : gpus.getFirst().product();
+        String model =
+                cores ? Enrolment.CPU : gpus.isEmpty() ? null : gpus.getFirst().product();
         int units = cores ? node.cores() : uuids.size();
         if (model == null || units == 0 || checks.stream().anyMatch(check -> check.status() == Check.Status.FAIL)) {
             return new Inventory(checks, Optional.empty());
@@ -53,37 +71,47 @@ record Inventory(List<Check> checks, Optional<NodeSpec> spec) {
                 units + " x " + model + ", " + grade.map(Inventory::describe).orElse("not measured"),
                 "a measurement of the last " + Grading.VALIDITY.toDays() + " days",
                 probe instanceof FolderProbe folder
-                        ? "on the idle node: calx provider grade --json > " + folder.folder().resolve(node.name()).resolve(FolderProbe.GRADE)
+                        ? "on the idle node: calx provider grade --json > "
+                                + folder.folder().resolve(node.name()).resolve(FolderProbe.GRADE)
                         : "calx provider join measures it"));
         Optional<Long> memory = cores ? Optional.of(node.memoryMib()) : Optional.ofNullable(memoryMib);
-        return new Inventory(checks, grade.map(graded -> new NodeSpec(node.name(), model, units, memory, uuids, graded)));
+        return new Inventory(
+                checks, grade.map(graded -> new NodeSpec(node.name(), model, units, memory, uuids, graded)));
     }
 
     private static Optional<Measurement> measurement(Probe probe, String node, List<Check> checks) {
         try {
-            return probe.measurement(node).filter(measured -> measured.tflops() > 0 && measured.memoryGbps() > 0
-                    && Double.isFinite(Grading.standardUnits(measured)));
+            return probe.measurement(node)
+                    .filter(measured -> measured.tflops() > 0
+                            && measured.memoryGbps() > 0
+                            && Double.isFinite(Grading.standardUnits(measured)));
         } catch (ToolException e) {
-            checks.add(Check.require(node + " measurement", false, e.getMessage(), "the output of calx provider grade --json", "measure again"));
+            checks.add(Check.require(
+                    node + " measurement",
+                    false,
+                    e.getMessage(),
+                    "the output of calx provider grade --json",
+                    "measure again"));
             return Optional.empty();
         }
     }
 
     private static String describe(Grade grade) {
-        return "class " + grade.gradeClass() + ", " + grade.standardUnits().toPlainString() + " standard units each, until "
-                + Instant.ofEpochSecond(grade.expiresS());
+        return "class " + grade.gradeClass() + ", " + grade.standardUnits().toPlainString()
+                + " standard units each, until " + Instant.ofEpochSecond(grade.expiresS());
     }
 
     private static void gpuChecks(Engine.Node node, List<Gpu> gpus, int uuids, Long memoryMib, List<Check> checks) {
         String name = node.name();
-        checks.add(Check.require(
-                name + " GPUs",
-                uuids > 0 && uuids == node.gpus(),
-                uuids + " UUIDs in its telemetry",
-                node.gpus() + ", as the engine has",
-                uuids == 0
-                        ? "save nvidia-smi -q -x, or the vendor's equivalent, in the node's telemetry folder"
-                        : "turn off time-slicing, and give the engine every GPU; a single machine can rent out NVIDIA GPUs only"));
+        checks.add(
+                Check.require(
+                        name + " GPUs",
+                        uuids > 0 && uuids == node.gpus(),
+                        uuids + " UUIDs in its telemetry",
+                        node.gpus() + ", as the engine has",
+                        uuids == 0
+                                ? "save nvidia-smi -q -x, or the vendor's equivalent, in the node's telemetry folder"
+                                : "turn off time-slicing, and give the engine every GPU; a single machine can rent out NVIDIA GPUs only"));
         List<String> products = gpus.stream().map(Gpu::product).distinct().toList();
         checks.add(Check.require(
                 name + " model",
@@ -92,13 +120,19 @@ record Inventory(List<Check> checks, Optional<NodeSpec> spec) {
                 "one known model",
                 "update the driver so that it names the card, and put only one model in a node"));
         boolean mig = gpus.stream().anyMatch(gpu -> gpu.is(Metric.MIG_ENABLED));
-        checks.add(Check.require(name + " MIG", !mig, mig ? "enabled" : "not enabled", "whole GPUs", "nvidia-smi -mig 0"));
+        checks.add(
+                Check.require(name + " MIG", !mig, mig ? "enabled" : "not enabled", "whole GPUs", "nvidia-smi -mig 0"));
         int minCores = MIN_CORES_PER_GPU * uuids;
-        checks.add(Check.advise(name + " cores", node.cores() >= minCores, node.cores(), minCores + ", to feed the GPUs", "add cores"));
+        checks.add(Check.advise(
+                name + " cores", node.cores() >= minCores, node.cores(), minCores + ", to feed the GPUs", "add cores"));
         if (memoryMib != null) {
             long minMib = memoryMib * uuids * 7 / 10;
             checks.add(Check.advise(
-                    name + " memory", node.memoryMib() >= minMib, node.memoryMib() + " MiB", minMib + " MiB, 70 % of the GPUs'", "add memory"));
+                    name + " memory",
+                    node.memoryMib() >= minMib,
+                    node.memoryMib() + " MiB",
+                    minMib + " MiB, 70 % of the GPUs'",
+                    "add memory"));
         }
     }
 }

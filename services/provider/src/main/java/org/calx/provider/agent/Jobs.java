@@ -50,7 +50,8 @@ final class Jobs {
         JobKey key = JobKey.of(order);
         Path folder = order.folderBytes() == 0 ? null : downloads.resolve(key.name());
         try {
-            return (folder == null || download(order, folder)) && engine.submit(lease, new Job(order, folder, priority));
+            return (folder == null || download(order, folder))
+                    && engine.submit(lease, new Job(order, folder, priority));
         } catch (InvalidJobException e) {
             send(key, JobState.FAILED, null, e.getMessage(), 0, new byte[0]);
             return false;
@@ -64,7 +65,9 @@ final class Jobs {
                 if (chunks == MAX_CHUNKS) {
                     return false;
                 }
-                String data = link.api().getFolder(new Work.GetFolder(link.secret(), order.jobId(), Files.size(file))).data();
+                String data = link.api()
+                        .getFolder(new Work.GetFolder(link.secret(), order.jobId(), Files.size(file)))
+                        .data();
                 Files.write(file, Base64.getDecoder().decode(data), StandardOpenOption.APPEND);
             }
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file));
@@ -134,7 +137,9 @@ final class Jobs {
     void retain(Set<JobKey> keys) {
         reported.keySet().retainAll(keys);
         Disk.list(downloads).stream()
-                .filter(file -> JobKey.parse(file.getFileName().toString()).filter(keys::contains).isEmpty())
+                .filter(file -> JobKey.parse(file.getFileName().toString())
+                        .filter(keys::contains)
+                        .isEmpty())
                 .forEach(Disk::delete);
     }
 }

@@ -14,7 +14,12 @@ import org.calx.grid.protocol.Work.Slot;
  * @param attempts by the name of their job key
  * @param units what each node was registered with
  */
-record Journal(Map<Long, Assignment> leases, Map<String, Attempt> attempts, Map<String, Units> units, Meter meter, NodeWatch watch) {
+record Journal(
+        Map<Long, Assignment> leases,
+        Map<String, Attempt> attempts,
+        Map<String, Units> units,
+        Meter meter,
+        NodeWatch watch) {
     /** @param slots where it was submitted, which its lease may have left since @param seenS when the agent learnt of it */
     record Attempt(List<Slot> slots, long seenS) {}
 

@@ -19,8 +19,14 @@ record Link(AgentApi api, String secret, long clusterId, SigningKey key) {
     private static final System.Logger LOG = System.getLogger(Link.class.getName());
 
     List<Rejection> register(List<NodeSpec> nodes) {
-        return inBatches(nodes, Enrolment.MAX_NODES_PER_CALL, batch -> api.register(new Enrolment.Register(
-                secret, batch.stream().map(node -> Signatures.sign(key, clusterId, node)).toList())));
+        return inBatches(
+                nodes,
+                Enrolment.MAX_NODES_PER_CALL,
+                batch -> api.register(new Enrolment.Register(
+                        secret,
+                        batch.stream()
+                                .map(node -> Signatures.sign(key, clusterId, node))
+                                .toList())));
     }
 
     List<Rejection> heartbeat(List<Health.NodeHealth> nodes) {
@@ -30,10 +36,14 @@ record Link(AgentApi api, String secret, long clusterId, SigningKey key) {
     void report(Usage.Report report) {
         api.reportUsage(new Usage.ReportUsage(secret, report, Signatures.sign(key, clusterId, report)))
                 .rejected()
-                .forEach(rejected -> LOG.log(Level.WARNING, "usage of " + rejected.name() + " is not paid: " + rejected.reason()));
+                .forEach(rejected ->
+                        LOG.log(Level.WARNING, "usage of " + rejected.name() + " is not paid: " + rejected.reason()));
     }
 
     private static <T> List<Rejection> inBatches(List<T> items, int size, Function<List<T>, Outcome> call) {
-        return items.stream().gather(Gatherers.windowFixed(size)).flatMap(batch -> call.apply(batch).rejected().stream()).toList();
+        return items.stream()
+                .gather(Gatherers.windowFixed(size))
+                .flatMap(batch -> call.apply(batch).rejected().stream())
+                .toList();
     }
 }

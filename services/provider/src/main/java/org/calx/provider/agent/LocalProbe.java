@@ -41,7 +41,10 @@ record LocalProbe(Tools tools, Path folder, boolean coresOnly) implements Probe 
         }
         if (reports.stream().anyMatch(report -> report.format().startsWith("nvidia"))) {
             try {
-                List<String> lines = tools.run("dmesg").lines().filter(line -> line.contains("NVRM:")).toList();
+                List<String> lines = tools.run("dmesg")
+                        .lines()
+                        .filter(line -> line.contains("NVRM:"))
+                        .toList();
                 if (!lines.isEmpty()) {
                     reports.add(ToolOutput.parse(String.join("\n", lines)));
                 }

@@ -23,7 +23,8 @@ record Membership(String url, String secret, Site site, Joined joined) {
         return Disk.load(file(folder), Membership.class)
                 .filter(membership -> membership.joined != null)
                 .orElseThrow(() -> new UserError(
-                        ExitCode.NOT_FOUND, "no cluster has joined from " + folder + "; run calx provider join, or give its --dir"));
+                        ExitCode.NOT_FOUND,
+                        "no cluster has joined from " + folder + "; run calx provider join, or give its --dir"));
     }
 
     static SigningKey key(Path folder) {

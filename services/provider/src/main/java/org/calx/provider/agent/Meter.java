@@ -22,7 +22,11 @@ import org.calx.provider.engine.Run;
  * @param intervals not yet acknowledged
  * @param completeS likewise, by lease
  */
-record Meter(Map<String, Long> cursorsS, Map<String, List<Long>> failuresS, List<Interval> intervals, Map<Long, Long> completeS) {
+record Meter(
+        Map<String, Long> cursorsS,
+        Map<String, List<Long>> failuresS,
+        List<Interval> intervals,
+        Map<Long, Long> completeS) {
     /** Accounting learns of a start or an end this much later, at worst. */
     static final long ACCOUNTING_LAG_S = 15;
 
@@ -115,11 +119,15 @@ record Meter(Map<String, Long> cursorsS, Map<String, List<Long>> failuresS, List
         for (int at = intervals.size() - 1; at >= 0; at--) {
             Interval last = intervals.get(at);
             if (last.leaseId() == next.leaseId() && last.node().equals(next.node())) {
-                if (last.toS() != next.fromS() || last.units() != next.units() || last.energyJ().isPresent() != next.energyJ().isPresent()) {
+                if (last.toS() != next.fromS()
+                        || last.units() != next.units()
+                        || last.energyJ().isPresent() != next.energyJ().isPresent()) {
                     break;
                 }
-                Optional<Long> energyJ = last.energyJ().map(joules -> joules + next.energyJ().orElseThrow());
-                intervals.set(at, new Interval(last.leaseId(), last.node(), last.fromS(), next.toS(), last.units(), energyJ));
+                Optional<Long> energyJ =
+                        last.energyJ().map(joules -> joules + next.energyJ().orElseThrow());
+                intervals.set(
+                        at, new Interval(last.leaseId(), last.node(), last.fromS(), next.toS(), last.units(), energyJ));
                 return;
             }
         }
@@ -128,12 +136,15 @@ record Meter(Map<String, Long> cursorsS, Map<String, List<Long>> failuresS, List
 
     /** The next batch. A lease is declared complete only with its last interval, since earlier time can then not be raised. */
     Optional<Usage.Report> next(long sequence) {
-        List<Interval> batch = intervals.stream().limit(Usage.MAX_ITEMS_PER_CALL).toList();
+        List<Interval> batch =
+                intervals.stream().limit(Usage.MAX_ITEMS_PER_CALL).toList();
         List<Complete> complete = completeS.entrySet().stream()
                 .limit(batch.size() == intervals.size() ? Usage.MAX_ITEMS_PER_CALL : 0)
                 .map(entry -> new Complete(entry.getKey(), entry.getValue()))
                 .toList();
-        return batch.isEmpty() && complete.isEmpty() ? Optional.empty() : Optional.of(new Usage.Report(sequence, batch, complete));
+        return batch.isEmpty() && complete.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Usage.Report(sequence, batch, complete));
     }
 
     void acknowledge(Usage.Report report) {

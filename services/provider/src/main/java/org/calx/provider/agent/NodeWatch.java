@@ -45,7 +45,8 @@ record NodeWatch(Map<String, String> faults, Map<String, Set<String>> seenXids) 
                 }
             }
             report.findings().stream()
-                    .filter(finding -> finding.severity() == Finding.Severity.DRAIN && !finding.code().startsWith("xid_"))
+                    .filter(finding -> finding.severity() == Finding.Severity.DRAIN
+                            && !finding.code().startsWith("xid_"))
                     .forEach(finding -> faults.putIfAbsent(node.name(), finding.code() + ": " + finding.found()));
         }
         int gpus = reading.gpus().size();
@@ -57,7 +58,11 @@ record NodeWatch(Map<String, String> faults, Map<String, Set<String>> seenXids) 
         } else if (node.availability() == Engine.Availability.DRAINED) {
             return health(node, NodeState.DRAINING, node.reason(), reading);
         } else if (!reading.gaps().isEmpty() || gpus < soldGpus) {
-            return health(node, NodeState.DRAINING, reading.gaps().stream().findFirst().orElse("no telemetry"), new Reading(List.of(), reading.gaps()));
+            return health(
+                    node,
+                    NodeState.DRAINING,
+                    reading.gaps().stream().findFirst().orElse("no telemetry"),
+                    new Reading(List.of(), reading.gaps()));
         }
         return health(node, tenantFault == null ? NodeState.HEALTHY : NodeState.TENANT_FAULT, tenantFault, reading);
     }
@@ -70,8 +75,10 @@ record NodeWatch(Map<String, String> faults, Map<String, Set<String>> seenXids) 
                 Optional.ofNullable(reason).map(text -> text.substring(0, Math.min(text.length(), MAX_REASON))),
                 reading.all(Metric.TEMPERATURE_C).map(all -> (int) all.max().orElseThrow()),
                 reading.all(Metric.POWER_W).map(all -> (int) Math.round(all.sum())),
-                reading.all(Metric.UTILISATION_PCT).map(all -> (int) Math.round(all.average().orElseThrow())),
-                memoryMib.flatMap(total -> reading.all(Metric.MEMORY_USED_MIB).map(used -> (int) Math.min(100, 100 * used.sum() / total))),
+                reading.all(Metric.UTILISATION_PCT)
+                        .map(all -> (int) Math.round(all.average().orElseThrow())),
+                memoryMib.flatMap(total ->
+                        reading.all(Metric.MEMORY_USED_MIB).map(used -> (int) Math.min(100, 100 * used.sum() / total))),
                 reading.all(Metric.ENERGY_MJ).map(all -> (long) (all.sum() / 1000)));
     }
 }

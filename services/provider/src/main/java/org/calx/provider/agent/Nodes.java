@@ -59,7 +59,10 @@ final class Nodes implements Meter.Power {
         rejected.forEach((node, reason) -> LOG.log(Level.WARNING, "node " + node + " is not offered: " + reason));
         changed.stream().filter(spec -> !rejected.containsKey(spec.name())).forEach(spec -> {
             registered.put(spec.name(), spec);
-            journal.units().put(spec.name(), new Journal.Units(spec.units(), !spec.model().equals(Enrolment.CPU)));
+            journal.units()
+                    .put(
+                            spec.name(),
+                            new Journal.Units(spec.units(), !spec.model().equals(Enrolment.CPU)));
         });
         inventoryS = nowS;
     }
@@ -76,14 +79,23 @@ final class Nodes implements Meter.Power {
         if (nowS - readS >= heartbeatS) {
             readings.clear();
             readS = nowS;
-        } else if (journal.leases().isEmpty() && health.size() == journal.units().size()) {
+        } else if (journal.leases().isEmpty()
+                && health.size() == journal.units().size()) {
             return;
         }
         Map<String, Engine.Node> nodes = new HashMap<>();
         engine.nodes().forEach(node -> nodes.put(node.name(), node));
         Map<String, NodeHealth> now = new TreeMap<>();
-        journal.units().forEach((name, units) -> now.put(name, judge(
-                nodes.getOrDefault(name, new Engine.Node(name, 0, 0, 0, Engine.Availability.DOWN, "it has left the engine")), units, nowS)));
+        journal.units()
+                .forEach((name, units) -> now.put(
+                        name,
+                        judge(
+                                nodes.getOrDefault(
+                                        name,
+                                        new Engine.Node(
+                                                name, 0, 0, 0, Engine.Availability.DOWN, "it has left the engine")),
+                                units,
+                                nowS)));
         health = now;
     }
 
@@ -95,7 +107,9 @@ final class Nodes implements Meter.Power {
         NodeHealth before = health.get(node.name());
         if (before == null || before.state() != judged.state()) {
             reportedS = 0;
-            judged.reason().ifPresent(reason -> LOG.log(Level.WARNING, "node " + node.name() + " is " + judged.state() + ": " + reason));
+            judged.reason()
+                    .ifPresent(reason ->
+                            LOG.log(Level.WARNING, "node " + node.name() + " is " + judged.state() + ": " + reason));
         }
         if (failed && node.availability() == Engine.Availability.UP) {
             try {

@@ -76,9 +76,11 @@ public record Provider(Tools tools, Path folder) {
         LocalProbe probe = new LocalProbe(tools, folder, cores > 0);
         int allCores = Machine.detect(cores).cores().size();
         var gpus = probe.read(LocalEngine.NODE, Instant.now().getEpochSecond()).gpus();
-        String model = gpus.isEmpty() ? Enrolment.CPU : String.valueOf(gpus.getFirst().product());
+        String model =
+                gpus.isEmpty() ? Enrolment.CPU : String.valueOf(gpus.getFirst().product());
         Measurement measured = probe.measure(allCores, CPU_MEASUREMENT);
-        return new Graded(model, measured, Grading.grade(model, gpus.isEmpty() ? allCores : gpus.size(), null, measured));
+        return new Graded(
+                model, measured, Grading.grade(model, gpus.isEmpty() ? allCores : gpus.size(), null, measured));
     }
 
     /** Spends a token and registers the nodes that pass their checks. Repeat it with the same token after any failure. */
@@ -91,25 +93,42 @@ public record Provider(Tools tools, Path folder) {
         try (HttpRpc rpc = new HttpRpc(url)) {
             Disk.folder(folder, "rwx------");
             Optional<Membership> before = Disk.load(Membership.file(folder), Membership.class);
-            if (before.filter(old -> old.joined() != null && !old.url().equals(url)).isPresent()) {
-                throw new UserError(ExitCode.CONFLICT, folder + " belongs to a cluster at " + before.get().url() + "; give another --dir");
+            if (before.filter(old -> old.joined() != null && !old.url().equals(url))
+                    .isPresent()) {
+                throw new UserError(
+                        ExitCode.CONFLICT,
+                        folder + " belongs to a cluster at " + before.get().url() + "; give another --dir");
             }
             renewGrade(site);
             List<Inventory> inventory = inventory(site);
-            List<NodeSpec> nodes = inventory.stream().flatMap(node -> node.spec().stream()).toList();
+            List<NodeSpec> nodes =
+                    inventory.stream().flatMap(node -> node.spec().stream()).toList();
             if (nodes.isEmpty()) {
-                throw new UserError(ExitCode.UNAVAILABLE, "no node is graded and passes its checks; calx provider scan names the remedies");
+                throw new UserError(
+                        ExitCode.UNAVAILABLE,
+                        "no node is graded and passes its checks; calx provider scan names the remedies");
             }
             String secret = before.map(Membership::secret).orElseGet(Provider::newSecret);
-            Disk.save(Membership.file(folder), new Membership(url, secret, site, before.map(Membership::joined).orElse(null)));
+            Disk.save(
+                    Membership.file(folder),
+                    new Membership(
+                            url, secret, site, before.map(Membership::joined).orElse(null)));
             AgentClient api = new AgentClient(rpc);
             Enrolment.Joined joined = api.join(new Enrolment.Join(
-                    token, secret, Membership.key(folder).publicKey().hex(), listing.name(), listing.region(),
-                    site.engineName(), listing.interconnect(), listing.simulated()));
+                    token,
+                    secret,
+                    Membership.key(folder).publicKey().hex(),
+                    listing.name(),
+                    listing.region(),
+                    site.engineName(),
+                    listing.interconnect(),
+                    listing.simulated()));
             Disk.save(Membership.file(folder), new Membership(url, secret, site, joined));
-            List<Rejection> rejected = new ArrayList<>(new Link(api, secret, joined.clusterId(), Membership.key(folder)).register(nodes));
+            List<Rejection> rejected =
+                    new ArrayList<>(new Link(api, secret, joined.clusterId(), Membership.key(folder)).register(nodes));
             List<NodeSpec> accepted = nodes.stream()
-                    .filter(node -> rejected.stream().noneMatch(rejection -> rejection.name().equals(node.name())))
+                    .filter(node -> rejected.stream()
+                            .noneMatch(rejection -> rejection.name().equals(node.name())))
                     .toList();
             inventory.stream()
                     .filter(node -> node.spec().isEmpty())
@@ -123,7 +142,9 @@ public record Provider(Tools tools, Path folder) {
     void renewGrade(Site site) {
         Instant due = Instant.now().minus(Grading.VALIDITY).plus(Duration.ofDays(7));
         if (site.probe(tools, folder) instanceof LocalProbe probe
-                && probe.measurement(LocalEngine.NODE).filter(old -> old.measuredS() > due.getEpochSecond()).isEmpty()) {
+                && probe.measurement(LocalEngine.NODE)
+                        .filter(old -> old.measuredS() > due.getEpochSecond())
+                        .isEmpty()) {
             Disk.save(folder.resolve(FolderProbe.GRADE), grade(site.cores()).measurement());
         }
     }
@@ -138,7 +159,8 @@ public record Provider(Tools tools, Path folder) {
 
     /** Asks the agent to put a repaired node back into service. */
     public void resume(String node) {
-        if (Membership.load(folder).site().engine(tools, folder).nodes().stream().noneMatch(each -> each.name().equals(node))) {
+        if (Membership.load(folder).site().engine(tools, folder).nodes().stream()
+                .noneMatch(each -> each.name().equals(node))) {
             throw new UserError(ExitCode.NOT_FOUND, "the engine has no node " + node);
         }
         Disk.write(Disk.folder(Nodes.resumeRequests(folder), "rwx------").resolve(node), "");
@@ -152,15 +174,21 @@ public record Provider(Tools tools, Path folder) {
     private List<Inventory> inventory(Site site) {
         Probe probe = site.probe(tools, folder);
         long nowS = Instant.now().getEpochSecond();
-        return site.engine(tools, folder).nodes().stream().map(node -> Inventory.of(node, probe, nowS)).toList();
+        return site.engine(tools, folder).nodes().stream()
+                .map(node -> Inventory.of(node, probe, nowS))
+                .toList();
     }
 
     private static void require(List<Check> checks) {
-        checks.stream().filter(check -> check.status() == Check.Status.FAIL).findFirst().ifPresent(check -> {
-            throw new UserError(
-                    ExitCode.UNAVAILABLE,
-                    check.name() + ": " + check.found() + "; required: " + check.required() + "; remedy: " + check.remedy());
-        });
+        checks.stream()
+                .filter(check -> check.status() == Check.Status.FAIL)
+                .findFirst()
+                .ifPresent(check -> {
+                    throw new UserError(
+                            ExitCode.UNAVAILABLE,
+                            check.name() + ": " + check.found() + "; required: " + check.required() + "; remedy: "
+                                    + check.remedy());
+                });
     }
 
     private static String newSecret() {

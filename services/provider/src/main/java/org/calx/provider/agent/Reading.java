@@ -26,7 +26,9 @@ record Reading(List<Report> reports, List<String> gaps) {
     }
 
     private static long known(List<Gpu> gpus, Metric metric) {
-        return gpus.stream().filter(gpu -> gpu.toMap().get(metric.jsonName()) != null).count();
+        return gpus.stream()
+                .filter(gpu -> gpu.toMap().get(metric.jsonName()) != null)
+                .count();
     }
 
     /** A metric of every GPU, from the first tool that has it for all of them. */

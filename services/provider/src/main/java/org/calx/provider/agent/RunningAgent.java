@@ -41,13 +41,18 @@ public final class RunningAgent implements AutoCloseable {
         });
     }
 
-    private void run(Provider provider, Membership membership, HttpRpc rpc, boolean vacate) throws InterruptedException {
+    private void run(Provider provider, Membership membership, HttpRpc rpc, boolean vacate)
+            throws InterruptedException {
         Path folder = provider.folder();
         Site site = membership.site();
         Agent agent = new Agent(
                 site.engine(provider.tools(), folder),
                 site.probe(provider.tools(), folder),
-                new Link(new AgentClient(rpc), membership.secret(), membership.joined().clusterId(), Membership.key(folder)),
+                new Link(
+                        new AgentClient(rpc),
+                        membership.secret(),
+                        membership.joined().clusterId(),
+                        Membership.key(folder)),
                 folder,
                 membership.joined().heartbeatS(),
                 InstantSource.system());
@@ -71,7 +76,8 @@ public final class RunningAgent implements AutoCloseable {
 
     private static FileChannel lock(Path folder) {
         try {
-            FileChannel channel = FileChannel.open(folder.resolve("agent.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            FileChannel channel =
+                    FileChannel.open(folder.resolve("agent.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             try {
                 if (channel.tryLock() != null) {
                     return channel;

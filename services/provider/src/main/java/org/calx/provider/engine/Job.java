@@ -51,7 +51,8 @@ public record Job(JobOrder order, Path folder, long priority) {
      * @throws InvalidJobException for a bad name, a damaged archive, or more than {@code maxBytes} when unpacked
      */
     public Map<String, byte[]> files(int maxBytes) {
-        Map<String, String> texts = new TreeMap<>(Map.of("run.sh", RUNNER, "setup", order.setup(), "command", order.command()));
+        Map<String, String> texts =
+                new TreeMap<>(Map.of("run.sh", RUNNER, "setup", order.setup(), "command", order.command()));
         order.env().forEach((name, value) -> {
             if (!name.matches("[A-Za-z_][A-Za-z0-9_]{0,199}")) {
                 throw new InvalidJobException("a variable's name must be letters, digits and underscores");
@@ -72,8 +73,10 @@ public record Job(JobOrder order, Path folder, long priority) {
             if (zip.size() > MAX_FILES) {
                 throw new InvalidJobException("the folder has more than " + MAX_FILES + " files");
             }
-            for (ZipEntry entry : zip.stream().filter(each -> !each.isDirectory()).toList()) {
-                if (Arrays.stream(entry.getName().split("/", -1)).anyMatch(part -> part.matches("(?s)\\.{0,2}|.*\0.*|.{256,}"))) {
+            for (ZipEntry entry :
+                    zip.stream().filter(each -> !each.isDirectory()).toList()) {
+                if (Arrays.stream(entry.getName().split("/", -1))
+                        .anyMatch(part -> part.matches("(?s)\\.{0,2}|.*\0.*|.{256,}"))) {
                     throw new InvalidJobException("the folder's archive has a path that is not inside it");
                 }
                 try (InputStream content = zip.getInputStream(entry)) {
@@ -82,7 +85,8 @@ public record Job(JobOrder order, Path folder, long priority) {
                     files.put("folder/" + entry.getName(), bytes);
                 }
                 if (leftBytes < 0) {
-                    throw new InvalidJobException("the folder is larger than this engine's limit of " + maxBytes + " bytes");
+                    throw new InvalidJobException(
+                            "the folder is larger than this engine's limit of " + maxBytes + " bytes");
                 }
             }
         } catch (IOException | IllegalArgumentException e) {

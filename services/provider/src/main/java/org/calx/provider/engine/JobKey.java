@@ -18,7 +18,9 @@ public record JobKey(long leaseId, long jobId, int attempt) {
         Matcher parts = NAME.matcher(name);
         return parts.matches()
                 ? Optional.of(new JobKey(
-                        Long.parseLong(parts.group(1)), Long.parseLong(parts.group(2)), Integer.parseInt(parts.group(3))))
+                        Long.parseLong(parts.group(1)),
+                        Long.parseLong(parts.group(2)),
+                        Integer.parseInt(parts.group(3))))
                 : Optional.empty();
     }
 

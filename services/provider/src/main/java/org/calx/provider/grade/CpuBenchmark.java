@@ -20,7 +20,8 @@ public final class CpuBenchmark {
     /** @param each how long each of the three measurements runs */
     public static Measurement measure(int cores, Duration each) {
         Double allReduce = cores < 2 ? null : allReduceGbps(Math.min(cores, MAX_RANKS), each);
-        return new Measurement(matmulTflops(each), copyGbps(each), allReduce, Instant.now().getEpochSecond());
+        return new Measurement(
+                matmulTflops(each), copyGbps(each), allReduce, Instant.now().getEpochSecond());
     }
 
     private static double matmulTflops(Duration duration) {

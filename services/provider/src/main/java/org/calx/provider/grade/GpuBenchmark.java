@@ -33,19 +33,27 @@ public final class GpuBenchmark {
     /** @throws ToolException if a tool is missing, sees other GPUs than the driver, or gets wrong results */
     public static Measurement measure(Tools shortTools, int gpus) {
         Tools tools = new Tools(shortTools.environment(), TIMEOUT);
-        List<String[]> rows = tools.run(List.of("python3", "-"), SCRIPT).lines()
+        List<String[]> rows = tools.run(List.of("python3", "-"), SCRIPT)
+                .lines()
                 .filter(line -> line.matches("\\d+\\.\\d+ \\d+\\.\\d+"))
                 .map(line -> line.split(" "))
                 .toList();
         if (rows.size() != gpus) {
-            throw new ToolException("PyTorch measured " + rows.size() + " of " + gpus + " GPUs; install a build for this driver");
+            throw new ToolException(
+                    "PyTorch measured " + rows.size() + " of " + gpus + " GPUs; install a build for this driver");
         }
         return new Measurement(
-                slowest(rows, 0), slowest(rows, 1), gpus < 2 ? null : allReduceGbps(tools, gpus), Instant.now().getEpochSecond());
+                slowest(rows, 0),
+                slowest(rows, 1),
+                gpus < 2 ? null : allReduceGbps(tools, gpus),
+                Instant.now().getEpochSecond());
     }
 
     private static double slowest(List<String[]> rows, int column) {
-        return rows.stream().mapToDouble(row -> Double.parseDouble(row[column])).min().orElseThrow();
+        return rows.stream()
+                .mapToDouble(row -> Double.parseDouble(row[column]))
+                .min()
+                .orElseThrow();
     }
 
     private static double allReduceGbps(Tools tools, int gpus) {

@@ -28,14 +28,21 @@ public final class Grading {
 
     private static final Reference UNIT = new Reference(795, 3350, 460, 79_000);
     private static final Map<String, Reference> REFERENCES = Map.of(
-            "H100", UNIT,
-            "H200", new Reference(795, 4800, 431, 139_000),
-            "A100", new Reference(271, 2040, 228, 79_000),
-            "A100-PCIE", new Reference(253, 1940, 0, 79_000),
-            "B200", new Reference(1745, 8000, 0, 175_000),
-            "MI300X", new Reference(668, 5300, 314, 190_000),
+            "H100",
+            UNIT,
+            "H200",
+            new Reference(795, 4800, 431, 139_000),
+            "A100",
+            new Reference(271, 2040, 228, 79_000),
+            "A100-PCIE",
+            new Reference(253, 1940, 0, 79_000),
+            "B200",
+            new Reference(1745, 8000, 0, 175_000),
+            "MI300X",
+            new Reference(668, 5300, 314, 190_000),
             // Calx's own choice, for one core running CpuBenchmark.
-            Enrolment.CPU, new Reference(0.02, 12, 0, 0));
+            Enrolment.CPU,
+            new Reference(0.02, 12, 0, 0));
 
     /** A copy reaches about this share of a data sheet's bandwidth. */
     private static final double COPY_EFFICIENCY = 0.85;
@@ -76,9 +83,11 @@ public final class Grading {
             return GradeClass.B;
         }
         double share = Math.min(
-                measured.tflops() / reference.tflops(), measured.memoryGbps() / (reference.memoryGbps() * COPY_EFFICIENCY));
+                measured.tflops() / reference.tflops(),
+                measured.memoryGbps() / (reference.memoryGbps() * COPY_EFFICIENCY));
         if (units >= 8 && reference.allReduceGbps() > 0) {
-            share = Math.min(share, measured.allReduceGbps() == null ? 0 : measured.allReduceGbps() / reference.allReduceGbps());
+            share = Math.min(
+                    share, measured.allReduceGbps() == null ? 0 : measured.allReduceGbps() / reference.allReduceGbps());
         }
         if (memoryMib != null && memoryMib < reference.memoryMib()) {
             return GradeClass.C;

@@ -67,7 +67,8 @@ final class DcgmMetrics {
         for (String name : List.of("clockseventreasons", "clockthrottlereasons")) {
             BigDecimal mask = gpu.number(name);
             if (mask != null && mask.doubleValue() < 1 << 16) {
-                SLOWDOWN_BITS.forEach((reason, bit) -> gpu.put("clockseventreasons" + reason, (mask.intValue() & bit) != 0));
+                SLOWDOWN_BITS.forEach(
+                        (reason, bit) -> gpu.put("clockseventreasons" + reason, (mask.intValue() & bit) != 0));
             }
         }
         return gpu;

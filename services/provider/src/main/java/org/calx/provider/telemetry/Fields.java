@@ -10,8 +10,7 @@ import java.util.regex.Pattern;
 
 /** One device's values as a tool printed them, by path. Every reader fills one, and {@link Gpu} interprets it. */
 final class Fields {
-    private static final Pattern LABEL_UNIT =
-            Pattern.compile("(?i)[(\\[](B|[KMG]i?B|W|C|%|MHz|us|ms)[)\\]]\\s*$");
+    private static final Pattern LABEL_UNIT = Pattern.compile("(?i)[(\\[](B|[KMG]i?B|W|C|%|MHz|us|ms)[)\\]]\\s*$");
     private static final Pattern QUANTITY =
             Pattern.compile("\\(?(-?\\d{1,20}(?:\\.\\d{1,20})?(?:[eE][+-]?\\d{1,2})?) ?([A-Za-z%°]{0,4})\\)?");
     private static final Pattern ABSENT = Pattern.compile("(?i)|-+|NA|NaN|N/A.*|\\[.*]|<.*>|Unknown( Error)?|ERR!"

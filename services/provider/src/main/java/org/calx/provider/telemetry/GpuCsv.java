@@ -12,8 +12,9 @@ import org.calx.table.TableRows;
 
 /** Reads {@code nvidia-smi --query-gpu --format=csv} and {@code rocm-smi --csv}. A GPU's last row counts. */
 final class GpuCsv {
-    private static final Set<String> KNOWN =
-            Arrays.stream(Metric.values()).flatMap(metric -> metric.paths.stream()).collect(Collectors.toSet());
+    private static final Set<String> KNOWN = Arrays.stream(Metric.values())
+            .flatMap(metric -> metric.paths.stream())
+            .collect(Collectors.toSet());
     /** Too common in other tables to identify this one. */
     private static final Set<String> GENERIC = Set.of("index", "gpu", "name", "hostname", "power", "temp", "health");
 
@@ -39,9 +40,12 @@ final class GpuCsv {
     }
 
     private static boolean isHeader(String line) {
-        List<String> keys = Arrays.stream(line.replace("\"", "").split("[,;\t]")).map(Fields::key).toList();
+        List<String> keys = Arrays.stream(line.replace("\"", "").split("[,;\t]"))
+                .map(Fields::key)
+                .toList();
         return keys.stream().anyMatch(key -> KNOWN.contains(key) && !GENERIC.contains(key))
-                || keys.contains("name") && Set.of("name", "index", "driverversion", "count").containsAll(keys);
+                || keys.contains("name")
+                        && Set.of("name", "index", "driverversion", "count").containsAll(keys);
     }
 
     private static Report rows(TableRows table) {
@@ -60,7 +64,7 @@ final class GpuCsv {
                 gpu.put("index", row.text(0).replace("card", ""));
             }
             String identity = gpu.text("index") + "/" + gpu.text("uuid") + "/" + gpu.text("pcibusid");
-            gpus.put(identity.equals("null/null/null") ? "row " + row.line() : identity, gpu);
+            gpus.put("null/null/null".equals(identity) ? "row " + row.line() : identity, gpu);
             report.driverVersion = gpu.text("driverversion");
             attached = gpu.text("count");
         }

@@ -60,12 +60,12 @@ final class HealthRules {
 
     private void verdicts() {
         String action = gpu.text(Metric.RECOVERY_ACTION);
-        if (action != null && !action.equalsIgnoreCase("None")) {
+        if (action != null && !"None".equalsIgnoreCase(action)) {
             add("recovery_action", DRAIN, action, "None", RESET);
         }
         String health = gpu.text(Metric.VENDOR_HEALTH);
-        if (health != null && !health.equalsIgnoreCase("OK")) {
-            Severity severity = health.equalsIgnoreCase("Warning") ? WATCH : DRAIN;
+        if (health != null && !"OK".equalsIgnoreCase(health)) {
+            Severity severity = "Warning".equalsIgnoreCase(health) ? WATCH : DRAIN;
             add("vendor_health", severity, health, "OK", "run the vendor's diagnosis on this device");
         }
     }

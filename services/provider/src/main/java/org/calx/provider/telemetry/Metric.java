@@ -21,8 +21,7 @@ public enum Metric {
             "fbmemoryusage/total memoryusage/total memorytotal fbtotal vramtotalmemory vram/size vram/vramsizemb"
                     + " memusage/totalvram"),
     MEMORY_USED_MIB(
-            Kind.MEMORY,
-            "fbmemoryusage/used memoryusage/used memoryused fbused vramtotalusedmemory memusage/usedvram"),
+            Kind.MEMORY, "fbmemoryusage/used memoryusage/used memoryused fbused vramtotalusedmemory memusage/usedvram"),
     UTILISATION_PCT(
             Kind.PERCENT,
             "utilization/gpuutil utilization/gpu utilizationgpu gpuutil gpuuse dcuuse hcuuse usage/gfxactivity aicore"),

@@ -69,7 +69,11 @@ final class NcclLog {
         if (report.collective == null || sizeBytes >= report.collective.sizeBytes()) {
             Long wrong = row.get(bus + 1).matches("\\d{1,18}") ? Long.valueOf(row.get(bus + 1)) : null;
             report.collective = new Report.Collective(
-                    operation, sizeBytes, Double.parseDouble(row.get(bus - 1)), Double.parseDouble(row.get(bus)), wrong);
+                    operation,
+                    sizeBytes,
+                    Double.parseDouble(row.get(bus - 1)),
+                    Double.parseDouble(row.get(bus)),
+                    wrong);
         }
     }
 

@@ -18,7 +18,10 @@ final class NpuTable {
                 report.driverVersion = row.split(" +")[2];
             } else if (row.startsWith("|")) {
                 // "3416 / 65536" and "15503/ 65536" become one word.
-                rows.add(row.substring(1).replaceAll("\\s++", " ").replaceAll(" ?/ ?", "/").split("\\|"));
+                rows.add(row.substring(1)
+                        .replaceAll("\\s++", " ")
+                        .replaceAll(" ?/ ?", "/")
+                        .split("\\|"));
             }
         }
         Map<String, Fields> chips = new LinkedHashMap<>();
@@ -27,11 +30,11 @@ final class NpuTable {
             String[] row = rows.get(at);
             String first = row.length < 3 ? "" : row[0].strip();
             if (first.startsWith("NPU")) {
-                header = first.equals("NPU Name") ? at++ : -1;
-            } else if (header >= 0 && first.matches("\\d+ .+")) {
+                header = "NPU Name".equals(first) ? at : -1;
+            } else if (header >= 0 && (at - header) % 2 == 0 && first.matches("\\d+ .+")) {
                 Fields chip = new Fields().put("name", first.substring(first.indexOf(' ')));
                 cells(rows.get(header), row, chip);
-                cells(rows.get(header + 1), rows.get(++at), chip);
+                cells(rows.get(header + 1), rows.get(at + 1), chip);
                 chips.put(chip.text("npu") + "/" + chip.text("chip"), chip);
             }
         }

@@ -12,8 +12,8 @@ final class NvidiaSummary {
     private static final Pattern DRIVER = Pattern.compile("(?:Driver|KMD) Version: *(\\S+)");
     private static final Pattern NAME_ROW = Pattern.compile(
             "\\| +(\\d{1,3})  ([^|]{1,60}?) +(?:On|Off|TCC|WDDM|MCDM|N/A) *\\| *(\\p{XDigit}+:\\S+)[^|]*\\| *(\\S*) *\\|");
-    private static final Pattern VALUE_ROW = Pattern.compile(
-            "\\| *\\S+ +(\\S+) +\\S+ +([^ /]+|N/A) */ *(\\S+) *\\|([^|]*)\\| *(\\S+)[^|]*\\|");
+    private static final Pattern VALUE_ROW =
+            Pattern.compile("\\| *\\S+ +(\\S+) +\\S+ +([^ /]+|N/A) */ *(\\S+) *\\|([^|]*)\\| *(\\S+)[^|]*\\|");
     private static final Pattern MIG_ROW = Pattern.compile("\\| +\\| +\\| +(Enabled|Disabled)\\*? *\\|");
     private static final Pattern LISTED = Pattern.compile("GPU (\\d{1,4}): (.+) \\(UUID: (\\S+)\\)");
     private static final Pattern LINK = Pattern.compile("Link \\d+: (<inactive>|[\\d.]+ GB/s)");
@@ -81,7 +81,8 @@ final class NvidiaSummary {
         }
         Report report = new Report(format);
         for (int index = 0; index < rates.size(); index++) {
-            List<Long> sorted = rates.get(index).stream().filter(rate -> rate > 0).sorted().toList();
+            List<Long> sorted =
+                    rates.get(index).stream().filter(rate -> rate > 0).sorted().toList();
             if (!sorted.isEmpty()) {
                 device(gpus, Integer.toString(index)).put("matmulgflops", sorted.get(sorted.size() / 2));
             }

@@ -8,8 +8,26 @@ import java.util.regex.Pattern;
 /** Names the traded product of a card. The PCI device id comes first, because drivers call new cards "Graphics Device". */
 final class Products {
     private static final Map<String, String> BY_DEVICE_ID = Map.of(
-            "2330", "H100", "2331", "H100-PCIE", "2335", "H200", "20b0", "A100-40GB", "20b2", "A100", "738c", "MI100",
-            "74a1", "MI300X", "74a5", "MI325X", "75a3", "MI355X", "740f", "MI210");
+            "2330",
+            "H100",
+            "2331",
+            "H100-PCIE",
+            "2335",
+            "H200",
+            "20b0",
+            "A100-40GB",
+            "20b2",
+            "A100",
+            "738c",
+            "MI100",
+            "74a1",
+            "MI300X",
+            "74a5",
+            "MI325X",
+            "75a3",
+            "MI355X",
+            "740f",
+            "MI210");
     private static final Pattern FAMILY = Pattern.compile(
             "\\b(G?[ABHLTV]\\d{1,3}[GS]?|MI\\d{2,3}[AX]?|[RG]TX ?A?\\d{3,4}( TI| SUPER)?|RX \\d{4}|[39]10[A-Z]?)(?=\\d?\\b)");
 
@@ -17,7 +35,8 @@ final class Products {
 
     /** @return null if neither identifies the card; an unlisted model keeps its own name, so it can be offered at once */
     static String of(String model, String pciDeviceId) {
-        String id = pciDeviceId == null ? "" : pciDeviceId.toLowerCase(Locale.ROOT).replaceFirst("^0x", "");
+        String id =
+                pciDeviceId == null ? "" : pciDeviceId.toLowerCase(Locale.ROOT).replaceFirst("^0x", "");
         String known = id.length() < 4 ? null : BY_DEVICE_ID.get(id.substring(0, 4));
         if (known != null || model == null || model.endsWith("Graphics Device")) {
             return known;

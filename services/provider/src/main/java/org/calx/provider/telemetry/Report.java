@@ -114,9 +114,14 @@ public final class Report {
         for (int position = 0; position < gpus.size(); position++) {
             Map<String, Object> gpu = gpus.get(position).toMap();
             gpu.replaceAll((_, value) -> value == null ? "?" : value);
-            text.append("\nGPU %d  %s  %s MiB  %s %%  %s C  %s W".formatted(
-                    position, gpu.get("model"), gpu.get("memory_mib"), gpu.get("utilisation_pct"),
-                    gpu.get("temperature_c"), gpu.get("power_w")));
+            text.append("\nGPU %d  %s  %s MiB  %s %%  %s C  %s W"
+                    .formatted(
+                            position,
+                            gpu.get("model"),
+                            gpu.get("memory_mib"),
+                            gpu.get("utilisation_pct"),
+                            gpu.get("temperature_c"),
+                            gpu.get("power_w")));
         }
         if (collective != null) {
             text.append("\nbus bandwidth " + collective.busGbPerS() + " GB/s at " + collective.sizeBytes() + " bytes");
@@ -125,10 +130,14 @@ public final class Report {
             text.append("\n" + jobs.size() + " jobs, " + (gpuSeconds() == null ? "?" : gpuSeconds()) + " GPU-seconds");
         }
         for (Finding finding : findings) {
-            text.append("\n%s: %s%s: %s (required: %s); %s".formatted(
-                    finding.severity().name().toLowerCase(Locale.ROOT),
-                    finding.gpu() == null ? "" : "GPU " + finding.gpu() + " ",
-                    finding.code(), finding.found(), finding.required(), finding.remedy()));
+            text.append("\n%s: %s%s: %s (required: %s); %s"
+                    .formatted(
+                            finding.severity().name().toLowerCase(Locale.ROOT),
+                            finding.gpu() == null ? "" : "GPU " + finding.gpu() + " ",
+                            finding.code(),
+                            finding.found(),
+                            finding.required(),
+                            finding.remedy()));
         }
         return text.toString().replaceAll("[\\p{Cntrl}&&[^\\n]]", "?");
     }

@@ -36,7 +36,8 @@ final class Sacct {
         String delimiter = headed && start.matches() ? start.group(1) : "|";
         List<String> names = headed ? split(first, delimiter) : columns;
         if (names.isEmpty()) {
-            names = SacctColumns.infer(lines.stream().limit(5_000).map(line -> split(line, "|")).toList());
+            names = SacctColumns.infer(
+                    lines.stream().limit(5_000).map(line -> split(line, "|")).toList());
         }
         if (names.stream().noneMatch(name -> Fields.key(name).startsWith("jobid"))) {
             return null;
@@ -63,7 +64,9 @@ final class Sacct {
     }
 
     private static List<Fields> aligned(List<String> lines) {
-        List<int[]> spans = Pattern.compile("-+").matcher(lines.get(1)).results()
+        List<int[]> spans = Pattern.compile("-+")
+                .matcher(lines.get(1))
+                .results()
                 .map(dashes -> new int[] {dashes.start(), dashes.end()})
                 .toList();
         List<List<String>> rows = lines.stream()

@@ -56,17 +56,21 @@ final class SacctColumns {
 
     /** Start, End and Elapsed are the three columns for which End - Start = Elapsed holds most often. */
     private void times() {
-        List<Integer> times = where(cell -> Sacct.time(cell) != null).stream().limit(4).toList();
+        List<Integer> times =
+                where(cell -> Sacct.time(cell) != null).stream().limit(4).toList();
         List<Integer> durations = where(cell -> Sacct.seconds(cell) != null);
         int[] best = null;
         long bestCount = 0;
         for (int start : times) {
             for (int end : times) {
-                List<Long> spans = rows.stream().map(row -> span(row.get(start), row.get(end))).toList();
+                List<Long> spans = rows.stream()
+                        .map(row -> span(row.get(start), row.get(end)))
+                        .toList();
                 for (int elapsed : durations) {
                     long count = IntStream.range(0, rows.size())
                             .filter(row -> spans.get(row) != null
-                                    && spans.get(row).equals(Sacct.seconds(rows.get(row).get(elapsed))))
+                                    && spans.get(row)
+                                            .equals(Sacct.seconds(rows.get(row).get(elapsed))))
                             .count();
                     if (count > bestCount) {
                         bestCount = count;
@@ -79,7 +83,10 @@ final class SacctColumns {
             names.set(best[0], "Start");
             names.set(best[1], "End");
             names.set(best[2], "Elapsed");
-            times.stream().filter(column -> names.get(column).isEmpty()).findFirst().ifPresent(column -> names.set(column, "Submit"));
+            times.stream()
+                    .filter(column -> names.get(column).isEmpty())
+                    .findFirst()
+                    .ifPresent(column -> names.set(column, "Submit"));
         }
     }
 

@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.calx.table.TableFault;
 import org.calx.table.TextFile;
 import tools.jackson.core.JacksonException;
@@ -23,8 +23,8 @@ public final class ToolOutput {
 
     private static final Pattern JSON_START = Pattern.compile("(?m)^[ \\t]*(\\{\\s*\"|\\[\\s*\\{)");
     private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;]*[A-Za-z]");
-    private static final Pattern DRIVER_FAILURE = Pattern.compile(
-            "NVIDIA-SMI has failed.*|Failed to initialize NVML.*|No devices were found");
+    private static final Pattern DRIVER_FAILURE =
+            Pattern.compile("NVIDIA-SMI has failed.*|Failed to initialize NVML.*|No devices were found");
     private static final Pattern LOST_GPU = Pattern.compile("Unable to determine the device handle for.*");
 
     private ToolOutput() {}
@@ -55,7 +55,8 @@ public final class ToolOutput {
      * @throws UnreadableOutput if no reader knows it, or it is damaged
      */
     public static Report parse(String output, List<String> columns) {
-        String text = COLOUR.matcher(output).replaceAll("").replace("\r\n", "\n").replace('\r', '\n');
+        String text =
+                COLOUR.matcher(output).replaceAll("").replace("\r\n", "\n").replace('\r', '\n');
         Matcher lost = LOST_GPU.matcher(text);
         List<String> lostGpus = lost.results().map(found -> found.group()).toList();
         text = lost.replaceAll("");
@@ -68,15 +69,22 @@ public final class ToolOutput {
         }
         if (report == null && failure.find()) {
             report = new Report("nvidia-smi-error");
-            report.findings.add(new Finding(null, "driver", Finding.Severity.DRAIN, failure.group(), "the driver answers", "reload the driver or restart the machine"));
+            report.findings.add(new Finding(
+                    null,
+                    "driver",
+                    Finding.Severity.DRAIN,
+                    failure.group(),
+                    "the driver answers",
+                    "reload the driver or restart the machine"));
         } else if (report == null && !lostGpus.isEmpty()) {
             report = new Report("nvidia-smi-error");
         }
         if (report == null) {
-            throw new UnreadableOutput(text.isBlank()
-                    ? "it is empty"
-                    : "it is not an output of nvidia-smi, dcgm-exporter, rocm-smi, amd-smi, npu-smi, nccl-tests,"
-                            + " gpu-burn, sacct or the kernel; for a table without a header, give --columns");
+            throw new UnreadableOutput(
+                    text.isBlank()
+                            ? "it is empty"
+                            : "it is not an output of nvidia-smi, dcgm-exporter, rocm-smi, amd-smi, npu-smi, nccl-tests,"
+                                    + " gpu-burn, sacct or the kernel; for a table without a header, give --columns");
         }
         for (String line : lostGpus) {
             report.findings.add(new Finding(

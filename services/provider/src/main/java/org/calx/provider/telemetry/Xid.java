@@ -17,7 +17,8 @@ public record Xid(int code, String pciBusId, String line) {
             case 79 -> finding(gpu, Severity.DRAIN, "fell off the bus", "restart the machine; check power and seating");
             case 48, 64, 95, 140 -> finding(gpu, Severity.DRAIN, "uncorrectable memory error", RESET);
             case 62, 109, 110, 119, 120, 143 -> finding(gpu, Severity.DRAIN, "firmware fault or timeout", RESET);
-            case 74, 144, 149 -> finding(gpu, Severity.DRAIN, "NVLink error", "check nvidia-smi nvlink -e, then " + RESET);
+            case 74, 144, 149 ->
+                finding(gpu, Severity.DRAIN, "NVLink error", "check nvidia-smi nvlink -e, then " + RESET);
             case 94 -> finding(gpu, Severity.WATCH, "contained memory error", "restart the program");
             case 63, 92 -> finding(gpu, Severity.WATCH, "correctable memory errors", "reset the GPU when it is idle");
             // A penalty for these would pay a buyer for crashing its own program.

@@ -70,7 +70,10 @@ class MeterTest {
         meter.reservation(lease, 2_030, power);
 
         long expected = 8 * (100 + 50) + 4 * (80 + 50);
-        assertThat(meter.intervals().stream().mapToLong(interval -> interval.energyJ().orElseThrow()).sum()).isEqualTo(500 * expected);
+        assertThat(meter.intervals().stream()
+                        .mapToLong(interval -> interval.energyJ().orElseThrow())
+                        .sum())
+                .isEqualTo(500 * expected);
         send(meter, true);
         assertThat(unitSeconds()).isEqualTo(expected);
         assertThat(meter.next(2)).isEmpty();
@@ -81,7 +84,11 @@ class MeterTest {
             for (Usage.Interval interval : report.intervals()) {
                 for (long second = interval.fromS(); second < interval.toS(); second++) {
                     String key = interval.node() + second;
-                    stated.put(key, second < completeS ? Math.min(stated.getOrDefault(key, 0), interval.units()) : interval.units());
+                    stated.put(
+                            key,
+                            second < completeS
+                                    ? Math.min(stated.getOrDefault(key, 0), interval.units())
+                                    : interval.units());
                 }
             }
             report.complete().forEach(complete -> completeS = Math.max(completeS, complete.untilS()));

@@ -55,7 +55,9 @@ class NodeHealthTest {
         Inventory inventory = inventory(new Engine.Node("n1", 20, 16, 256_000, Engine.Availability.UP, ""), nowS);
 
         assertThat(inventory.spec()).isEmpty();
-        assertThat(inventory.checks()).filteredOn(check -> check.status() == Check.Status.FAIL).singleElement()
+        assertThat(inventory.checks())
+                .filteredOn(check -> check.status() == Check.Status.FAIL)
+                .singleElement()
                 .satisfies(check -> assertThat(check.toText()).contains("2 UUIDs", "required: 20", "time-slicing"));
     }
 
@@ -78,7 +80,9 @@ class NodeHealthTest {
 
     @Test
     void staleReadingsAreNotReportedAndAMissingGpuFailsTheNode() throws IOException {
-        assertThat(judge(nowS + 600)).returns(NodeState.DRAINING, NodeHealth::state).satisfies(health -> assertThat(health.powerW()).isEmpty());
+        assertThat(judge(nowS + 600))
+                .returns(NodeState.DRAINING, NodeHealth::state)
+                .satisfies(health -> assertThat(health.powerW()).isEmpty());
 
         save("gpus.csv", HEADER + FIRST);
         assertThat(judge(nowS).reason()).contains("1 of 2 GPUs answer");

@@ -42,7 +42,8 @@ abstract class EngineConformance {
     @AfterEach
     void releaseEverything() {
         Poll.slowly("every run has ended", () -> {
-            List<Run> live = engine().runs().stream().filter(run -> !run.hasEnded()).toList();
+            List<Run> live =
+                    engine().runs().stream().filter(run -> !run.hasEnded()).toList();
             live.forEach(run -> engine().cancel(run.job()));
             return live.isEmpty();
         });
@@ -74,8 +75,12 @@ abstract class EngineConformance {
         assertThat(engine().log(job.key(), 1, 3)).asString().isEqualTo("ool");
         assertThat(marker).doesNotExist();
         assertThat(engine().runs()).containsExactly(run);
-        assertThat(run).returns(Run.State.EXITED, Run::state).returns(3, Run::exitCode).returns(slot().units(), Run::units);
-        assertThat(List.of(beforeS, run.startS(), run.endS(), Instant.now().getEpochSecond())).isSorted();
+        assertThat(run)
+                .returns(Run.State.EXITED, Run::state)
+                .returns(3, Run::exitCode)
+                .returns(slot().units(), Run::units);
+        assertThat(List.of(beforeS, run.startS(), run.endS(), Instant.now().getEpochSecond()))
+                .isSorted();
     }
 
     @Test
@@ -88,7 +93,14 @@ abstract class EngineConformance {
         engine().submit(lease, next);
         assertThat(engine().runs()).noneMatch(run -> run.job().equals(next.key()) && run.state() != Run.State.QUEUED);
         engine().hold(new Assignment(
-                lease.leaseId(), "t", model(), lease.slots(), lease.startS(), lease.endS() + 3600, false, Metering.JOB));
+                lease.leaseId(),
+                "t",
+                model(),
+                lease.slots(),
+                lease.startS(),
+                lease.endS() + 3600,
+                false,
+                Metering.JOB));
 
         engine().cancel(endless.key());
         Run cancelled = await(endless, Run::hasEnded);
@@ -123,13 +135,18 @@ abstract class EngineConformance {
     }
 
     Engine.Availability availability(String node) {
-        return engine().nodes().stream().filter(each -> each.name().equals(node)).findFirst().orElseThrow().availability();
+        return engine().nodes().stream()
+                .filter(each -> each.name().equals(node))
+                .findFirst()
+                .orElseThrow()
+                .availability();
     }
 
     Assignment hold(Slot... slots) {
         long nowS = Instant.now().getEpochSecond();
         long id = IDS.incrementAndGet();
-        Assignment lease = new Assignment(id, "t" + id, model(), List.of(slots), nowS, nowS + 3600, false, Metering.JOB);
+        Assignment lease =
+                new Assignment(id, "t" + id, model(), List.of(slots), nowS, nowS + 3600, false, Metering.JOB);
         engine().hold(lease);
         assertThat(engine().held()).contains(id);
         return lease;
@@ -153,7 +170,8 @@ abstract class EngineConformance {
     }
 
     static Job job(Assignment lease, String name, String setup, String command, Map<String, String> env, Path zip) {
-        return new Job(new JobOrder(IDS.incrementAndGet(), 1, lease.leaseId(), name, setup, command, env, 0, ""), zip, 1);
+        return new Job(
+                new JobOrder(IDS.incrementAndGet(), 1, lease.leaseId(), name, setup, command, env, 0, ""), zip, 1);
     }
 
     void submit(Assignment lease, Job job) {
@@ -170,8 +188,12 @@ abstract class EngineConformance {
 
     Run await(Job job, Predicate<Run> condition) {
         Predicate<Run> wanted = run -> run.job().equals(job.key()) && condition.test(run);
-        Poll.slowly(job.key().name() + " gets there", () -> engine().runs().stream().anyMatch(wanted));
-        return engine().runs().stream().filter(run -> run.job().equals(job.key())).findFirst().orElseThrow();
+        Poll.slowly(
+                job.key().name() + " gets there", () -> engine().runs().stream().anyMatch(wanted));
+        return engine().runs().stream()
+                .filter(run -> run.job().equals(job.key()))
+                .findFirst()
+                .orElseThrow();
     }
 
     String log(Job job) {

@@ -27,7 +27,9 @@ class KubernetesEngineTest extends EngineConformance {
     static void startCluster() throws Exception {
         assumeTrue(Tools.system().find("bwrap").isPresent(), "needs: apt-get install bubblewrap");
         cluster = ScriptedCluster.kubernetes();
-        tools = Tools.system().with("PATH", cluster.ready() + ":/usr/bin:/bin").with("HOME", cluster.folder().toString());
+        tools = Tools.system()
+                .with("PATH", cluster.ready() + ":/usr/bin:/bin")
+                .with("HOME", cluster.folder().toString());
         kubelet = new SimulatedKubelet(tools, cluster.folder());
     }
 
@@ -45,7 +47,9 @@ class KubernetesEngineTest extends EngineConformance {
     Engine engine() {
         String kubeconfig = cluster.folder().resolve("kubeconfig").toString();
         return new KubernetesEngine(
-                tools, folder.resolve("leases"), new KubernetesSettings(kubeconfig, "calx.org/rent=true", "test", "nvidia.com/gpu"));
+                tools,
+                folder.resolve("leases"),
+                new KubernetesSettings(kubeconfig, "calx.org/rent=true", "test", "nvidia.com/gpu"));
     }
 
     @Override
@@ -69,9 +73,11 @@ class KubernetesEngineTest extends EngineConformance {
                 .replaceAll("\"resourceVersion\": \"\\d+\",", "");
 
         assertThatThrownBy(() -> kubelet.kubectl(pod, "create", "-f", "-")).hasMessageContaining("exceeded quota");
-        assertThatThrownBy(() -> kubelet.kubectl(pod.replace("\"runAsNonRoot\": true", "\"runAsNonRoot\": false"), "create", "-f", "-"))
+        assertThatThrownBy(() -> kubelet.kubectl(
+                        pod.replace("\"runAsNonRoot\": true", "\"runAsNonRoot\": false"), "create", "-f", "-"))
                 .hasMessageContaining("violates PodSecurity");
-        assertThatThrownBy(() -> kubelet.kubectl("", "get", "secrets", "-A", "--as=system:serviceaccount:calx-" + lease.leaseId() + ":tenant"))
+        assertThatThrownBy(() -> kubelet.kubectl(
+                        "", "get", "secrets", "-A", "--as=system:serviceaccount:calx-" + lease.leaseId() + ":tenant"))
                 .hasMessageContaining("Forbidden");
     }
 
@@ -88,6 +94,7 @@ class KubernetesEngineTest extends EngineConformance {
         assertThat(await(job, Run::hasEnded).state()).isEqualTo(Run.State.LOST);
         kubelet.setReady("k2", true);
         release(lease.leaseId());
-        Poll.slowly("the namespace is gone", () -> !kubelet.kubectl("", "get", "namespaces", "-oname").contains("/calx-" + lease.leaseId() + "\n"));
+        Poll.slowly("the namespace is gone", () -> !kubelet.kubectl("", "get", "namespaces", "-oname")
+                .contains("/calx-" + lease.leaseId() + "\n"));
     }
 }

@@ -52,7 +52,8 @@ class LocalEngineTest extends EngineConformance {
     void aTenantSeesNothingOfAnotherOrOfTheHost() throws IOException {
         Assignment first = hold(slot());
         Assignment second = hold(slot());
-        Job holder = job(first, "id -u; echo private | tee first-secret /tmp/first-secret /dev/shm/first-secret; sleep 612");
+        Job holder =
+                job(first, "id -u; echo private | tee first-secret /tmp/first-secret /dev/shm/first-secret; sleep 612");
         submit(first, holder);
         Poll.slowly("the secret is written", () -> log(holder).contains("private"));
 
@@ -68,9 +69,17 @@ class LocalEngineTest extends EngineConformance {
                     """.formatted(folder, server.getLocalPort()));
 
             List<String> lines = seen.lines().toList();
-            assertThat(lines.getFirst()).isNotIn("0", log(holder).lines().findFirst().orElseThrow());
+            assertThat(lines.getFirst())
+                    .isNotIn("0", log(holder).lines().findFirst().orElseThrow());
             assertThat(lines.subList(1, lines.size()))
-                    .containsExactly("files: ", "processes: 0", "agent's variables: 0", "CapEff:0000000000000000", "NoNewPrivs:1", "connect: 1", "2");
+                    .containsExactly(
+                            "files: ",
+                            "processes: 0",
+                            "agent's variables: 0",
+                            "CapEff:0000000000000000",
+                            "NoNewPrivs:1",
+                            "connect: 1",
+                            "2");
         }
     }
 
@@ -78,14 +87,18 @@ class LocalEngineTest extends EngineConformance {
     void aGreedyTenantHitsItsOwnLimitsWhileAnotherWorks() {
         Assignment greedy = hold(slot());
         Assignment modest = hold(slot());
-        String cores = "taskset -c " + machine.cores().getFirst() + "," + machine.cores().getLast() + " grep Cpus_allowed_list /proc/self/status";
+        String cores = "taskset -c " + machine.cores().getFirst() + ","
+                + machine.cores().getLast() + " grep Cpus_allowed_list /proc/self/status";
         Job neighbour = job(modest, cores + "; sleep 600");
         submit(modest, neighbour);
 
         assertThat(output(greedy, cores)).endsWith("\t" + machine.cores().getFirst() + "\n");
-        assertThat(output(greedy, "set +e; dd if=/dev/zero of=/dev/null bs=200M count=1; echo status $?")).contains("status 137");
-        assertThat(output(greedy, "exec sh -c 'for i in $(seq 100); do sleep 600 & done'")).containsIgnoringCase("fork");
-        assertThat(output(greedy, "e=$(head -c 40M /dev/zero 2>&1 >big) || rm big; echo $e")).contains("No space left");
+        assertThat(output(greedy, "set +e; dd if=/dev/zero of=/dev/null bs=200M count=1; echo status $?"))
+                .contains("status 137");
+        assertThat(output(greedy, "exec sh -c 'for i in $(seq 100); do sleep 600 & done'"))
+                .containsIgnoringCase("fork");
+        assertThat(output(greedy, "e=$(head -c 40M /dev/zero 2>&1 >big) || rm big; echo $e"))
+                .contains("No space left");
 
         Poll.slowly("the neighbour has written", () -> !log(neighbour).isEmpty());
         assertThat(log(neighbour)).endsWith("\t" + machine.cores().getLast() + "\n");

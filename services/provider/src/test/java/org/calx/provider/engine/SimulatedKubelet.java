@@ -40,7 +40,8 @@ final class SimulatedKubelet implements AutoCloseable {
         server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(selfSigned()));
         server.createContext("/containerLogs/", exchange -> {
-            Path log = folder.resolve(exchange.getRequestURI().getPath().split("/")[3]).resolve("log");
+            Path log = folder.resolve(exchange.getRequestURI().getPath().split("/")[3])
+                    .resolve("log");
             exchange.sendResponseHeaders(200, 0);
             exchange.getResponseBody().write(Files.exists(log) ? Files.readAllBytes(log) : new byte[0]);
             exchange.close();
@@ -65,14 +66,18 @@ final class SimulatedKubelet implements AutoCloseable {
     }
 
     void setReady(String node, boolean ready) {
-        String patch = "{\"status\": {\"conditions\": [{\"type\": \"Ready\", \"status\": \"%s\"}]}}".formatted(ready ? "True" : "Unknown");
+        String patch = "{\"status\": {\"conditions\": [{\"type\": \"Ready\", \"status\": \"%s\"}]}}"
+                .formatted(ready ? "True" : "Unknown");
         kubectl("", "patch", "node", node, "--subresource=status", "-p", patch);
     }
 
     private void sync() {
         try {
-            for (JsonNode pod : JsonMapper.shared().readTree(kubectl("", "get", "--raw=/api/v1/pods")).path("items")) {
-                if (pod.at("/spec/nodeName").isString() && pod.at("/status/phase").asString().matches("Pending|Running")) {
+            for (JsonNode pod : JsonMapper.shared()
+                    .readTree(kubectl("", "get", "--raw=/api/v1/pods"))
+                    .path("items")) {
+                if (pod.at("/spec/nodeName").isString()
+                        && pod.at("/status/phase").asString().matches("Pending|Running")) {
                     sync(pod, pod.at("/metadata/name").asString());
                 }
             }
@@ -90,9 +95,13 @@ final class SimulatedKubelet implements AutoCloseable {
             containers.put(name, start(pod, folder.resolve(name)));
             status(pod, "Running", "\"running\": {\"startedAt\": \"" + now + "\"}");
         } else if (!container.isAlive()) {
-            String started = pod.at("/status/containerStatuses/0/state/running/startedAt").asString();
-            status(pod, container.exitValue() == 0 ? "Succeeded" : "Failed",
-                    "\"terminated\": {\"exitCode\": %d, \"startedAt\": \"%s\", \"finishedAt\": \"%s\"}".formatted(container.exitValue(), started, now));
+            String started = pod.at("/status/containerStatuses/0/state/running/startedAt")
+                    .asString();
+            status(
+                    pod,
+                    container.exitValue() == 0 ? "Succeeded" : "Failed",
+                    "\"terminated\": {\"exitCode\": %d, \"startedAt\": \"%s\", \"finishedAt\": \"%s\"}"
+                            .formatted(container.exitValue(), started, now));
         } else if (pod.at("/spec/activeDeadlineSeconds").isNumber()) {
             container.destroyForcibly();
         }
@@ -106,14 +115,25 @@ final class SimulatedKubelet implements AutoCloseable {
         for (JsonNode item : volume.path("items")) {
             Path file = home.resolve("job").resolve(item.path("path").asString());
             Files.createDirectories(file.getParent());
-            Files.write(file, data.path(item.path("key").asString()).binaryValue()).toFile().setExecutable(true);
+            Files.write(file, data.path(item.path("key").asString()).binaryValue())
+                    .toFile()
+                    .setExecutable(true);
         }
-        List<String> command = new ArrayList<>(List.of(("bwrap --unshare-all --die-with-parent --dev /dev --ro-bind /usr /usr --ro-bind /bin /bin"
-                + " --ro-bind /lib /lib --ro-bind-try /lib64 /lib64 --tmpfs /work --chdir /work --ro-bind " + home.resolve("job") + " /calx").split(" ")));
-        pod.at("/spec/containers/0/env").forEach(variable ->
-                command.addAll(List.of("--setenv", variable.path("name").asString(), variable.path("value").asString())));
+        List<String> command = new ArrayList<>(
+                List.of(("bwrap --unshare-all --die-with-parent --dev /dev --ro-bind /usr /usr --ro-bind /bin /bin"
+                                + " --ro-bind /lib /lib --ro-bind-try /lib64 /lib64 --tmpfs /work --chdir /work --ro-bind "
+                                + home.resolve("job") + " /calx")
+                        .split(" ")));
+        pod.at("/spec/containers/0/env")
+                .forEach(variable -> command.addAll(List.of(
+                        "--setenv",
+                        variable.path("name").asString(),
+                        variable.path("value").asString())));
         pod.at("/spec/containers/0/command").forEach(word -> command.add(word.asString()));
-        return programs.builder(command).redirectErrorStream(true).redirectOutput(home.resolve("log").toFile()).start();
+        return programs.builder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(home.resolve("log").toFile())
+                .start();
     }
 
     private void status(JsonNode pod, String phase, String state) {
@@ -121,7 +141,16 @@ final class SimulatedKubelet implements AutoCloseable {
                 {"status": {"phase": "%s", "containerStatuses": [
                   {"name": "job", "image": "test", "imageID": "", "ready": false, "restartCount": 0, "state": {%s}}]}}
                 """.formatted(phase, state);
-        kubectl("", "patch", "pod", pod.at("/metadata/name").asString(), namespace(pod), "--subresource=status", "--type=merge", "-p", patch);
+        kubectl(
+                "",
+                "patch",
+                "pod",
+                pod.at("/metadata/name").asString(),
+                namespace(pod),
+                "--subresource=status",
+                "--type=merge",
+                "-p",
+                patch);
     }
 
     private static String namespace(JsonNode pod) {
@@ -130,8 +159,17 @@ final class SimulatedKubelet implements AutoCloseable {
 
     private SSLContext selfSigned() throws IOException, GeneralSecurityException {
         Path file = folder.resolve("kubelet.p12");
-        programs.run(Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-genkeypair", "-keyalg", "EC",
-                "-dname", "CN=kubelet", "-storepass", "kubelet", "-keystore", file.toString());
+        programs.run(
+                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+                "-genkeypair",
+                "-keyalg",
+                "EC",
+                "-dname",
+                "CN=kubelet",
+                "-storepass",
+                "kubelet",
+                "-keystore",
+                file.toString());
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(KeyStore.getInstance(file.toFile(), "kubelet".toCharArray()), "kubelet".toCharArray());
         SSLContext context = SSLContext.getInstance("TLS");

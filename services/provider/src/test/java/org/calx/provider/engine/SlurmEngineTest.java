@@ -26,7 +26,8 @@ class SlurmEngineTest extends EngineConformance {
     @BeforeAll
     static void startCluster() throws IOException {
         cluster = ScriptedCluster.slurm();
-        tools = Tools.system().with("SLURM_CONF", cluster.folder().resolve("slurm.conf").toString());
+        tools = Tools.system()
+                .with("SLURM_CONF", cluster.folder().resolve("slurm.conf").toString());
     }
 
     @AfterAll
@@ -75,7 +76,8 @@ class SlurmEngineTest extends EngineConformance {
         assertThat(seen.get(0)).isNotIn("0", log(holder).strip());
         assertThat(seen.get(1)).endsWith("Permission denied");
         assertThat(seen.subList(2, 4)).containsExactly("1", "1");
-        assertThat(tools.run("sacctmgr", "-nP", "show", "assoc", "account=calx-" + second.leaseId(), "format=GrpTRES")).contains("gres/gpu=2");
+        assertThat(tools.run("sacctmgr", "-nP", "show", "assoc", "account=calx-" + second.leaseId(), "format=GrpTRES"))
+                .contains("gres/gpu=2");
         release(second.leaseId());
         assertThat(scratch().resolve("calx-" + second.leaseId())).doesNotExist();
     }
@@ -84,7 +86,8 @@ class SlurmEngineTest extends EngineConformance {
     void aJobRunsOnEachNodeOfItsLease() {
         Assignment lease = hold(new Slot("n3", 8), new Slot("n2", 4));
 
-        assertThat(output(lease, "echo $CALX_NODE_RANK $SLURMD_NODENAME $CUDA_VISIBLE_DEVICES").lines())
+        assertThat(output(lease, "echo $CALX_NODE_RANK $SLURMD_NODENAME $CUDA_VISIBLE_DEVICES")
+                        .lines())
                 .containsExactlyInAnyOrder("0 n2 0,1,2,3", "1 n3 0,1,2,3,4,5,6,7");
         assertThat(engine().runs()).singleElement().returns(12, Run::units);
     }

@@ -19,16 +19,22 @@ class GradingTest {
     @Test
     void theUnitIsAGoodH100AndMoreMemoryBandwidthRaisesIt() {
         assertThat(Grading.grade("H100", 8, 81_559L, H100).standardUnits()).isEqualByComparingTo("1");
-        assertThat(Grading.standardUnits(new Measurement(795, 4800 * 0.85, 460.0, 0))).isCloseTo(1.114, within(0.001));
-        assertThat(Grading.standardUnits(new Measurement(795 / 4.0, 3350 * 0.85, 460.0, 0))).isCloseTo(0.5, within(1e-9));
+        assertThat(Grading.standardUnits(new Measurement(795, 4800 * 0.85, 460.0, 0)))
+                .isCloseTo(1.114, within(0.001));
+        assertThat(Grading.standardUnits(new Measurement(795 / 4.0, 3350 * 0.85, 460.0, 0)))
+                .isCloseTo(0.5, within(1e-9));
         assertThat(Grading.grade("H100", 8, null, H100).expiresS()).isEqualTo(1_000 + 30 * 86_400);
     }
 
     @Test
     void theWeakestMeasurementDecidesTheClass() {
         assertThat(Grading.grade("H100", 8, 81_559L, H100).gradeClass()).isEqualTo(GradeClass.A);
-        assertThat(Grading.grade("H100", 8, null, new Measurement(900, 3000, 300.0, 0)).gradeClass()).isEqualTo(GradeClass.B);
-        assertThat(Grading.grade("H100", 8, null, new Measurement(900, 3000, null, 0)).gradeClass()).isEqualTo(GradeClass.C);
+        assertThat(Grading.grade("H100", 8, null, new Measurement(900, 3000, 300.0, 0))
+                        .gradeClass())
+                .isEqualTo(GradeClass.B);
+        assertThat(Grading.grade("H100", 8, null, new Measurement(900, 3000, null, 0))
+                        .gradeClass())
+                .isEqualTo(GradeClass.C);
         assertThat(Grading.grade("H100", 8, 40_960L, H100).gradeClass()).isEqualTo(GradeClass.C);
         assertThat(Grading.grade("NEW-CARD", 8, null, H100).gradeClass()).isEqualTo(GradeClass.B);
     }
@@ -44,7 +50,9 @@ class GradingTest {
     /** The tools are stand-ins: this checks what is made of their output, not the measurement. */
     @Test
     void theSlowestGpuCountsAndAMissingOneIsAnError(@TempDir Path bin) throws IOException {
-        Files.writeString(bin.resolve("python3"), "#!/bin/sh\necho 760.5 2900.0; echo 610.25 2950.0").toFile().setExecutable(true);
+        Files.writeString(bin.resolve("python3"), "#!/bin/sh\necho 760.5 2900.0; echo 610.25 2950.0")
+                .toFile()
+                .setExecutable(true);
         Files.writeString(bin.resolve("all_reduce_perf"), """
                 #!/bin/sh
                 echo '# size count type redop root time algbw busbw #wrong time algbw busbw #wrong'

@@ -8,9 +8,29 @@ import org.calx.service.method.ApiJson;
 
 /** Damages an output at random. A reader must then give a report or name a cause. */
 final class Damage {
-    private static final long SEED = Long.parseLong(System.getenv().getOrDefault("CALX_SEED", Long.toString(System.nanoTime())));
+    private static final long SEED =
+            Long.parseLong(System.getenv().getOrDefault("CALX_SEED", Long.toString(System.nanoTime())));
     private static final List<String> PIECES = List.of(
-            "", "\n", "|", ",", ":", "\"", "<", ">", "{", "}", "[", "/", " ", "-", ".", "N/A", "99999999999999999999", "1e99", "\0", "null");
+            "",
+            "\n",
+            "|",
+            ",",
+            ":",
+            "\"",
+            "<",
+            ">",
+            "{",
+            "}",
+            "[",
+            "/",
+            " ",
+            "-",
+            ".",
+            "N/A",
+            "99999999999999999999",
+            "1e99",
+            "\0",
+            "null");
 
     static {
         System.out.println("CALX_SEED=" + SEED);

@@ -42,14 +42,22 @@ class SavedOutputsTest {
             rocm_rx6700xt_rocm602.json     | 1 | Navi 22 [Radeon RX 6700/6700 XT / 6800M] | RX6700 | 12272 | 45 | | 0
             """)
     void theFirstGpuIsAsPrinted(
-            String file, int count, String model, String product, Double memoryMib, Double celsius, Double watts, Double percent)
+            String file,
+            int count,
+            String model,
+            String product,
+            Double memoryMib,
+            Double celsius,
+            Double watts,
+            Double percent)
             throws IOException {
         List<Gpu> gpus = read(file).gpus();
 
         assertThat(gpus).hasSize(count);
         assertThat(gpus.getFirst().text(Metric.MODEL)).isEqualTo(model);
         assertThat(gpus.getFirst().product()).isEqualTo(product);
-        assertThat(Stream.of(Metric.MEMORY_MIB, Metric.TEMPERATURE_C, Metric.POWER_W, Metric.UTILISATION_PCT).map(gpus.getFirst()::number))
+        assertThat(Stream.of(Metric.MEMORY_MIB, Metric.TEMPERATURE_C, Metric.POWER_W, Metric.UTILISATION_PCT)
+                        .map(gpus.getFirst()::number))
                 .containsExactly(memoryMib, celsius, watts, percent);
     }
 
@@ -57,28 +65,44 @@ class SavedOutputsTest {
     void noDriverLayoutLosesMemoryTemperatureOrPower() throws IOException {
         for (Path file : files()) {
             if (file.getFileName().toString().matches("nvidia_(csv|xml|q)_.*")) {
-                assertThat(ToolOutput.read(file, List.of()).gpus()).as("%s", file).isNotEmpty().allSatisfy(gpu ->
-                        assertThat(Stream.of(Metric.MEMORY_MIB, Metric.TEMPERATURE_C).map(gpu::number)).doesNotContainNull());
+                assertThat(ToolOutput.read(file, List.of()).gpus())
+                        .as("%s", file)
+                        .isNotEmpty()
+                        .allSatisfy(gpu -> assertThat(Stream.of(Metric.MEMORY_MIB, Metric.TEMPERATURE_C)
+                                        .map(gpu::number))
+                                .doesNotContainNull());
             }
         }
         for (String file : List.of("a10g", "gtx_1660_ti", "rtx_3060_v12", "rtx_3080_v13")) {
-            assertThat(read("nvidia_xml_" + file + ".xml").gpus().getFirst().number(Metric.POWER_W)).as(file).isPositive();
+            assertThat(read("nvidia_xml_" + file + ".xml").gpus().getFirst().number(Metric.POWER_W))
+                    .as(file)
+                    .isPositive();
         }
     }
 
     @Test
     void onlyTheKnownFaultsDrainANode() throws IOException {
-        assertThat(files().stream().filter(file -> !drains(file).isEmpty()).map(file -> file.getFileName().toString()))
-                .containsExactly("kernel_xid_119.log", "nvidia_q_8xh100.txt", "nvidia_q_8xh100_power_brake.txt", "nvidia_q_a10_remap_pending.txt");
+        assertThat(files().stream().filter(file -> !drains(file).isEmpty()).map(file -> file.getFileName()
+                        .toString()))
+                .containsExactly(
+                        "kernel_xid_119.log",
+                        "nvidia_q_8xh100.txt",
+                        "nvidia_q_8xh100_power_brake.txt",
+                        "nvidia_q_a10_remap_pending.txt");
         assertThat(drains(DATA.resolve("kernel_xid_119.log"))).containsExactly("xid_119");
         assertThat(drains(DATA.resolve("nvidia_q_a10_remap_pending.txt"))).containsExactly("remap_pending");
-        assertThat(drains(DATA.resolve("nvidia_q_8xh100_power_brake.txt"))).filteredOn("hw_power_brake"::equals).hasSize(8);
-        assertThat(read("nvidia_xml_a100_sxm4_v12.xml").findings()).extracting(Finding::code).containsExactly("gpu_count");
+        assertThat(drains(DATA.resolve("nvidia_q_8xh100_power_brake.txt")))
+                .filteredOn("hw_power_brake"::equals)
+                .hasSize(8);
+        assertThat(read("nvidia_xml_a100_sxm4_v12.xml").findings())
+                .extracting(Finding::code)
+                .containsExactly("gpu_count");
     }
 
     @Test
     void aCollectiveIsGradedAtItsLargestSize() throws IOException {
-        assertThat(read("nccl_allreduce_8xa100.log").collective()).isEqualTo(new Report.Collective(null, 8L << 30, 134.44, 235.26, null));
+        assertThat(read("nccl_allreduce_8xa100.log").collective())
+                .isEqualTo(new Report.Collective(null, 8L << 30, 134.44, 235.26, null));
         Report.Collective gather = read("nccl_allgather_8xa100.log").collective();
         assertThat(gather.busGbPerS() / gather.algorithmGbPerS()).isBetween(0.87, 0.88);
     }
@@ -91,10 +115,15 @@ class SavedOutputsTest {
         assertThat(report.gpuSeconds()).isEqualTo(3_360_033);
         assertThat(read("sacct_21_8_8.json").gpuSeconds()).isEqualTo(86_301);
         assertThat(read("sacct_22_5_9.json").gpuSeconds()).isEqualTo(16 * 124_403);
-        assertThat(read("sacct_23_11_5.json").jobs().getFirst()).returns("RUNNING", Allocation::state).returns(null, Allocation::endS);
-        assertThat(read("sacct_parsable_midnight.txt").jobs()).extracting(Allocation::state).containsExactly("CANCELLED", "CANCELLED", "CANCELLED");
+        assertThat(read("sacct_23_11_5.json").jobs().getFirst())
+                .returns("RUNNING", Allocation::state)
+                .returns(null, Allocation::endS);
+        assertThat(read("sacct_parsable_midnight.txt").jobs())
+                .extracting(Allocation::state)
+                .containsExactly("CANCELLED", "CANCELLED", "CANCELLED");
         assertThat(read("sacct_parsable_midnight.txt").gpuSeconds()).isNull();
-        assertThat(read("sacct_parsable_line_breaks.txt").jobs().getFirst().gpuSeconds()).isEqualTo(1024L * 79_396);
+        assertThat(read("sacct_parsable_line_breaks.txt").jobs().getFirst().gpuSeconds())
+                .isEqualTo(1024L * 79_396);
     }
 
     @Test
@@ -102,7 +131,9 @@ class SavedOutputsTest {
         for (Path file : files()) {
             String text = "\ufeff" + Files.readString(file).replaceAll("\r?\n", "\r\n") + "\r\n";
             Path saved = Files.writeString(folder.resolve("saved"), text, StandardCharsets.UTF_16LE);
-            assertThat(ToolOutput.read(saved, List.of()).toMap()).as("%s", file).isEqualTo(ToolOutput.read(file, List.of()).toMap());
+            assertThat(ToolOutput.read(saved, List.of()).toMap())
+                    .as("%s", file)
+                    .isEqualTo(ToolOutput.read(file, List.of()).toMap());
         }
     }
 
@@ -126,7 +157,10 @@ class SavedOutputsTest {
 
     private static List<Path> files() throws IOException {
         try (Stream<Path> files = Files.list(DATA)) {
-            return files.filter(file -> Character.isLowerCase(file.getFileName().toString().charAt(0))).sorted().toList();
+            return files.filter(file ->
+                            Character.isLowerCase(file.getFileName().toString().charAt(0)))
+                    .sorted()
+                    .toList();
         }
     }
 

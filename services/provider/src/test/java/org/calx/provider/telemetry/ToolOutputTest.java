@@ -21,8 +21,11 @@ class ToolOutputTest {
                 0, NVIDIA H100 PCIe, 81559, 300.25, 61
                 """);
 
-        assertThat(values(report, "product", "power_w", "temperature_c")).containsExactly("H100-PCIE 300.25 61", "H100-PCIE null null");
-        assertThat(report.findings()).extracting(Finding::gpu, Finding::code).containsExactly(tuple(1, "reset_required"));
+        assertThat(values(report, "product", "power_w", "temperature_c"))
+                .containsExactly("H100-PCIE 300.25 61", "H100-PCIE null null");
+        assertThat(report.findings())
+                .extracting(Finding::gpu, Finding::code)
+                .containsExactly(tuple(1, "reset_required"));
     }
 
     @Test
@@ -30,7 +33,10 @@ class ToolOutputTest {
         String rows = "Tesla V100-SXM2-16GB, 16384, 7\n";
 
         assertThatThrownBy(() -> ToolOutput.parse(rows)).hasMessageContaining("--columns");
-        assertThat(values(ToolOutput.parse(rows, List.of("name", "memory.total", "memory.used")), "product", "memory_mib"))
+        assertThat(values(
+                        ToolOutput.parse(rows, List.of("name", "memory.total", "memory.used")),
+                        "product",
+                        "memory_mib"))
                 .containsExactly("V100 16384");
     }
 
@@ -48,7 +54,8 @@ class ToolOutputTest {
                 | 30%   41C    P8    N/A /  N/A |     75MiB /  4096MiB |    ERR!      Default |
                 """);
 
-        assertThat(values(report, "product", "memory_mib", "power_w", "utilisation_pct")).containsExactly("A100-40GB 40960 46 7", "GTX1050 4096 null null");
+        assertThat(values(report, "product", "memory_mib", "power_w", "utilisation_pct"))
+                .containsExactly("A100-40GB 40960 46 7", "GTX1050 4096 null null");
         assertThat(report.findings()).extracting(Finding::code).containsExactly("ecc_uncorrected", "gpu_lost");
     }
 
@@ -60,7 +67,8 @@ class ToolOutputTest {
                 """;
 
         assertThatThrownBy(() -> ToolOutput.parse(xml)).isInstanceOf(UnreadableOutput.class);
-        assertThat(values(parse(xml.replace("&name;", "NVIDIA B200")), "product", "memory_mib")).containsExactly("B200 null");
+        assertThat(values(parse(xml.replace("&name;", "NVIDIA B200")), "product", "memory_mib"))
+                .containsExactly("B200 null");
     }
 
     @Test
@@ -76,7 +84,8 @@ class ToolOutputTest {
                 DCGM_FI_DEV_CLOCK_THROTTLE_REASONS{gpu="0",UUID="GPU-a",hostname="n1"} 65
                 """);
 
-        assertThat(values(report, "mig_slices", "power_w", "memory_mib", "temperature_c", "energy_mj")).containsExactly("2 110.5 null null null");
+        assertThat(values(report, "mig_slices", "power_w", "memory_mib", "temperature_c", "energy_mj"))
+                .containsExactly("2 110.5 null null null");
         assertThat(report.findings()).extracting(Finding::code).containsExactly("hw_thermal_slowdown");
     }
 
@@ -91,7 +100,9 @@ class ToolOutputTest {
                 "WARNING: low-power state\n{\"card0\": {\"Card Series\": \"Instinct MI300X\", \"VRAM Total Memory (B)\": \"206141652992\"}}",
                 "==== ROCm System Management Interface ====\nGPU[0]\t\t: Card Series: \t\tMI300X\nGPU[0]\t\t: VRAM Total Memory (B): 206141652992\n",
                 "device,Card series,VRAM Total Memory (B)\ncard0,AMD Instinct MI300X,206141652992\n")) {
-            assertThat(values(parse(output), "vendor", "product", "memory_mib", "power_w")).as(output).containsExactly("amd MI300X 196592 null");
+            assertThat(values(parse(output), "vendor", "product", "memory_mib", "power_w"))
+                    .as(output)
+                    .containsExactly("amd MI300X 196592 null");
         }
     }
 
@@ -110,8 +121,11 @@ class ToolOutputTest {
                 | 0       1                 | 692318        | python3                  | 12417                   |
                 """);
 
-        assertThat(values(report, "product", "memory_used_mib", "memory_mib", "power_w")).containsExactly("910B 29726 65536 165.4", "910B 3195 65536 null");
-        assertThat(report.findings()).extracting(Finding::gpu, Finding::severity).containsExactly(tuple(1, Severity.DRAIN));
+        assertThat(values(report, "product", "memory_used_mib", "memory_mib", "power_w"))
+                .containsExactly("910B 29726 65536 165.4", "910B 3195 65536 null");
+        assertThat(report.findings())
+                .extracting(Finding::gpu, Finding::severity)
+                .containsExactly(tuple(1, Severity.DRAIN));
     }
 
     @Test
@@ -123,8 +137,13 @@ class ToolOutputTest {
                 [ 900.1] NVRM: GPU 0000:86:00.0: GPU has fallen off the bus.
                 """);
 
-        assertThat(report.findings()).extracting(Finding::gpu, Finding::code, Finding::severity).containsExactly(
-                tuple(0, "xid_62", Severity.DRAIN), tuple(0, "xid_45", Severity.TENANT), tuple(1, "xid_94", Severity.WATCH), tuple(2, "xid_79", Severity.DRAIN));
+        assertThat(report.findings())
+                .extracting(Finding::gpu, Finding::code, Finding::severity)
+                .containsExactly(
+                        tuple(0, "xid_62", Severity.DRAIN),
+                        tuple(0, "xid_45", Severity.TENANT),
+                        tuple(1, "xid_94", Severity.WATCH),
+                        tuple(2, "xid_79", Severity.DRAIN));
     }
 
     @Test
@@ -143,9 +162,11 @@ class ToolOutputTest {
 
     @Test
     void aRequeuedJobCountsEachRunOnce() {
-        String first = "7|REQUEUED|2026-01-01T00:00:00|2026-01-01T00:00:10|2026-01-01T00:01:50|cpu=4,gres/gpu:a100=2,gres/gpu=2,gres/gpumem=80G\n";
-        Report report = parse("JobID|State|Submit|Start|End|AllocTRES\n" + first + first.replace("7|", "7.batch|") + first
-                + "7|COMPLETED|2026-01-01T00:01:50|2026-01-01T00:02:00|2026-01-01T00:02:30|cpu=4,gres/gpu:a100=1,gres/gpu:h100=2\n");
+        String first =
+                "7|REQUEUED|2026-01-01T00:00:00|2026-01-01T00:00:10|2026-01-01T00:01:50|cpu=4,gres/gpu:a100=2,gres/gpu=2,gres/gpumem=80G\n";
+        Report report = parse(
+                "JobID|State|Submit|Start|End|AllocTRES\n" + first + first.replace("7|", "7.batch|") + first
+                        + "7|COMPLETED|2026-01-01T00:01:50|2026-01-01T00:02:00|2026-01-01T00:02:30|cpu=4,gres/gpu:a100=1,gres/gpu:h100=2\n");
 
         assertThat(report.gpuSeconds()).isEqualTo(2 * 100 + 3 * 30);
     }
@@ -158,7 +179,9 @@ class ToolOutputTest {
                 12_3         1-00:00:01 billing=8+
                 """);
 
-        assertThat(report.jobs()).extracting(Allocation::elapsedS, Allocation::gpus).containsExactly(tuple(86_401L, null));
+        assertThat(report.jobs())
+                .extracting(Allocation::elapsedS, Allocation::gpus)
+                .containsExactly(tuple(86_401L, null));
     }
 
     private static Report parse(String output) {
@@ -168,7 +191,11 @@ class ToolOutputTest {
 
     private static List<String> values(Report report, String... names) {
         return report.gpus().stream()
-                .map(gpu -> String.join(" ", Arrays.stream(names).map(name -> String.valueOf(gpu.toMap().get(name))).toList()))
+                .map(gpu -> String.join(
+                        " ",
+                        Arrays.stream(names)
+                                .map(name -> String.valueOf(gpu.toMap().get(name)))
+                                .toList()))
                 .toList();
     }
 }

@@ -57,16 +57,29 @@ public final class KubernetesEngine implements Engine {
         try {
             int nodes = nodes().size();
             checks.add(Check.require(
-                    "kubernetes", nodes > 0, nodes + " nodes match " + settings.nodeSelector(), "at least one",
+                    "kubernetes",
+                    nodes > 0,
+                    nodes + " nodes match " + settings.nodeSelector(),
+                    "at least one",
                     "kubectl label node NAME " + settings.nodeSelector()));
         } catch (ToolException e) {
             return List.of(Check.require(
-                    "kubernetes", false, e.getMessage(), "the API server answers", "install kubectl, and check --kubeconfig"));
+                    "kubernetes",
+                    false,
+                    e.getMessage(),
+                    "the API server answers",
+                    "install kubectl, and check --kubeconfig"));
         }
-        for (String resource : List.of("namespaces", "resourcequotas", "networkpolicies", "serviceaccounts", "secrets", "pods")) {
-            boolean allowed = tools.attempt(kubectl("auth", "can-i", "patch", resource, "-A"), "").status() == 0;
+        for (String resource :
+                List.of("namespaces", "resourcequotas", "networkpolicies", "serviceaccounts", "secrets", "pods")) {
+            boolean allowed = tools.attempt(kubectl("auth", "can-i", "patch", resource, "-A"), "")
+                            .status()
+                    == 0;
             checks.add(Check.require(
-                    resource, allowed, allowed ? "allowed" : "forbidden", "the agent manages them",
+                    resource,
+                    allowed,
+                    allowed ? "allowed" : "forbidden",
+                    "the agent manages them",
                     "grant the agent's user all verbs on " + resource + " in a ClusterRole"));
         }
         return checks;
@@ -74,12 +87,16 @@ public final class KubernetesEngine implements Engine {
 
     @Override
     public List<Node> nodes() {
-        return get("nodes", "--selector=" + settings.nodeSelector()).stream().map(this::node).toList();
+        return get("nodes", "--selector=" + settings.nodeSelector()).stream()
+                .map(this::node)
+                .toList();
     }
 
     private Node node(JsonNode node) {
-        boolean ready = node.at("/status/conditions").valueStream().anyMatch(condition ->
-                condition.path("type").asString("").equals("Ready") && condition.path("status").asString("").equals("True"));
+        boolean ready = node.at("/status/conditions")
+                .valueStream()
+                .anyMatch(condition -> condition.path("type").asString("").equals("Ready")
+                        && condition.path("status").asString("").equals("True"));
         boolean cordoned = node.at("/spec/unschedulable").asBoolean(false);
         JsonNode allocatable = node.at("/status/allocatable");
         return new Node(
@@ -105,7 +122,9 @@ public final class KubernetesEngine implements Engine {
     public void hold(Assignment lease) {
         // A quota that names the GPUs as 0 keeps them from a lease of cores.
         Map<String, Long> quota = new TreeMap<>(Map.of(settings.gpuResource(), 0L));
-        limits(lease).values().forEach(slot -> slot.forEach((resource, amount) -> quota.merge(resource, amount, Long::sum)));
+        limits(lease)
+                .values()
+                .forEach(slot -> slot.forEach((resource, amount) -> quota.merge(resource, amount, Long::sum)));
         Disk.folder(home(lease.leaseId()), "rwx------");
         apply(Manifests.lease(lease.leaseId(), quota));
     }
@@ -139,7 +158,8 @@ public final class KubernetesEngine implements Engine {
 
     @Override
     public void release(long leaseId) {
-        tools.run(kubectl("delete", "namespace", Manifests.namespace(leaseId), "--ignore-not-found", "--wait=false"), "");
+        tools.run(
+                kubectl("delete", "namespace", Manifests.namespace(leaseId), "--ignore-not-found", "--wait=false"), "");
         Disk.list(home(leaseId)).forEach(Disk::delete);
         Disk.delete(home(leaseId));
     }
@@ -155,8 +175,9 @@ public final class KubernetesEngine implements Engine {
         }
         Map<String, byte[]> files = job.files(MAX_FOLDER_BYTES);
         List<ObjectNode> objects = new ArrayList<>(List.of(Manifests.secret(key, files)));
-        limits(lease).forEach((node, limits) ->
-                objects.add(Manifests.pod(key, objects.size() - 1, node, settings.image(), limits, files)));
+        limits(lease)
+                .forEach((node, limits) ->
+                        objects.add(Manifests.pod(key, objects.size() - 1, node, settings.image(), limits, files)));
         try {
             apply(Manifests.list(objects));
         } catch (ToolException e) {
@@ -181,7 +202,8 @@ public final class KubernetesEngine implements Engine {
     /** A deadline ends a pod and keeps its status and log; deleting it would lose both. */
     private void stop(JsonNode pod) {
         if (!Pods.hasEnded(pod) && !pod.at("/metadata/labels").has(Manifests.CANCELLED)) {
-            String patch = "{\"metadata\":{\"labels\":{\"" + Manifests.CANCELLED + "\":\"true\"}},\"spec\":{\"activeDeadlineSeconds\":1}}";
+            String patch = "{\"metadata\":{\"labels\":{\"" + Manifests.CANCELLED
+                    + "\":\"true\"}},\"spec\":{\"activeDeadlineSeconds\":1}}";
             String namespace = "--namespace=" + pod.at("/metadata/namespace").asString();
             tools.run(kubectl("patch", "pod", pod.at("/metadata/name").asString(), namespace, "--patch=" + patch), "");
         }
@@ -199,7 +221,8 @@ public final class KubernetesEngine implements Engine {
             return noted.stream().map(Noted::run).toList();
         }
         Map<String, List<JsonNode>> pods = get("pods", "--all-namespaces", "--selector=" + Manifests.JOB).stream()
-                .collect(Collectors.groupingBy(pod -> pod.at("/metadata/labels").path(Manifests.JOB).asString()));
+                .collect(Collectors.groupingBy(
+                        pod -> pod.at("/metadata/labels").path(Manifests.JOB).asString()));
         Map<String, Availability> nodes = new HashMap<>();
         nodes().forEach(node -> nodes.put(node.name(), node.availability()));
         return noted.stream()
@@ -212,7 +235,8 @@ public final class KubernetesEngine implements Engine {
     private Run update(Noted noted, List<JsonNode> pods, Map<String, Availability> nodes) {
         Run before = noted.run();
         long nowS = Instant.now().getEpochSecond();
-        boolean down = pods.stream().anyMatch(pod -> nodes.get(pod.at("/spec/nodeName").asString("")) == Availability.DOWN);
+        boolean down =
+                pods.stream().anyMatch(pod -> nodes.get(pod.at("/spec/nodeName").asString("")) == Availability.DOWN);
         Run run = pods.size() < noted.pods()
                 ? new Run(before.job(), Run.State.LOST, null, before.startS(), nowS, before.units())
                 : Pods.run(before.job(), pods, settings.gpuResource(), down, nowS);
@@ -221,9 +245,18 @@ public final class KubernetesEngine implements Engine {
         }
         if (run.hasEnded()) {
             // What is left has no kubelet to end it, and would use up the quota.
-            pods.stream().filter(pod -> !Pods.hasEnded(pod)).forEach(pod -> tools.run(kubectl(
-                    "delete", "pod", pod.at("/metadata/name").asString(), "--force", "--ignore-not-found",
-                    "--namespace=" + Manifests.namespace(run.job().leaseId())), ""));
+            pods.stream()
+                    .filter(pod -> !Pods.hasEnded(pod))
+                    .forEach(pod -> tools.run(
+                            kubectl(
+                                    "delete",
+                                    "pod",
+                                    pod.at("/metadata/name").asString(),
+                                    "--force",
+                                    "--ignore-not-found",
+                                    "--namespace="
+                                            + Manifests.namespace(run.job().leaseId())),
+                            ""));
         }
         if (!run.equals(before)) {
             Disk.save(note(run.job()), new Noted(noted.pods(), run));
@@ -236,7 +269,9 @@ public final class KubernetesEngine implements Engine {
     public byte[] log(JobKey job, long offset, int maxBytes) {
         if (!job.equals(cachedJob)) {
             String namespace = "--namespace=" + Manifests.namespace(job.leaseId());
-            cachedLog = tools.attempt(kubectl("logs", job.name() + "-0", namespace, "--limit-bytes=" + MAX_LOG_BYTES), "").output();
+            cachedLog = tools.attempt(
+                            kubectl("logs", job.name() + "-0", namespace, "--limit-bytes=" + MAX_LOG_BYTES), "")
+                    .output();
             cachedJob = job;
         }
         int from = (int) Math.min(offset, cachedLog.length);
@@ -244,7 +279,10 @@ public final class KubernetesEngine implements Engine {
     }
 
     private List<JsonNode> pods(JobKey job) {
-        return get("pods", "--namespace=" + Manifests.namespace(job.leaseId()), "--selector=" + Manifests.JOB + "=" + job.name());
+        return get(
+                "pods",
+                "--namespace=" + Manifests.namespace(job.leaseId()),
+                "--selector=" + Manifests.JOB + "=" + job.name());
     }
 
     private Path home(long leaseId) {
@@ -256,13 +294,19 @@ public final class KubernetesEngine implements Engine {
     }
 
     private void apply(String manifests) {
-        tools.run(kubectl("apply", "--server-side", "--field-manager=calx", "--validate=false", "--filename=-"), manifests);
+        tools.run(
+                kubectl("apply", "--server-side", "--field-manager=calx", "--validate=false", "--filename=-"),
+                manifests);
     }
 
     private List<JsonNode> get(String... arguments) {
         List<String> command = kubectl("get", "--output=json");
         command.addAll(List.of(arguments));
-        return JsonMapper.shared().readTree(tools.run(command, "")).path("items").valueStream().toList();
+        return JsonMapper.shared()
+                .readTree(tools.run(command, ""))
+                .path("items")
+                .valueStream()
+                .toList();
     }
 
     private List<String> kubectl(String... arguments) {

@@ -44,7 +44,8 @@ final class Manifests {
         namespace.withObject("/metadata").remove("namespace");
         namespace.withObject("/metadata/labels").put("pod-security.kubernetes.io/enforce", "restricted");
         ObjectNode quota = object("v1", "ResourceQuota", "lease", leaseId);
-        limits.forEach((resource, amount) -> quota.withObject("/spec/hard").put("requests." + resource, amount.toString()));
+        limits.forEach(
+                (resource, amount) -> quota.withObject("/spec/hard").put("requests." + resource, amount.toString()));
         ObjectNode policy = object("networking.k8s.io/v1", "NetworkPolicy", "lease", leaseId);
         policy.set("spec", JSON.readTree(OWN_PODS_ONLY));
         return list(List.of(namespace, quota, policy, object("v1", "ServiceAccount", "tenant", leaseId)));
@@ -59,7 +60,8 @@ final class Manifests {
     }
 
     /** The job on one of its nodes. */
-    static ObjectNode pod(JobKey job, int rank, String node, String image, Map<String, Long> limits, Map<String, byte[]> files) {
+    static ObjectNode pod(
+            JobKey job, int rank, String node, String image, Map<String, Long> limits, Map<String, byte[]> files) {
         ObjectNode pod = object("v1", "Pod", job.name() + "-" + rank, job.leaseId());
         pod.withObject("/metadata/labels").put(JOB, job.name());
         ObjectNode spec = (ObjectNode) JSON.readTree(POD);
@@ -67,17 +69,25 @@ final class Manifests {
         long uid = FIRST_UID + job.leaseId() % 100_000_000;
         spec.withObject("/securityContext").put("runAsUser", uid).put("runAsGroup", uid);
         spec.withArray("/affinity/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution/nodeSelectorTerms")
-                .addObject().withArray("/matchFields").addObject()
-                .put("key", "metadata.name").put("operator", "In").withArray("/values").add(node);
+                .addObject()
+                .withArray("/matchFields")
+                .addObject()
+                .put("key", "metadata.name")
+                .put("operator", "In")
+                .withArray("/values")
+                .add(node);
         ObjectNode container = spec.withObject("/containers/0").put("image", image);
-        limits.forEach((resource, amount) -> container.withObject("/resources/limits").put(resource, amount.toString()));
+        limits.forEach(
+                (resource, amount) -> container.withObject("/resources/limits").put(resource, amount.toString()));
         ArrayNode env = container.withArray("/env");
         env.addObject().put("name", "CALX_NODE_RANK").put("value", Integer.toString(rank));
         if (limits.keySet().stream().noneMatch(resource -> resource.contains("/"))) {
             // A pod that asks for no GPU would see them all.
             env.addObject().put("name", "NVIDIA_VISIBLE_DEVICES").put("value", "void");
         }
-        ArrayNode items = spec.withObject("/volumes/0/secret").put("secretName", job.name()).withArray("/items");
+        ArrayNode items = spec.withObject("/volumes/0/secret")
+                .put("secretName", job.name())
+                .withArray("/items");
         for (String path : new TreeMap<>(files).keySet()) {
             String key = "f" + items.size();
             items.addObject().put("key", key).put("path", path);
@@ -92,7 +102,8 @@ final class Manifests {
     }
 
     private static ObjectNode object(String apiVersion, String kind, String name, long leaseId) {
-        ObjectNode object = JSON.createObjectNode().put("apiVersion", apiVersion).put("kind", kind);
+        ObjectNode object =
+                JSON.createObjectNode().put("apiVersion", apiVersion).put("kind", kind);
         object.withObject("/metadata").put("name", name).put("namespace", namespace(leaseId));
         object.withObject("/metadata/labels").put(LEASE, Long.toString(leaseId));
         return object;

@@ -25,11 +25,13 @@ final class Pods {
         }
         BigDecimal number = new BigDecimal(parts.group(1));
         String suffix = parts.group(2);
-        if (suffix == null || suffix.equals("m")) {
+        if (suffix == null || "m".equals(suffix)) {
             return number.movePointLeft(suffix == null ? 0 : 3).longValue();
         }
         int power = "KMGTP".indexOf(Character.toUpperCase(suffix.charAt(0))) + 1;
-        return number.multiply(BigDecimal.valueOf(suffix.endsWith("i") ? 1024 : 1000).pow(power)).longValue();
+        return number.multiply(
+                        BigDecimal.valueOf(suffix.endsWith("i") ? 1024 : 1000).pow(power))
+                .longValue();
     }
 
     static boolean hasEnded(JsonNode pod) {
@@ -48,16 +50,29 @@ final class Pods {
                 .map(pod -> pod.at("/spec/containers/0/resources/limits"))
                 .mapToInt(limits -> (int) quantity(limits.path(limits.has(gpuResource) ? gpuResource : "cpu")))
                 .sum();
-        List<Long> starts = pods.stream().map(pod -> time(pod, "startedAt")).filter(Objects::nonNull).toList();
-        Long startS = starts.size() < pods.size() ? null : starts.stream().max(Long::compare).orElse(null);
-        boolean cancelled = pods.stream().anyMatch(pod -> pod.at("/metadata/labels").has(Manifests.CANCELLED));
-        boolean unplaced = cancelled && pods.stream().allMatch(pod -> hasEnded(pod) || pod.at("/spec/nodeName").isMissingNode());
+        List<Long> starts = pods.stream()
+                .map(pod -> time(pod, "startedAt"))
+                .filter(Objects::nonNull)
+                .toList();
+        Long startS = starts.size() < pods.size()
+                ? null
+                : starts.stream().max(Long::compare).orElse(null);
+        boolean cancelled =
+                pods.stream().anyMatch(pod -> pod.at("/metadata/labels").has(Manifests.CANCELLED));
+        boolean unplaced = cancelled
+                && pods.stream()
+                        .allMatch(
+                                pod -> hasEnded(pod) || pod.at("/spec/nodeName").isMissingNode());
         if (!pods.stream().allMatch(Pods::hasEnded) && !unplaced) {
             return lost
                     ? new Run(job, Run.State.LOST, null, startS, nowS, units)
                     : new Run(job, startS == null ? Run.State.QUEUED : Run.State.RUNNING, null, startS, null, units);
         }
-        long endS = pods.stream().map(pod -> time(pod, "finishedAt")).filter(Objects::nonNull).max(Long::compare).orElse(nowS);
+        long endS = pods.stream()
+                .map(pod -> time(pod, "finishedAt"))
+                .filter(Objects::nonNull)
+                .max(Long::compare)
+                .orElse(nowS);
         // Only the first failure is the tenant's: the agent stops the other pods after it.
         Integer failure = pods.stream()
                 .filter(pod -> !pod.at("/metadata/labels").has(Manifests.CANCELLED))
@@ -73,6 +88,8 @@ final class Pods {
 
     private static Long time(JsonNode pod, String field) {
         JsonNode time = pod.at("/status/containerStatuses/0/state").findValue(field);
-        return time == null || !time.isString() ? null : Instant.parse(time.asString()).getEpochSecond();
+        return time == null || !time.isString()
+                ? null
+                : Instant.parse(time.asString()).getEpochSecond();
     }
 }

@@ -23,7 +23,8 @@ record Cgroup(List<String> folders) {
         if (Files.exists(ROOT.resolve("cgroup.controllers"))) {
             return new Cgroup(List.of(ROOT.resolve(name).toString()));
         }
-        List<String> own = Disk.text(Path.of("/proc/self/cgroup")).orElse("").lines().toList();
+        List<String> own =
+                Disk.text(Path.of("/proc/self/cgroup")).orElse("").lines().toList();
         return new Cgroup(CONTROLLERS.stream()
                 .map(controller -> own.stream()
                         .filter(line -> line.contains(":" + controller + ":"))
@@ -38,9 +39,12 @@ record Cgroup(List<String> folders) {
 
     /** Whether this process can create the group with all its limits. */
     boolean isAvailable() {
-        return folders.stream().allMatch(folder -> Files.isWritable(Path.of(folder).resolveSibling("cgroup.procs")))
+        return folders.stream()
+                        .allMatch(folder -> Files.isWritable(Path.of(folder).resolveSibling("cgroup.procs")))
                 && (folders.size() > 1
-                        || List.of(Disk.text(ROOT.resolve("cgroup.controllers")).orElse("").split(" "))
+                        || List.of(Disk.text(ROOT.resolve("cgroup.controllers"))
+                                        .orElse("")
+                                        .split(" "))
                                 .containsAll(CONTROLLERS));
     }
 
@@ -51,9 +55,13 @@ record Cgroup(List<String> folders) {
         }
         folders.forEach(folder -> Disk.folder(Path.of(folder), "rwxr-xr-x"));
         Path cpuset = Path.of(folders.getFirst());
-        Disk.write(cpuset.resolve("cpuset.cpus"), cores.stream().map(String::valueOf).collect(Collectors.joining(",")));
+        Disk.write(
+                cpuset.resolve("cpuset.cpus"),
+                cores.stream().map(String::valueOf).collect(Collectors.joining(",")));
         if (!unified) {
-            Disk.write(cpuset.resolve("cpuset.mems"), Disk.text(cpuset.resolveSibling("cpuset.mems")).orElse("0"));
+            Disk.write(
+                    cpuset.resolve("cpuset.mems"),
+                    Disk.text(cpuset.resolveSibling("cpuset.mems")).orElse("0"));
         }
         Path memory = Path.of(folders.get(unified ? 0 : 1));
         Disk.write(memory.resolve(unified ? "memory.max" : "memory.limit_in_bytes"), Long.toString(memoryBytes));

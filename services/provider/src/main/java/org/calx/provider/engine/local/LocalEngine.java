@@ -62,7 +62,9 @@ public final class LocalEngine implements Engine {
         return Check.require(
                 "sandbox",
                 result.status() == 0,
-                result.status() == 0 ? "no network, no home folder" : result.errors().strip(),
+                result.status() == 0
+                        ? "no network, no home folder"
+                        : result.errors().strip(),
                 required,
                 "run the agent as root on the host, not in a container");
     }
@@ -73,7 +75,12 @@ public final class LocalEngine implements Engine {
         long unitMib = machine.memoryMib() / machine.units();
         return List.of(
                 sandboxCheck(),
-                Check.require("tenant users", root, root ? "root" : "not root", "root, to give each lease a user", "run the agent as root"),
+                Check.require(
+                        "tenant users",
+                        root,
+                        root ? "root" : "not root",
+                        "root, to give each lease a user",
+                        "run the agent as root"),
                 Check.require(
                         "cgroups",
                         limits,
@@ -88,7 +95,12 @@ public final class LocalEngine implements Engine {
         Optional<String> drained = Disk.text(folder.resolve("drained"));
         Availability availability = drained.isPresent() ? Availability.DRAINED : Availability.UP;
         return List.of(new Node(
-                NODE, machine.gpus().size(), machine.cores().size(), machine.memoryMib(), availability, drained.orElse("")));
+                NODE,
+                machine.gpus().size(),
+                machine.cores().size(),
+                machine.memoryMib(),
+                availability,
+                drained.orElse("")));
     }
 
     @Override
@@ -130,13 +142,16 @@ public final class LocalEngine implements Engine {
                 .boxed()
                 .toList();
         if (wanted == 0 || units.size() < wanted) {
-            throw new ToolException("lease " + lease.leaseId() + " needs " + wanted + " units; " + units.size() + " are free");
+            throw new ToolException(
+                    "lease " + lease.leaseId() + " needs " + wanted + " units; " + units.size() + " are free");
         }
         // The folder keeps apart the users and cgroups of several agents on one machine.
         int agent = Math.floorMod(folder.hashCode(), 10_000);
         Cgroup cgroup = Cgroup.named("calx-" + Integer.toHexString(folder.hashCode()) + "-" + lease.leaseId());
         Holding holding = new Holding(
-                units, root ? FIRST_UID + agent * 4096 + units.getFirst() : null, root && cgroup.isAvailable() ? cgroup : null);
+                units,
+                root ? FIRST_UID + agent * 4096 + units.getFirst() : null,
+                root && cgroup.isAvailable() ? cgroup : null);
         Disk.folder(folder, "rwx------");
         Disk.save(Disk.folder(home(lease.leaseId()), "rwx------").resolve("holding.json"), holding);
         return holding;
@@ -167,7 +182,8 @@ public final class LocalEngine implements Engine {
         if (run.hasStarted()) {
             return true;
         }
-        if (Files.exists(folder.resolve("drained")) || !runs(lease.leaseId()).stream().allMatch(Run::hasEnded)) {
+        if (Files.exists(folder.resolve("drained"))
+                || !runs(lease.leaseId()).stream().allMatch(Run::hasEnded)) {
             return false;
         }
         Holding holding = holding(lease.leaseId()).orElseThrow();
@@ -224,11 +240,16 @@ public final class LocalEngine implements Engine {
     }
 
     private Scratch scratch(long leaseId) {
-        String owner = holding(leaseId).map(Holding::uid).map(uid -> uid + ":" + uid).orElse(null);
+        String owner =
+                holding(leaseId).map(Holding::uid).map(uid -> uid + ":" + uid).orElse(null);
         return new Scratch(tools, home(leaseId).resolve("scratch"), owner);
     }
 
     private boolean isMounted(Path path) {
-        return root && Files.exists(path) && tools.attempt(List.of("mountpoint", "-q", path.toString()), "").status() == 0;
+        return root
+                && Files.exists(path)
+                && tools.attempt(List.of("mountpoint", "-q", path.toString()), "")
+                                .status()
+                        == 0;
     }
 }

@@ -43,7 +43,8 @@ record LocalRun(JobKey job, Path folder) {
         command.add("--");
         command.addAll(sandbox);
         // The tenant can read the environment of the sandbox's first process, so it must not be the agent's.
-        Tools bare = new Tools(Map.of("PATH", tools.environment().getOrDefault("PATH", "/usr/bin:/bin")), tools.timeout());
+        Tools bare =
+                new Tools(Map.of("PATH", tools.environment().getOrDefault("PATH", "/usr/bin:/bin")), tools.timeout());
         try {
             Process supervisor = bare.builder(command)
                     .redirectInput(Path.of("/dev/null").toFile())
@@ -61,7 +62,8 @@ record LocalRun(JobKey job, Path folder) {
     void cancel() {
         supervisor().ifPresent(supervisor -> {
             Disk.write(folder.resolve("cancelled"), "");
-            supervisor.descendants()
+            supervisor
+                    .descendants()
                     .filter(process -> process.info().command().orElse("").endsWith("/bwrap"))
                     .forEach(ProcessHandle::destroyForcibly);
         });
@@ -75,7 +77,13 @@ record LocalRun(JobKey job, Path folder) {
         if (endS.isPresent()) {
             return Files.exists(folder.resolve("cancelled"))
                     ? new Run(job, Run.State.CANCELLED, null, startS, endS.get(), units)
-                    : new Run(job, Run.State.EXITED, number("end", 0).orElseThrow().intValue(), startS, endS.get(), units);
+                    : new Run(
+                            job,
+                            Run.State.EXITED,
+                            number("end", 0).orElseThrow().intValue(),
+                            startS,
+                            endS.get(),
+                            units);
         }
         if (alive) {
             Disk.write(folder.resolve("seen"), Long.toString(nowS));
@@ -88,7 +96,9 @@ record LocalRun(JobKey job, Path folder) {
     private Optional<ProcessHandle> supervisor() {
         return number("start", 0).flatMap(ProcessHandle::of).filter(process -> {
             try {
-                return Disk.text(Path.of("/proc/" + process.pid() + "/cmdline")).orElse("").contains(folder + "\0");
+                return Disk.text(Path.of("/proc/" + process.pid() + "/cmdline"))
+                        .orElse("")
+                        .contains(folder + "\0");
             } catch (ToolException endedMeanwhile) {
                 return false;
             }
@@ -96,6 +106,8 @@ record LocalRun(JobKey job, Path folder) {
     }
 
     private Optional<Long> number(String file, int word) {
-        return Disk.text(folder.resolve(file)).filter(text -> !text.isEmpty()).map(text -> Long.valueOf(text.split(" ")[word]));
+        return Disk.text(folder.resolve(file))
+                .filter(text -> !text.isEmpty())
+                .map(text -> Long.valueOf(text.split(" ")[word]));
     }
 }

@@ -23,9 +23,11 @@ public record Machine(List<Integer> cores, List<Path> gpus, long memoryMib, int 
      * @param maxCores how many cores to sell in place of GPUs; 0 for all GPUs, or all cores if it has none
      */
     public static Machine detect(int maxCores) {
-        List<Integer> all = Arrays.stream(field("/proc/self/status", "Cpus_allowed_list:", "0").split(","))
+        List<Integer> all = Arrays.stream(
+                        field("/proc/self/status", "Cpus_allowed_list:", "0").split(","))
                 .map(range -> range.split("-"))
-                .flatMap(ends -> IntStream.rangeClosed(Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1]))
+                .flatMap(ends -> IntStream.rangeClosed(
+                                Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1]))
                         .boxed())
                 .toList();
         List<Integer> cores = maxCores == 0 ? all : all.stream().limit(maxCores).toList();
@@ -49,13 +51,16 @@ public record Machine(List<Integer> cores, List<Path> gpus, long memoryMib, int 
     List<Integer> coresOf(List<Integer> units) {
         int each = Math.max(1, cores.size() / units());
         return units.stream()
-                .flatMap(unit -> IntStream.range(unit * each, (unit + 1) * each).mapToObj(at -> cores.get(at % cores.size())))
+                .flatMap(unit ->
+                        IntStream.range(unit * each, (unit + 1) * each).mapToObj(at -> cores.get(at % cores.size())))
                 .distinct()
                 .toList();
     }
 
     private static String field(String file, String name, String otherwise) {
-        return Disk.text(Path.of(file)).orElse("").lines()
+        return Disk.text(Path.of(file))
+                .orElse("")
+                .lines()
                 .filter(line -> line.startsWith(name))
                 .map(line -> line.split("\\s+")[1])
                 .findFirst()

@@ -31,7 +31,9 @@ final class SlurmAccounting {
         }
         String ids = String.join(",", jobs.keySet());
         // squeue fails for a single id that slurmctld has forgotten; sacct still has that job.
-        for (String id : tools.attempt(List.of("squeue", "-h", "-t", "R", "-o", "%A", "-j", ids), "").text().split("\\s+")) {
+        for (String id : tools.attempt(List.of("squeue", "-h", "-t", "R", "-o", "%A", "-j", ids), "")
+                .text()
+                .split("\\s+")) {
             runs.computeIfPresent(id, (_, run) -> new Run(run.job(), Run.State.RUNNING, null, null, null, 0));
         }
         String table = tools.with("SLURM_TIME_FORMAT", "%s").run("sacct", "-a", "-X", "-P", "-j", ids, "-o", COLUMNS);

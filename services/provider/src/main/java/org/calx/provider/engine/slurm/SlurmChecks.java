@@ -21,7 +21,9 @@ final class SlurmChecks {
 
     static List<Check> run(Tools tools, SlurmSettings settings, boolean hasGpus) {
         SlurmChecks slurm = new SlurmChecks();
-        tools.run("scontrol", "show", "config").lines().map(line -> line.split("=", 2))
+        tools.run("scontrol", "show", "config")
+                .lines()
+                .map(line -> line.split("=", 2))
                 .filter(entry -> entry.length == 2)
                 .forEach(entry -> slurm.config.put(entry[0].strip(), entry[1].strip()));
         slurm.checks.add(Check.require("slurm", true, slurm.config.get("SLURM_VERSION"), "slurmctld answers", null));
@@ -32,7 +34,11 @@ final class SlurmChecks {
         slurm.setting("AccountingStorageEnforce", "limits", true, "it keeps a tenant to its GPUs");
         slurm.setting("SelectType", "select/cons_tres", true, "leases share nodes");
         slurm.setting("ProctrackType", "proctrack/cgroup", false, "otherwise a process can outlive its job");
-        slurm.setting("TaskPlugin", "task/cgroup", false, "with ConstrainCores, ConstrainRAMSpace and ConstrainDevices it enforces a job's limits");
+        slurm.setting(
+                "TaskPlugin",
+                "task/cgroup",
+                false,
+                "with ConstrainCores, ConstrainRAMSpace and ConstrainDevices it enforces a job's limits");
         slurm.setting("PrivateData", "jobs", false, "otherwise tenants see each other's jobs");
         slurm.rest(tools, settings);
         return slurm.checks;
@@ -42,7 +48,10 @@ final class SlurmChecks {
         String found = config.getOrDefault(name, "not set");
         boolean met = List.of(found.split(",")).contains(value);
         String remedy = "add " + value + " to " + name + " in slurm.conf: " + why;
-        checks.add(needed ? Check.require(name, met, found, value, remedy) : Check.advise(name, met, found, value, remedy));
+        checks.add(
+                needed
+                        ? Check.require(name, met, found, value, remedy)
+                        : Check.advise(name, met, found, value, remedy));
     }
 
     private void rest(Tools tools, SlurmSettings settings) {
@@ -54,11 +63,21 @@ final class SlurmChecks {
                 timeout,
                 "1 to " + MAX_NODE_TIMEOUT_S + " sec",
                 "lower it in slurm.conf: a dead node is billed until Slurm notices"));
-        String maxTime = tools.run("sinfo", "-h", "-p", settings.partition(), "-o", "%l").strip();
-        checks.add(Check.require("partition", maxTime.equals("infinite"), maxTime.isEmpty() ? "there is none named " + settings.partition() : "MaxTime=" + maxTime,
-                "no time limit, as a lease can be extended", "in slurm.conf: PartitionName=" + settings.partition() + " Nodes=... MaxTime=UNLIMITED"));
+        String maxTime =
+                tools.run("sinfo", "-h", "-p", settings.partition(), "-o", "%l").strip();
+        checks.add(Check.require(
+                "partition",
+                "infinite".equals(maxTime),
+                maxTime.isEmpty() ? "there is none named " + settings.partition() : "MaxTime=" + maxTime,
+                "no time limit, as a lease can be extended",
+                "in slurm.conf: PartitionName=" + settings.partition() + " Nodes=... MaxTime=UNLIMITED"));
         boolean root = Machine.isRoot();
-        checks.add(Check.require("agent user", root, root ? "root" : "not root", "root", "run the agent as root: it submits jobs as each tenant"));
+        checks.add(Check.require(
+                "agent user",
+                root,
+                root ? "root" : "not root",
+                "root",
+                "run the agent as root: it submits jobs as each tenant"));
         int users;
         try {
             users = TenantUser.pool(tools, settings.tenantGroup()).size();
@@ -70,7 +89,8 @@ final class SlurmChecks {
                 users > 0,
                 users + " in the group " + settings.tenantGroup(),
                 "one for each lease at a time, each with a primary group of its own",
-                "on every node: groupadd " + settings.tenantGroup() + "; useradd -M -U -G " + settings.tenantGroup() + " calx1, and so on"));
+                "on every node: groupadd " + settings.tenantGroup() + "; useradd -M -U -G " + settings.tenantGroup()
+                        + " calx1, and so on"));
         boolean writable = Files.isDirectory(settings.scratch()) && Files.isWritable(settings.scratch());
         checks.add(Check.require(
                 "scratch",

@@ -68,7 +68,8 @@ public final class SlurmEngine implements Engine {
 
     @Override
     public List<Node> nodes() {
-        return tools.run("sinfo", "-h", "-N", "-p", settings.partition(), "-o", "%N|%G|%c|%m|%T|%E").lines()
+        return tools.run("sinfo", "-h", "-N", "-p", settings.partition(), "-o", "%N|%G|%c|%m|%T|%E")
+                .lines()
                 .map(line -> line.split("\\|", 6))
                 .filter(cells -> cells.length == 6)
                 .map(SlurmEngine::node)
@@ -76,7 +77,10 @@ public final class SlurmEngine implements Engine {
     }
 
     private static Node node(String[] cells) {
-        int gpus = GPUS.matcher(cells[1]).results().mapToInt(found -> Integer.parseInt(found.group(1))).sum();
+        int gpus = GPUS.matcher(cells[1])
+                .results()
+                .mapToInt(found -> Integer.parseInt(found.group(1)))
+                .sum();
         String state = cells[4];
         // A star alone means that the node is late to answer; Slurm still accounts its jobs.
         Availability availability = state.matches("(down|fail|inval|unknown|future).*|drained\\*")
@@ -93,7 +97,8 @@ public final class SlurmEngine implements Engine {
 
     @Override
     public void resume(String node) {
-        if (nodes().stream().anyMatch(each -> each.name().equals(node) && each.reason().matches("(drain|down|fail).*"))) {
+        if (nodes().stream()
+                .anyMatch(each -> each.name().equals(node) && each.reason().matches("(drain|down|fail).*"))) {
             tools.run("scontrol", "update", "NodeName=" + node, "State=RESUME");
         }
     }
@@ -121,11 +126,18 @@ public final class SlurmEngine implements Engine {
         manage("modify", "account", name, "set", cap);
         unreserve(name);
         List<Node> nodes = nodesOf(lease);
-        String cores = nodes.stream()
-                .map(node -> Integer.toString(cores(node, lease)))
-                .collect(Collectors.joining(","));
-        tools.run("scontrol", "create", "reservation", "ReservationName=" + name, "StartTime=now", end,
-                "Accounts=" + name, "Nodes=" + names(nodes), "CoreCnt=" + cores);
+        String cores =
+                nodes.stream().map(node -> Integer.toString(cores(node, lease))).collect(Collectors.joining(","));
+        tools.run(
+                "scontrol",
+                "create",
+                "reservation",
+                "ReservationName=" + name,
+                "StartTime=now",
+                end,
+                "Accounts=" + name,
+                "Nodes=" + names(nodes),
+                "CoreCnt=" + cores);
         save(leaseId, new Holding(holding.user(), holding.sellsCores(), lease.slots(), holding.jobs()));
     }
 
@@ -134,7 +146,8 @@ public final class SlurmEngine implements Engine {
         return TenantUser.pool(tools, settings.tenantGroup()).stream()
                 .filter(user -> !taken.contains(user))
                 .findFirst()
-                .orElseThrow(() -> new ToolException("every user of the group " + settings.tenantGroup() + " has a lease"));
+                .orElseThrow(
+                        () -> new ToolException("every user of the group " + settings.tenantGroup() + " has a lease"));
     }
 
     /** sacctmgr fails when there is nothing to do, which is success here. */
@@ -162,16 +175,22 @@ public final class SlurmEngine implements Engine {
 
     /** In Slurm's order, which is the order that it expects core counts in. */
     private List<Node> nodesOf(Assignment lease) {
-        List<Node> nodes = nodes().stream().filter(node -> units(node, lease) > 0)
-                .filter(node -> node.gpus() > 0 || lease.model().equals(Enrolment.CPU)).toList();
+        List<Node> nodes = nodes().stream()
+                .filter(node -> units(node, lease) > 0)
+                .filter(node -> node.gpus() > 0 || lease.model().equals(Enrolment.CPU))
+                .toList();
         if (nodes.isEmpty() || nodes.size() != lease.slots().size()) {
-            throw new ToolException("the partition " + settings.partition() + " lacks a node of lease " + lease.leaseId());
+            throw new ToolException(
+                    "the partition " + settings.partition() + " lacks a node of lease " + lease.leaseId());
         }
         return nodes;
     }
 
     private static int units(Node node, Assignment lease) {
-        return lease.slots().stream().filter(slot -> slot.node().equals(node.name())).mapToInt(Slot::units).sum();
+        return lease.slots().stream()
+                .filter(slot -> slot.node().equals(node.name()))
+                .mapToInt(Slot::units)
+                .sum();
     }
 
     private static int cores(Node node, Assignment lease) {
@@ -232,7 +251,20 @@ public final class SlurmEngine implements Engine {
     private String lostSubmission(JobKey job) {
         String account = name(job.leaseId());
         String ids = tools.run("squeue", "-h", "-t", "all", "-A", account, "-n", job.name(), "-o", "%A")
-                + tools.run("sacct", "-a", "-X", "-n", "-P", "-S", "now-30days", "-A", account, "--name", job.name(), "-o", "JobIDRaw");
+                + tools.run(
+                        "sacct",
+                        "-a",
+                        "-X",
+                        "-n",
+                        "-P",
+                        "-S",
+                        "now-30days",
+                        "-A",
+                        account,
+                        "--name",
+                        job.name(),
+                        "-o",
+                        "JobIDRaw");
         return ids.lines().findFirst().orElse("").strip();
     }
 
@@ -240,18 +272,35 @@ public final class SlurmEngine implements Engine {
         List<Node> nodes = nodesOf(lease);
         List<String> command = new ArrayList<>(holding.user().become());
         String name = name(lease.leaseId());
-        long coreMib = nodes.stream().mapToLong(node -> node.memoryMib() / node.cores()).min().orElseThrow();
-        command.addAll(List.of("sbatch", "--parsable", "--no-requeue", "--export=SLURM_CONF", "--open-mode=append",
-                "--job-name=" + job.name(), "--account=" + name, "--reservation=" + name,
-                "--partition=" + settings.partition(), "--nodelist=" + names(nodes), "--nodes=" + nodes.size(),
-                "--mem-per-cpu=" + coreMib, "--time=UNLIMITED",
-                "--chdir=" + scratch.work(), "--output=" + scratch.log(job)));
+        long coreMib = nodes.stream()
+                .mapToLong(node -> node.memoryMib() / node.cores())
+                .min()
+                .orElseThrow();
+        command.addAll(List.of(
+                "sbatch",
+                "--parsable",
+                "--no-requeue",
+                "--export=SLURM_CONF",
+                "--open-mode=append",
+                "--job-name=" + job.name(),
+                "--account=" + name,
+                "--reservation=" + name,
+                "--partition=" + settings.partition(),
+                "--nodelist=" + names(nodes),
+                "--nodes=" + nodes.size(),
+                "--mem-per-cpu=" + coreMib,
+                "--time=UNLIMITED",
+                "--chdir=" + scratch.work(),
+                "--output=" + scratch.log(job)));
         int units = lease.slots().stream().mapToInt(Slot::units).sum();
         if (holding.sellsCores()) {
             command.add("--ntasks=" + units);
         } else {
             // A node's reserved cores then limit its GPUs, which keeps the job to slots of unequal size.
-            int gpuCores = nodes.stream().mapToInt(node -> Math.max(1, node.cores() / node.gpus())).min().orElseThrow();
+            int gpuCores = nodes.stream()
+                    .mapToInt(node -> Math.max(1, node.cores() / node.gpus()))
+                    .min()
+                    .orElseThrow();
             command.addAll(List.of("--gpus=" + units, "--cpus-per-gpu=" + gpuCores));
         }
         Path batch = scratch.files(job).resolve("batch.sh");
@@ -275,7 +324,8 @@ public final class SlurmEngine implements Engine {
             jobs.put(noted.isEmpty() ? lostSubmission(job) : noted, job);
         }));
         jobs.remove("");
-        return SlurmAccounting.read(tools, jobs, leaseId -> holdings.get(leaseId).sellsCores());
+        return SlurmAccounting.read(
+                tools, jobs, leaseId -> holdings.get(leaseId).sellsCores());
     }
 
     @Override
@@ -292,7 +342,10 @@ public final class SlurmEngine implements Engine {
     }
 
     private Scratch scratch(long leaseId, Holding holding) {
-        return new Scratch(tools, scratchFolder(leaseId), holding.user().uid() + ":" + holding.user().gid());
+        return new Scratch(
+                tools,
+                scratchFolder(leaseId),
+                holding.user().uid() + ":" + holding.user().gid());
     }
 
     private Map<Long, Holding> holdings() {
@@ -300,7 +353,9 @@ public final class SlurmEngine implements Engine {
         for (Path file : Disk.list(folder)) {
             String name = file.getFileName().toString();
             if (name.matches("\\d+\\.json")) {
-                holdings.put(Long.valueOf(name.replace(".json", "")), Disk.load(file, Holding.class).orElseThrow());
+                holdings.put(
+                        Long.valueOf(name.replace(".json", "")),
+                        Disk.load(file, Holding.class).orElseThrow());
             }
         }
         return holdings;

@@ -14,13 +14,16 @@ record TenantUser(String name, long uid, long gid) {
         }
         List<String> lookUp = new ArrayList<>(List.of("getent", "passwd", "--"));
         lookUp.addAll(List.of(entry[3].split(",")));
-        List<TenantUser> members = tools.attempt(lookUp, "").text().lines()
+        List<TenantUser> members = tools.attempt(lookUp, "")
+                .text()
+                .lines()
                 .map(line -> line.split(":"))
                 .map(user -> new TenantUser(user[0], Long.parseLong(user[2]), Long.parseLong(user[3])))
                 .toList();
         return members.stream()
                 .filter(user -> user.uid != 0 && user.gid != 0 && user.gid != Long.parseLong(entry[2]))
-                .filter(user -> members.stream().filter(other -> other.gid == user.gid).count() == 1)
+                .filter(user ->
+                        members.stream().filter(other -> other.gid == user.gid).count() == 1)
                 .toList();
     }
 
