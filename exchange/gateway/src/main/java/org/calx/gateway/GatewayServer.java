@@ -1,5 +1,6 @@
 package org.calx.gateway;
 
+import io.helidon.http.HeaderNames;
 import io.helidon.webserver.WebServer;
 import io.helidon.webserver.WebServerConfig;
 import io.helidon.webserver.http.HttpRouting;
@@ -44,6 +45,7 @@ import org.calx.gateway.web.HttpRpc;
 import org.calx.gateway.web.Terminal;
 import org.calx.gateway.web.TlsFiles;
 import org.calx.gateway.web.WebSocketUpgrade;
+import org.calx.view.Changes;
 import org.calx.view.Detail;
 import org.calx.view.VenueMirror;
 
@@ -74,9 +76,11 @@ public final class GatewayServer implements AutoCloseable {
     private final Optional<TlsFiles> tls;
     private final Watch watch = new Watch(this::check);
     private final BooleanSupplier isReplaced;
+    private final GatewayExtension extension;
     private long knockedNs = System.nanoTime();
 
-    private GatewayServer(GatewayConfig config, ExchangeClient client, long recordedSequence) {
+    private GatewayServer(GatewayConfig config, ExchangeClient client, long recordedSequence, GatewayExtension extension) {
+ this.extension = extension;
         GatewayLimits limits = config.limits();
         count = new ConnectionCount(limits.maxConnections());
         VenueMirror mirror = new VenueMirror(Detail.HISTORY);
@@ -84,7 +88,7 @@ public final class GatewayServer implements AutoCloseable {
         isReplaced = client::isReplaced;
         OperatorNotes notes = new OperatorNotes(config.notes());
         hub = new ChannelHub(mirror, notes, System::nanoTime, limits.maxSubscriptions());
-        mirror.setListener(hub);
+        mirror.setListener(this::onChanges);
         mirror.setImageRequest(() -> loop.post(client::requestImage));
         client.addReader(mirror);
         guards = new Guards(client, config.clock().instant().getEpochSecond(), System::nanoTime);
@@ -116,10 +120,16 @@ public final class GatewayServer implements AutoCloseable {
                         () -> connect(dispatcher, limits),
                         waiting),
                 config.exposure());
+        extension.attach(context, dispatcher, this::isReady);
         address = config.host();
         tls = config.tls();
         server = webServer(config, entrance, new ApiRoutes(methods.names(), services::declarations));
     }
+
+    private void onChanges(Changes changes) {
+ hub.onChanges(changes);
+ extension.onChanges(changes);
+ }
 
     /** The others, and this gateway itself. */
     private List<ProcessState> processes(GatewayConfig config, ExchangeClient client) {
@@ -129,12 +139,13 @@ public final class GatewayServer implements AutoCloseable {
         return all;
     }
 
-    private static WebServer webServer(GatewayConfig config, Entrance entrance, ApiRoutes documents) {
+    private WebServer webServer(GatewayConfig config, Entrance entrance, ApiRoutes documents) {
         int maxMessage = config.limits().maxMessageBytes();
         HttpRouting.Builder http = HttpRouting.builder()
                 .register("/api/v2", new HttpRpc(entrance, maxMessage))
                 .register("/", new Health(entrance));
         documents.route(http);
+        extension.xmlDocuments().forEach((path, xml) -> http.get(path, (_, response) -> response.header(HeaderNames.CONTENT_TYPE, "application/xml").send(xml.get())));
         Terminal.route(http, config.terminalFolder(), config.notes().get().makerPages());
         WsConfig webSockets = WsConfig.create();
         WebServerConfig.Builder server = WebServer.builder();
@@ -175,7 +186,12 @@ public final class GatewayServer implements AutoCloseable {
 
     /** The same where the client first reads history. @param recordedSequence the last event of that, before which the gateway is not ready */
     public static GatewayServer start(GatewayConfig config, ExchangeClient client, long recordedSequence) {
-        GatewayServer gateway = new GatewayServer(config, client, recordedSequence);
+        return start(config, client, recordedSequence, GatewayExtension.NONE);
+    }
+
+    /** The same with another protocol next to JSON-RPC. The gateway closes the extension. */
+    public static GatewayServer start(GatewayConfig config, ExchangeClient client, long recordedSequence, GatewayExtension extension) {
+        GatewayServer gateway = new GatewayServer(config, client, recordedSequence, extension);
         gateway.loop.start(gateway::tick);
         gateway.server.start();
         gateway.services.start(gateway.loop, gateway.hub);
@@ -217,6 +233,7 @@ public final class GatewayServer implements AutoCloseable {
     }
 
     private void tick() {
+        extension.tick();
         hub.tick();
         guards.tick();
     }
@@ -265,6 +282,7 @@ public final class GatewayServer implements AutoCloseable {
     @Override
     public void close() {
         watch.close();
+        extension.close();
         connections.forEach(Connection::goAway);
         guards.sendEndings();
         connections.forEach(Connection::awaitGone);

@@ -75,6 +75,22 @@ public interface ExchangeClient extends ExchangeCommands, AutoCloseable {
         throw new UnsupportedOperationException("this client sends no encoded commands");
     }
 
+    /**
+     * Sends a command after its number has been recorded, so that its result can be found in the event stream after a crash. No
+     * other thread can send in between. If {@code recorder} throws, nothing is sent.
+     *
+     * @throws IllegalStateException if the client has not found its epoch yet
+     */
+    default CompletableFuture<CommandOutcome> sendRecorded(EncodedCommand command, NumberRecorder recorder) {
+        throw new UnsupportedOperationException("this client sends no encoded commands");
+    }
+
+    /** Takes the epoch and the sequence number that a command is about to be sent with. */
+    @FunctionalInterface
+    interface NumberRecorder {
+        void record(int epoch, long sequence);
+    }
+
     /** The last event's number that has been read, 0 before the first. */
     long lastEventSequence();
 

@@ -175,6 +175,17 @@ public final class SequencedClient extends CommandSender {
     }
 
     @Override
+    public CompletableFuture<CommandOutcome> sendRecorded(EncodedCommand command, NumberRecorder recorder) {
+        return send(number -> {
+            if (search != null) {
+                throw new IllegalStateException("the epoch is not known yet");
+            }
+            recorder.record(epoch, number);
+            return command.writeTo(encoder.buffer(), senderId, epoch, number);
+        });
+    }
+
+    @Override
     public CompletableFuture<CommandOutcome> forward(SignedCommand command) {
         synchronized (window) {
             if (closed) {

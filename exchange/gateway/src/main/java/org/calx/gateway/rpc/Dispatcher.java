@@ -227,6 +227,15 @@ public final class Dispatcher {
         return params.optionalText("client_id").orElse("");
     }
 
+    /**
+     * Applies a method's rate limit, key check and scope to a request that came by another protocol.
+     *
+     * @throws RpcException what a call of that method would be rejected with
+     */
+    public void admit(Session session, String method) {
+        call(session, methods.find(method), new Params(Json.object()));
+    }
+
     private Call call(Session session, Method method, Params params) {
         if (method.access().webSocketOnly() && session.connection() == null) {
             throw new RpcException(ErrorCode.WEBSOCKET_ONLY, method.name() + " needs a WebSocket");
