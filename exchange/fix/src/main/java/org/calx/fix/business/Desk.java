@@ -1,0 +1,50 @@
+package org.calx.fix.business;
+
+import org.calx.view.AccountView;
+import org.calx.fix.message.Fields;
+import org.calx.view.InstrumentView;
+import org.calx.view.Listings;
+import org.calx.model.RejectReason;
+import org.calx.fix.message.Rejection;
+import org.calx.fix.session.Sessions;
+import org.calx.fix.message.Tag;
+import org.calx.view.VenueMirror;
+
+/** What the handlers share. */
+record Desk(VenueMirror mirror, Sessions sessions, Orders orders) {
+    Listings listings() {
+        return mirror.listings();
+    }
+
+    /** The instrument in a message's Symbol. */
+    InstrumentView instrument(Fields fields) {
+        return fields.instrument(Tag.SYMBOL, listings());
+    }
+
+    /** The account of a request, which its Account field may name but not change. */
+    AccountView account(Request request) {
+        checkAccount(request, request.body());
+        return mirror.accounts().find(request.accountId()).orElseThrow(() -> Rejection.of(RejectReason.UNKNOWN_ACCOUNT));
+    }
+
+    static void checkAccount(Request request, Fields fields) {
+        String own = Integer.toString(request.accountId());
+        if (!fields.text(Tag.ACCOUNT, own).equals(own)) {
+            throw new Rejection(RejectReason.UNKNOWN_ACCOUNT, "Account (1) must be " + own + ", the account of the API key");
+        }
+    }
+
+    /** The number of the account's quote group with this name. */
+    int quoteGroup(Request request, String name) {
+        return account(request).quoteGroups().values().stream()
+                .filter(group -> group.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new Rejection(RejectReason.UNKNOWN_QUOTE_GROUP, "the account has no MMP group " + name))
+                .number();
+    }
+
+    /** The log's time by now, nanoseconds since 1970. */
+    long nowNs() {
+        return mirror.estimatedLogNs();
+    }
+}

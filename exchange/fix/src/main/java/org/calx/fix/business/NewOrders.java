@@ -1,0 +1,101 @@
+package org.calx.fix.business;
+
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.function.Consumer;
+import org.calx.api.client.ExchangeCommands;
+import org.calx.fix.message.Fields;
+import org.calx.view.InstrumentView;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import org.calx.api.client.OrderRequest;
+import org.calx.model.RejectReason;
+import org.calx.fix.message.Rejection;
+import org.calx.fix.message.Reply;
+import org.calx.fix.store.Row;
+import java.nio.charset.StandardCharsets;
+import org.calx.fix.message.Tag;
+
+/** NewOrderSingle and NewOrderMultileg. */
+final class NewOrders implements Handler {
+    private static final int CLIENT_ORDER_ID_BYTES = 12;
+    private static final int DATE_LENGTH = "yyyyMMdd".length();
+
+    private final Desk desk;
+    private final MessageDigest sha256;
+
+    NewOrders(Desk desk) {
+        this.desk = desk;
+        try {
+            sha256 = MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    @Override
+    public Consumer<ExchangeCommands> start(Request request) {
+        Fields body = request.body();
+        String clOrdId = body.id(Tag.CL_ORD_ID);
+        Order known = desk.orders().byClOrdId(request.session(), clOrdId);
+        if (known != null && (known.isOpen() || request.message().mayBeRepeat())) {
+            throw duplicate();
+        }
+        body.allowOnly(OrderTermsReader.ALLOWED);
+        Desk.checkAccount(request, body);
+        InstrumentView instrument = Spreads.instrument(body, desk);
+        OrderTermsReader reader = new OrderTermsReader(body, instrument);
+        OrderRequest order = new OrderRequest(
+                request.accountId(),
+                instrument.spec.instrumentId(),
+                body.side(Tag.SIDE),
+                reader.type(),
+                reader.timeInForce(),
+                reader.isPostOnly(),
+                reader.priceTicks(),
+                body.whole(Tag.ORDER_QTY),
+                clientOrderId(request),
+                clOrdId,
+                request.message().guardNumber(),
+                body.whole(Tag.LINKED_ORDER_ID, 0),
+                reader.terms().withQuoteGroup(body.has(Tag.MMP_GROUP) ? desk.quoteGroup(request, body.text(Tag.MMP_GROUP)) : 0));
+        return commands -> commands.submitOrder(order);
+    }
+
+    /** The exchange enters an order with this id only once, even if the client repeats it at another gateway. */
+    private String clientOrderId(Request request) {
+        String day = request.body().text(Tag.TRANSACT_TIME).substring(0, DATE_LENGTH);
+        byte[] hash = sha256.digest(Row.of(request.session().name().compId(), day, request.clOrdId()).getBytes(StandardCharsets.ISO_8859_1));
+        return Base64.getEncoder().encodeToString(Arrays.copyOf(hash, CLIENT_ORDER_ID_BYTES));
+    }
+
+    private static Rejection duplicate() {
+        return new Rejection(RejectReason.DUPLICATE_CLIENT_ORDER_ID, "the ClOrdID has been used");
+    }
+
+    /** Without a report, the exchange has recognised a repeat and returned the first order's id. */
+    @Override
+    public void complete(Request request, Execution execution) {
+        if (!execution.isAnswered) {
+            reject(request, duplicate(), desk.orders().byId(execution.result().reference()));
+        }
+    }
+
+    @Override
+    public void reject(Request request, Rejection rejection) {
+        // A repeat that is over the rate limit must not look as if its order had been rejected.
+        boolean isDuplicate = rejection.is(RejectReason.DUPLICATE_CLIENT_ORDER_ID) || request.message().mayBeRepeat();
+        reject(request, rejection, isDuplicate ? desk.orders().byClOrdId(request.session(), request.clOrdId()) : null);
+    }
+
+    private void reject(Request request, Rejection rejection, Order existing) {
+        if (existing != null && request.message().mayBeRepeat()) {
+            request.send(Reports.status(request.session(), existing, desk.nowNs()));
+            return;
+        }
+        Reply report = existing == null
+                ? Reports.withoutOrder(request, '8', request.reportId()).time(Tag.TRANSACT_TIME, desk.nowNs())
+                : Reports.of(request.session(), existing, '8', request.reportId(), desk.nowNs());
+        request.send(report.echo(request.body(), Tag.CL_ORD_ID).set(Tag.ORD_REJ_REASON, Codes.orderReject(rejection)).set(Tag.TEXT, rejection.getMessage()));
+    }
+}

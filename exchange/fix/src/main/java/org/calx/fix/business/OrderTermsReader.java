@@ -1,0 +1,163 @@
+package org.calx.fix.business;
+
+import org.calx.model.AuctionOnly;
+import org.calx.fix.message.Fields;
+import org.calx.view.InstrumentView;
+import java.util.List;
+import org.calx.api.client.OrderRequest;
+import org.calx.api.client.OrderTerms;
+import org.calx.model.OrderType;
+import org.calx.model.Pricing;
+import org.calx.model.RejectReason;
+import org.calx.fix.message.Rejection;
+import org.calx.model.SelfMatch;
+import java.util.Set;
+import org.calx.fix.message.Tag;
+import org.calx.model.TimeInForce;
+import org.calx.model.TriggerPrice;
+
+/** Reads the terms of a new order. */
+final class OrderTermsReader {
+    /** The fields that are carried out, then those that only describe the order or its sender. */
+    static final Set<Integer> ALLOWED = Set.of(
+            Tag.CL_ORD_ID, Tag.ORIG_CL_ORD_ID, Tag.ORDER_ID, Tag.ACCOUNT, Tag.SYMBOL, Tag.SIDE, Tag.ORDER_QTY, Tag.ORD_TYPE, Tag.PRICE, Tag.STOP_PX,
+            Tag.TIME_IN_FORCE, Tag.EXPIRE_TIME, Tag.EXEC_INST, Tag.MIN_QTY, Tag.MAX_FLOOR, Tag.DISPLAY_QTY, Tag.PEG_OFFSET_VALUE, Tag.NO_LEGS,
+            Tag.TRANSACT_TIME, Tag.MMP_GROUP, Tag.TRIGGER_SOURCE, Tag.SELF_MATCH_MODE, Tag.SLIDE, Tag.LINKED_ORDER_ID, Tag.ATTACHED_STOP_PX,
+            Tag.TAKE_PROFIT_PX, Tag.STOP_LOSS_PX, Tag.NEXT_AUCTION,
+            Tag.HANDL_INST, Tag.TEXT, Tag.SECONDARY_CL_ORD_ID, Tag.NO_PARTY_IDS, Tag.SECURITY_ID, Tag.SECURITY_ID_SOURCE, Tag.SECURITY_TYPE,
+            Tag.SECURITY_EXCHANGE, Tag.SECURITY_DESC, Tag.SECURITY_GROUP, Tag.CFI_CODE, Tag.PRODUCT, Tag.MATURITY_MONTH_YEAR, Tag.MATURITY_DATE, Tag.STRIKE_PRICE, Tag.PUT_OR_CALL,
+            Tag.EX_DESTINATION, Tag.CURRENCY, Tag.ACCOUNT_TYPE, Tag.ORDER_CAPACITY, Tag.CUST_ORDER_CAPACITY, Tag.POSITION_EFFECT, Tag.ORIG_ORD_MOD_TIME);
+
+    private final Fields body;
+    private final InstrumentView instrument;
+    private final String ordType;
+    private final List<String> instructions;
+
+    OrderTermsReader(Fields body, InstrumentView instrument) {
+        this.body = body;
+        this.instrument = instrument;
+        ordType = body.text(Tag.ORD_TYPE);
+        instructions = body.has(Tag.EXEC_INST) ? List.of(body.text(Tag.EXEC_INST).split(" ")) : List.of();
+        if (!Set.of("6", "E", "a").containsAll(instructions)) {
+            throw unsupported(Tag.EXEC_INST, "6 (post-only), E (reduce-only) or a (trailing)");
+        }
+    }
+
+    private static Rejection unsupported(int tag, String allowed) {
+        return new Rejection("NOT_IMPLEMENTED", "tag " + tag + " must be " + allowed);
+    }
+
+    /** What the order is once it is triggered. */
+    OrderType type() {
+        return switch (ordType) {
+            case "1", "3" -> OrderType.MARKET;
+            case "2", "4", "K" -> OrderType.LIMIT;
+            case "J" -> body.has(Tag.PRICE) ? OrderType.LIMIT : OrderType.MARKET;
+            default -> throw unsupported(Tag.ORD_TYPE, "1, 2, 3, 4, J or K");
+        };
+    }
+
+    boolean isPostOnly() {
+        return instructions.contains("6");
+    }
+
+    boolean isReduceOnly() {
+        return instructions.contains("E");
+    }
+
+    long priceTicks() {
+        return type() == OrderType.MARKET || "K".equals(ordType) ? 0 : body.ticks(Tag.PRICE, instrument);
+    }
+
+    /** Day is FIX's default. A market order never rests, so for it day and GTC mean immediate or cancel. */
+    TimeInForce timeInForce() {
+        boolean isImmediate = type() == OrderType.MARKET && auction() == AuctionOnly.NONE;
+        return switch (body.text(Tag.TIME_IN_FORCE, "0")) {
+            case "0" -> isImmediate ? TimeInForce.IMMEDIATE_OR_CANCEL : TimeInForce.DAY;
+            case "1", "2", "6", "7" -> isImmediate ? TimeInForce.IMMEDIATE_OR_CANCEL : TimeInForce.GOOD_TIL_CANCELLED;
+            case "3" -> TimeInForce.IMMEDIATE_OR_CANCEL;
+            case "4" -> TimeInForce.FILL_OR_KILL;
+            default -> throw unsupported(Tag.TIME_IN_FORCE, "0, 1, 2, 3, 4, 6 or 7");
+        };
+    }
+
+    private AuctionOnly auction() {
+        return switch (body.text(Tag.TIME_IN_FORCE, "0")) {
+            case "2" -> AuctionOnly.OPENING;
+            case "7" -> AuctionOnly.CLOSING;
+            default -> body.flag(Tag.NEXT_AUCTION) ? AuctionOnly.NEXT : AuctionOnly.NONE;
+        };
+    }
+
+    OrderTerms terms() {
+        Pricing given = body.flag(Tag.SLIDE) ? Pricing.SLIDING : Pricing.AS_GIVEN;
+        return withTrigger(OrderTerms.NONE)
+                .withMinimumLots(body.whole(Tag.MIN_QTY, 0))
+                .withDisplayLots(displayLots())
+                .withReduceOnly(isReduceOnly())
+                .withGoodTilNs(goodTilNs())
+                .withAuctionOnly(auction())
+                .withPricing("K".equals(ordType) ? Pricing.MARKET_TO_LIMIT : given)
+                .withSelfMatch(choice(Tag.SELF_MATCH_MODE, List.of(SelfMatch.TRADE, SelfMatch.CANCEL_RESTING, SelfMatch.CANCEL_INCOMING, SelfMatch.CANCEL_BOTH, SelfMatch.DECREMENT)))
+                .withStopTicks(optionalTicks(Tag.ATTACHED_STOP_PX))
+                .withProfitTicks(optionalTicks(Tag.TAKE_PROFIT_PX))
+                .withLossTicks(optionalTicks(Tag.STOP_LOSS_PX));
+    }
+
+    /** To the exchange 0 shows everything, and in FIX it shows nothing. */
+    long displayLots() {
+        int tag = body.has(Tag.DISPLAY_QTY) ? Tag.DISPLAY_QTY : Tag.MAX_FLOOR;
+        if (body.has(tag) && body.whole(tag) < 1) {
+            throw unsupported(tag, "at least 1: there are no hidden orders");
+        }
+        return body.whole(tag, 0);
+    }
+
+    private long goodTilNs() {
+        if (!"6".equals(body.text(Tag.TIME_IN_FORCE, ""))) {
+            rejectIfThere(Tag.EXPIRE_TIME, "needs TimeInForce 6");
+            return 0;
+        }
+        if (body.timestampNs(Tag.EXPIRE_TIME) <= 0) {
+            throw Rejection.of(RejectReason.DATE_PASSED);
+        }
+        return body.timestampNs(Tag.EXPIRE_TIME);
+    }
+
+    private OrderTerms withTrigger(OrderTerms terms) {
+        if (!Set.of("3", "4", "J").contains(ordType)) {
+            List.of(Tag.STOP_PX, Tag.PEG_OFFSET_VALUE, Tag.TRIGGER_SOURCE).forEach(tag -> rejectIfThere(tag, "needs OrdType 3, 4 or J"));
+            if (instructions.contains("a")) {
+                throw Rejection.invalid(Tag.EXEC_INST, "a (trailing) needs a stop order");
+            }
+            return terms;
+        }
+        boolean trails = instructions.contains("a") || body.has(Tag.PEG_OFFSET_VALUE);
+        long trailTicks = trails ? Math.abs(body.ticks(Tag.PEG_OFFSET_VALUE, instrument)) : 0;
+        if (trails && trailTicks == 0) {
+            throw Rejection.invalid(Tag.PEG_OFFSET_VALUE, "must not be 0");
+        }
+        return terms.withTriggerTicks(body.ticks(Tag.STOP_PX, instrument))
+                .withTakesProfit("J".equals(ordType))
+                .withTrailTicks(trailTicks)
+                .withTriggerPrice(choice(Tag.TRIGGER_SOURCE, List.of(TriggerPrice.LAST_TRADE, TriggerPrice.MARK, TriggerPrice.INDEX)));
+    }
+
+    private void rejectIfThere(int tag, String problem) {
+        if (body.has(tag)) {
+            throw Rejection.invalid(tag, problem);
+        }
+    }
+
+    private long optionalTicks(int tag) {
+        return body.has(tag) ? body.ticks(tag, instrument) : OrderRequest.NO_TRIGGER;
+    }
+
+    private <T> T choice(int tag, List<T> values) {
+        long index = body.whole(tag, 0);
+        if (index < 0 || index >= values.size()) {
+            throw Rejection.invalid(tag, "must be from 0 to " + (values.size() - 1));
+        }
+        return values.get((int) index);
+    }
+}

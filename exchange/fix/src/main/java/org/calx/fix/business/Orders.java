@@ -1,0 +1,128 @@
+package org.calx.fix.business;
+
+import java.util.ArrayList;
+import org.calx.fix.session.FixSession;
+import java.util.HashMap;
+import org.calx.fix.store.Journal;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import org.calx.fix.store.Row;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+import org.calx.fix.message.Tag;
+
+/**
+ * The orders of accounts that have a session: the open ones, and the latest closed ones and fills, for late cancels, status
+ * requests and trade corrections. Every change is staged in the journal.
+ */
+final class Orders {
+    private static final int MAX_CLOSED = 50_000;
+    private static final int MAX_FILLS = 100_000;
+    private static final String ORDER = "order ";
+    private static final String FILL = "fill ";
+
+    private final Journal journal;
+    private final Map<Long, Order> byId = new HashMap<>();
+    private final Map<Name, Order> byName = new HashMap<>();
+    private final SequencedSet<Order> closed = new LinkedHashSet<>();
+    private final SequencedMap<String, Long> orderIdByExecId = new LinkedHashMap<>();
+
+    private record Name(long sessionId, String clOrdId) {}
+
+    Orders(Journal journal) {
+        this.journal = journal;
+        journal.forEach(ORDER, (id, row) -> index(new Order(Long.parseLong(id), new Row(row))));
+        journal.forEach(FILL, (execId, orderId) -> orderIdByExecId.put(execId, Long.valueOf(orderId)));
+    }
+
+    /** The order with this OrderID, or null. */
+    Order byId(long orderId) {
+        return byId.get(orderId);
+    }
+
+    /** The session's order with this ClOrdID as its first, previous or current one, or null. */
+    Order byClOrdId(FixSession session, String clOrdId) {
+        return byName.get(new Name(session.id(), clOrdId));
+    }
+
+    /** The order of the request's account that it names by OrderID, else by the ClOrdID in a tag; or null. */
+    Order named(Request request, int clOrdIdTag) {
+        String orderId = request.body().text(Tag.ORDER_ID, "");
+        Order order = orderId.matches("\\d{1,18}") ? byId(Long.parseLong(orderId)) : byClOrdId(request.session(), request.body().text(clOrdIdTag, ""));
+        return order != null && order.accountId == request.accountId() ? order : null;
+    }
+
+    /** The order that a fill belongs to, or null. */
+    Order byExecId(String execId) {
+        return byId.get(orderIdByExecId.get(execId));
+    }
+
+    boolean hasOpen(FixSession session) {
+        return byId.values().stream().anyMatch(order -> order.sessionId == session.id() && order.isOpen());
+    }
+
+    /** Notes a new or changed order. */
+    void save(Order order) {
+        index(order);
+        journal.put(ORDER + order.orderId, order.row());
+        if (closed.size() > MAX_CLOSED) {
+            forget(closed.getFirst());
+        }
+    }
+
+    /** Gives an order the ClOrdID of a replace or a cancel. */
+    void rename(Order order, String clOrdId) {
+        unindex(order);
+        order.previousClOrdId = order.clOrdId;
+        order.clOrdId = clOrdId;
+        save(order);
+    }
+
+    void saveFill(String execId, Order order) {
+        orderIdByExecId.put(execId, order.orderId);
+        journal.put(FILL + execId, Long.toString(order.orderId));
+        if (orderIdByExecId.size() > MAX_FILLS) {
+            journal.remove(FILL + orderIdByExecId.pollFirstEntry().getKey());
+        }
+    }
+
+    void clear() {
+        List.copyOf(byId.values()).forEach(this::forget);
+        orderIdByExecId.keySet().forEach(execId -> journal.remove(FILL + execId));
+        orderIdByExecId.clear();
+    }
+
+    private void index(Order order) {
+        byId.put(order.orderId, order);
+        if (!order.isOpen()) {
+            closed.add(order);
+        }
+        // A ClOrdID may be used again once its order is closed; a late report on the old order must not take it back.
+        names(order).forEach(name -> byName.merge(name, order, (other, _) -> other.isOpen() && !order.isOpen() ? other : order));
+    }
+
+    private void unindex(Order order) {
+        names(order).forEach(name -> byName.remove(name, order));
+    }
+
+    private static List<Name> names(Order order) {
+        List<Name> names = new ArrayList<>(3);
+        if (order.sessionId != 0 && !order.isQuote) {
+            for (String clOrdId : List.of(order.clOrdId, order.previousClOrdId, order.firstClOrdId)) {
+                if (!clOrdId.isEmpty()) {
+                    names.add(new Name(order.sessionId, clOrdId));
+                }
+            }
+        }
+        return names;
+    }
+
+    private void forget(Order order) {
+        byId.remove(order.orderId);
+        closed.remove(order);
+        unindex(order);
+        journal.remove(ORDER + order.orderId);
+    }
+}

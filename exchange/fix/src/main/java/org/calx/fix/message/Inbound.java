@@ -1,0 +1,68 @@
+package org.calx.fix.message;
+
+import quickfix.InvalidMessage;
+import quickfix.Message;
+import quickfix.MessageUtils;
+import java.net.ProtocolException;
+
+/** A parsed message from a client, with the verdict of the gateway's key check and rate limit. */
+public final class Inbound extends Message {
+    private static final long serialVersionUID = 1;
+
+    private final String text;
+    private transient Rejection rejection;
+    private long guardNumber;
+
+    /**
+     * Parses a message. Errors in its fields are left for the session to reject.
+     *
+     * @throws ProtocolException if it is garbled beyond that
+     */
+    public Inbound(FixVersion version, String text) throws ProtocolException {
+        this.text = text;
+        try {
+            boolean isSessionMessage = MessageUtils.isAdminMessage(type());
+            fromString(text, version.transport(), isSessionMessage ? version.transport() : version.application(), true, false);
+        } catch (InvalidMessage | RuntimeException _) {
+            // The exception quotes the message, which may hold a password.
+            throw new ProtocolException("the message cannot be parsed");
+        }
+        if (!getHeader().getOptionalString(Tag.APPL_VER_ID).orElse(FixVersion.APPL_VER_ID).equals(FixVersion.APPL_VER_ID)) {
+            throw new ProtocolException("ApplVerID (1128) must be " + FixVersion.APPL_VER_ID);
+        }
+    }
+
+    /** The message as it arrived. */
+    public String text() {
+        return text;
+    }
+
+    /** Its MsgType. */
+    public String type() {
+        return Frames.value(text, Tag.MSG_TYPE);
+    }
+
+    /** Whether the client says that it may have sent the message before. */
+    public boolean mayBeRepeat() {
+        Fields header = new Fields(getHeader());
+        return header.flag(Tag.POSS_DUP_FLAG) || header.flag(Tag.POSS_RESEND);
+    }
+
+    /** Why it was not admitted, or null. */
+    public Rejection rejection() {
+        return rejection;
+    }
+
+    /** The number of the exchange's cancel-on-disconnect session that its connection had, 0 for none. */
+    public long guardNumber() {
+        return guardNumber;
+    }
+
+    public void setGuardNumber(long guardNumber) {
+        this.guardNumber = guardNumber;
+    }
+
+    public void setRejection(Rejection rejection) {
+        this.rejection = rejection;
+    }
+}

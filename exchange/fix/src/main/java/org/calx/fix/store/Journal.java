@@ -1,0 +1,169 @@
+package org.calx.fix.store;
+
+import java.util.function.BiConsumer;
+import java.nio.ByteBuffer;
+import java.util.zip.CRC32C;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.nio.file.Path;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.io.UncheckedIOException;
+
+/**
+ * A map of Latin-1 strings with atomic commits. Each commit is one checksummed record, appended with one write; the file is
+ * rewritten when it is mostly obsolete. One thread uses it. Failures of the disk are {@link UncheckedIOException}s.
+ */
+public final class Journal implements AutoCloseable {
+    private static final int HEADER_BYTES = 2 * Integer.BYTES;
+    private static final int REMOVED = -1;
+    private static final long MIN_COMPACTION_BYTES = 64L << 20;
+
+    private final Path file;
+    private final long minCompactionBytes;
+    private final Map<String, String> committed = new LinkedHashMap<>();
+    /** A null value is a removal. */
+    private Map<String, String> staged = new LinkedHashMap<>();
+    private FileChannel channel;
+    private long sizeBytes;
+    private long compactionBytes;
+
+    /** Opens or creates a journal. A commit that was cut short is dropped. */
+    public Journal(Path file) throws IOException {
+        this(file, MIN_COMPACTION_BYTES);
+    }
+
+    Journal(Path file, long minCompactionBytes) throws IOException {
+        this.file = file;
+        this.minCompactionBytes = minCompactionBytes;
+        if (Files.exists(file)) {
+            load(ByteBuffer.wrap(Files.readAllBytes(file)));
+        }
+        compact();
+    }
+
+    private void load(ByteBuffer bytes) throws IOException {
+        while (bytes.remaining() >= HEADER_BYTES) {
+            int length = bytes.getInt();
+            int checksum = bytes.getInt();
+            if (length > bytes.remaining()) {
+                return;
+            }
+            if (length < 0 || checksum != checksum(bytes.array(), bytes.position(), length)) {
+                throw new IOException(file + " is damaged at byte " + (bytes.position() - HEADER_BYTES));
+            }
+            for (int end = bytes.position() + length; bytes.position() < end; ) {
+                apply(text(bytes), text(bytes));
+            }
+        }
+    }
+
+    private static String text(ByteBuffer bytes) {
+        int length = bytes.getInt();
+        if (length == REMOVED) {
+            return null;
+        }
+        bytes.position(bytes.position() + length);
+        return new String(bytes.array(), bytes.position() - length, length, StandardCharsets.ISO_8859_1);
+    }
+
+    private void apply(String key, String value) {
+        if (value == null) {
+            committed.remove(key);
+        } else {
+            committed.put(key, value);
+        }
+    }
+
+    /** The committed value, or null. */
+    public String get(String key) {
+        return committed.get(key);
+    }
+
+    /** Visits the committed entries whose key has a prefix, oldest key first. The visitor gets the key without the prefix. */
+    public void forEach(String prefix, BiConsumer<String, String> visitor) {
+        committed.forEach((key, value) -> {
+            if (key.startsWith(prefix)) {
+                visitor.accept(key.substring(prefix.length()), value);
+            }
+        });
+    }
+
+    /** Sets a value with the next commit. */
+    public void put(String key, String value) {
+        staged.put(key, value);
+    }
+
+    /** Removes a key with the next commit. */
+    public void remove(String key) {
+        if (committed.containsKey(key)) {
+            staged.put(key, null);
+        } else {
+            staged.remove(key);
+        }
+    }
+
+    /** Hands the staged changes to the operating system, all or none. */
+    public void commit() {
+        if (staged.isEmpty()) {
+            return;
+        }
+        try {
+            sizeBytes += write(channel, staged);
+            staged.forEach(this::apply);
+            staged = new LinkedHashMap<>();
+            if (sizeBytes > compactionBytes) {
+                compact();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write " + file, e);
+        }
+    }
+
+    private void compact() throws IOException {
+        Path next = file.resolveSibling(file.getFileName() + ".new");
+        FileChannel replacement = FileChannel.open(next, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING);
+        sizeBytes = write(replacement, committed);
+        replacement.force(false);
+        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+        if (channel != null) {
+            channel.close();
+        }
+        channel = replacement;
+        compactionBytes = Math.max(minCompactionBytes, 4 * sizeBytes);
+    }
+
+    private static int write(FileChannel to, Map<String, String> entries) throws IOException {
+        int length = 0;
+        for (Map.Entry<String, String> entry : entries.entrySet()) {
+            length += 2 * Integer.BYTES + entry.getKey().length() + (entry.getValue() == null ? 0 : entry.getValue().length());
+        }
+        ByteBuffer record = ByteBuffer.allocate(HEADER_BYTES + length).position(HEADER_BYTES);
+        entries.forEach((key, value) -> putText(putText(record, key), value));
+        record.putInt(0, length).putInt(Integer.BYTES, checksum(record.array(), HEADER_BYTES, length)).flip();
+        while (record.hasRemaining()) {
+            to.write(record);
+        }
+        return record.limit();
+    }
+
+    private static ByteBuffer putText(ByteBuffer record, String text) {
+        return text == null ? record.putInt(REMOVED) : record.putInt(text.length()).put(text.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    private static int checksum(byte[] bytes, int offset, int length) {
+        CRC32C crc = new CRC32C();
+        crc.update(bytes, offset, length);
+        return (int) crc.getValue();
+    }
+
+    /** Closes the file; staged changes are lost. */
+    @Override
+    public void close() throws IOException {
+        channel.close();
+    }
+}
