@@ -14,6 +14,7 @@
   <dependencies>
     <dependency><groupId>org.calx</groupId><artifactId>cluster</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>gateway</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>fix</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>sdk</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>view</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>service</artifactId></dependency>

@@ -10,6 +10,7 @@
   <dependencies>
     <dependency><groupId>org.calx</groupId><artifactId>cluster</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>gateway</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>fix</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>risk</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>maker</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>index</artifactId></dependency>

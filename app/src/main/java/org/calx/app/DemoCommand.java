@@ -1,5 +1,11 @@
 package org.calx.app;
 
+import org.calx.app.Ending;
+import org.calx.app.ExitCode;
+import java.util.OptionalInt;
+import org.calx.app.Ports;
+import org.calx.app.UserError;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -82,6 +88,9 @@ final class DemoCommand implements Callable<Integer> {
             description = "Random seed for the simulated traders (default: ${DEFAULT-VALUE}).")
     private long seed = 1;
 
+    @Option(names = "--fix", paramLabel = "PORT", description = "Accept FIX on this local port, and print a client configuration; 0 picks a free port.")
+    private Integer fixPort;
+
     @Spec
     private CommandSpec spec;
 
@@ -124,7 +133,7 @@ final class DemoCommand implements Callable<Integer> {
         Path page = Path.of(System.getProperty("calx.ui", ""));
         boolean built = Files.isRegularFile(page.resolve("index.html"));
         DemoConfig market = new DemoConfig(day.toNanos(), seed, DemoConfig.DEFAULT.commandsPerSecond());
-        return new DemoSettings(folder, port, built ? Optional.of(page) : Optional.empty(), referencePrices(), market);
+        return new DemoSettings(folder, port, built ? Optional.of(page) : Optional.empty(), referencePrices(), market, fixPort == null ? OptionalInt.empty() : OptionalInt.of(freeFixPort()));
     }
 
     private Supplier<ReferencePrices> referencePrices() {
@@ -165,6 +174,17 @@ final class DemoCommand implements Callable<Integer> {
         }
         if (port != 0 && !isFree(port)) {
             throw new UserError(ExitCode.CONFLICT, taken(port));
+        }
+    }
+
+    private int freeFixPort() {
+        if (fixPort < 0 || fixPort > MAX_PORT || fixPort != 0 && fixPort == port) {
+            throw wrong("--fix " + fixPort + " must be a port from 0 to " + MAX_PORT + ", and not that of --http");
+        }
+        try (ServerSocket socket = new ServerSocket(fixPort, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        } catch (IOException e) {
+            throw new UserError(ExitCode.CONFLICT, "port " + fixPort + " is taken; pass --fix 0 for a free one", e);
         }
     }
 

@@ -1,5 +1,12 @@
 package org.calx.app;
 
+import org.calx.app.ExitCode;
+import org.calx.fix.FixAcceptor;
+import org.calx.fix.FixSettings;
+import org.calx.gateway.GatewayExtension;
+import org.calx.app.Ports;
+import org.calx.app.UserError;
+
 import io.micrometer.core.instrument.Tags;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,6 +46,7 @@ final class GatewayCommand implements Callable<Integer> {
     private Path file;
 
     private Optional<TlsFiles> tls;
+    private Optional<FixAcceptor> fix;
     private HistoryStart start;
     private long recordedSequence;
 
@@ -46,6 +54,7 @@ final class GatewayCommand implements Callable<Integer> {
     public Integer call() {
         GatewaySettings settings = GatewaySettings.read(file);
         tls = GatewaySettings.tls(file);
+        fix = FixSettings.read(file).map(FixAcceptor::open);
         try (GatewayEnd end = new GatewayEnd(END_WITHIN);
                 ClientDriver driver = ClientDriver.start(settings.idle());
                 ExchangeClient client = connect(driver.endpoint(settings.members(), settings.host()), settings);
@@ -60,6 +69,7 @@ final class GatewayCommand implements Callable<Integer> {
             ops.page("/metrics", OpsServer.METRICS, metrics::scrape);
             System.out.println("gateway " + settings.sender() + " listens on " + url(settings, gateway)
                     + ", ops http://" + settings.ops().host() + ":" + ops.port());
+            fix.ifPresent(acceptor -> System.out.println("fix " + acceptor.address()));
             end.await(gateway);
             return ExitCode.OK;
         }
@@ -74,12 +84,16 @@ final class GatewayCommand implements Callable<Integer> {
         if (start.isShort(settings.history())) {
             System.getLogger("org.calx.app").log(System.Logger.Level.WARNING, start.history());
         }
+        long after = start.after();
+        if (fix.isPresent() && fix.get().resumeAfter() < after) {
+            after = Math.max(fix.get().resumeAfter(), AeronExchangeClient.firstRecordedEvent(endpoint, HistoryStart.PATIENCE) - 1);
+        }
         recordedSequence = AeronExchangeClient.lastRecordedEvent(endpoint, HistoryStart.PATIENCE);
         OptionalInt epoch =
                 AeronExchangeClient.nextEpoch(endpoint, settings.sender(), recordedSequence, LEADER_PATIENCE);
         return epoch.isPresent()
-                ? AeronExchangeClient.connect(endpoint, settings.sender(), epoch.getAsInt(), start.after())
-                : AeronExchangeClient.connect(endpoint, settings.sender(), null, start.after());
+                ? AeronExchangeClient.connect(endpoint, settings.sender(), epoch.getAsInt(), after)
+                : AeronExchangeClient.connect(endpoint, settings.sender(), null, after);
     }
 
     private GatewayServer start(GatewaySettings settings, ExchangeClient client, Doors doors) {
@@ -103,7 +117,7 @@ final class GatewayCommand implements Callable<Integer> {
             config = config.withTerminal(settings.terminal().get());
         }
         try {
-            return GatewayServer.start(config, client, recordedSequence);
+            return GatewayServer.start(config, client, recordedSequence, fix.isPresent() ? fix.get() : GatewayExtension.NONE);
         } catch (RuntimeException e) {
             throw Ports.isTaken(e)
                     ? new UserError(ExitCode.CONFLICT, file + ": http: " + settings.http() + " is taken", e)
@@ -111,11 +125,12 @@ final class GatewayCommand implements Callable<Integer> {
         }
     }
 
-    private static Metrics metrics(GatewayServer gateway, ExchangeClient client) {
+    private Metrics metrics(GatewayServer gateway, ExchangeClient client) {
         Metrics metrics = new Metrics()
                 .flag("calx.gateway.ready", "Whether the views are whole", gateway::isReady)
                 .gauge("calx.gateway.connections", "Open WebSockets", gateway::openConnections)
                 .counter("calx.gateway.events", "Number of the last event read", client::lastEventSequence);
+        fix.ifPresent(acceptor -> metrics.gauge("calx.gateway.fix.connections", "FIX sessions that are logged on", acceptor::connections));
         SessionCounts sessions = gateway.sessions();
         metrics.gauge("calx.gateway.sessions", "Sessions held: connections that are guarded", sessions::held)
                 .counter("calx.gateway.sessions.opened", "Sessions begun", sessions::opened)
@@ -139,6 +154,7 @@ final class GatewayCommand implements Callable<Integer> {
         fields.put("port", gateway.port());
         fields.put("connections", gateway.openConnections());
         fields.put("lastEventSequence", client.lastEventSequence());
+        fix.ifPresent(acceptor -> fields.put("fix", acceptor.address().toString()));
         fields.put("history", start.history());
         return fields;
     }

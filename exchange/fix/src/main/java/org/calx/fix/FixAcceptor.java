@@ -1,5 +1,7 @@
 package org.calx.fix;
 
+import org.calx.app.config.HostPort;
+
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.function.BooleanSupplier;
@@ -110,8 +112,9 @@ public final class FixAcceptor implements GatewayExtension {
         return sessions.isEmpty() ? Long.MAX_VALUE : FixApplication.cursor(journal);
     }
 
-    public int port() {
-        return listener.port();
+    /** Where it listens. */
+    public HostPort address() {
+        return new HostPort(settings.address().host(), listener.port());
     }
 
     /** How many sessions are connected. */

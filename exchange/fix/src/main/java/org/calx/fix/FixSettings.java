@@ -39,6 +39,11 @@ public record FixSettings(HostPort address, String compId, Path folder, Optional
             throw config.wrong("fix.comp-id", "must be 1 to 32 letters, digits, dots, hyphens or underscores");
         }
         Path folder = config.optionalPath("fix.folder").orElseGet(() -> config.beside("fix-" + config.text("sender")));
-        return Optional.of(new FixSettings(config.address("fix.address"), compId, folder, GatewaySettings.tls(file)));
+        HostPort address = config.address("fix.address");
+        Optional<TlsFiles> tls = GatewaySettings.tls(file);
+        if (tls.isEmpty() && !GatewaySettings.exposure(file).allowsPlainCredentialsOn(address.host())) {
+            throw config.wrong("fix.address", "is public and would carry secrets unencrypted; add tls, or insecure-http = true");
+        }
+        return Optional.of(new FixSettings(address, compId, folder, tls));
     }
 }

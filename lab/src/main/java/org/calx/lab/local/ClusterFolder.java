@@ -1,5 +1,7 @@
 package org.calx.lab.local;
 
+import java.util.OptionalInt;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -215,6 +217,18 @@ public final class ClusterFolder {
             lines.add("terminal = \"" + page + '"');
         }
         write("gateway-" + (gateway + 1), lines.toArray(String[]::new));
+    }
+
+    /** Turns the first gateway's FIX acceptor on or off for its next start. */
+    public void setFixPort(OptionalInt port) {
+        try {
+            List<String> lines = new ArrayList<>(Files.readAllLines(config("gateway-1")));
+            lines.removeIf(line -> line.startsWith("fix.address"));
+            port.ifPresent(number -> lines.add("fix.address = \"127.0.0.1:" + number + '"'));
+            Files.write(config("gateway-1"), lines);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** The members' operators' doors. @param end the port after the last member's */

@@ -1,5 +1,9 @@
 package org.calx.lab.run;
 
+import org.calx.fix.FixAcceptor;
+import org.calx.fix.FixSettings;
+import org.calx.gateway.GatewayExtension;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -109,10 +113,16 @@ final class AllInOne implements DemoVenue {
             config = config.withTerminal(settings.webPage().get());
         }
         long after = firstSequence <= LONGEST_HISTORY ? 0 : firstSequence;
+        GatewayExtension extension = GatewayExtension.NONE;
+        if (settings.fixPort().isPresent()) {
+            FixAcceptor fix = FixAcceptor.open(FixSettings.local(settings.fixPort().getAsInt(), settings.folder().resolve("fix")));
+            after = Math.min(after, fix.resumeAfter());
+            extension = fix;
+        }
         int epoch = AeronExchangeClient.nextEpoch(node.endpoint(), DemoRoster.GATEWAY_SENDER, firstSequence, PATIENCE)
                 .orElseThrow(() -> new IllegalStateException("the exchange does not answer"));
         gatewayClient = AeronExchangeClient.connect(node.endpoint(), DemoRoster.GATEWAY_SENDER, epoch, after);
-        gateway = GatewayServer.start(config, gatewayClient);
+        gateway = GatewayServer.start(config, gatewayClient, 0, extension);
         gateway.failure()
                 .thenAccept(why -> failure.complete(new IllegalStateException("the gateway cannot go on: " + why)));
     }

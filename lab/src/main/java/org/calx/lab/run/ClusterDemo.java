@@ -52,6 +52,7 @@ final class ClusterDemo implements DemoVenue {
                         HEARTBEAT_TIMEOUT,
                         IdleMode.SPARING),
                 Network.LOOPBACK);
+        folder.setFixPort(settings.fixPort());
         ClusterDemo demo = new ClusterDemo(new LocalCluster(folder));
         try {
             demo.startProcesses(nodes);

@@ -1,5 +1,9 @@
 package org.calx.lab.run;
 
+import org.calx.fix.ClientFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Map;
@@ -30,6 +34,7 @@ record DemoBanner(
         for (String name : DemoGuests.names()) {
             out.println("key " + name + " " + name + " " + secrets.get(name));
         }
+        settings.fixPort().ifPresent(port -> out.println("fix 127.0.0.1:" + port));
         String first = DemoGuests.names().getFirst();
         out.println();
         if (settings.webPage().isPresent()) {
@@ -56,6 +61,17 @@ record DemoBanner(
                         + instrument + "&amount=1&type=market&time_in_force=immediate_or_cancel'");
         out.println("  curl -u " + first + ":" + secrets.get(first) + " '" + url
                 + "/api/v2/private/get_positions?currency=USD'");
+        settings.fixPort().ifPresent(port -> printFixClient(out, port, first));
         out.flush();
+    }
+
+    private void printFixClient(PrintStream out, int port, String key) {
+        Path folder = settings.folder().toAbsolutePath().resolve("fix-client");
+        try {
+            String text = ClientFiles.write(folder, port, key, secrets.get(key));
+            out.printf("%nA QuickFIX client configuration, also saved as %s:%n%n%s%n", folder.resolve("client.cfg"), text);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -1,5 +1,7 @@
 package org.calx.lab.run;
 
+import java.util.OptionalInt;
+
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -14,6 +16,12 @@ import org.calx.lab.demo.DemoConfig;
  * @param webPage folder of the built web page, if there is one
  * @param prices what the indices are made of; may take seconds, so the exchange starts meanwhile
  * @param market length of day, seed and pace
+ * @param fixPort port of the FIX acceptor, if there is to be one
  */
 public record DemoSettings(
-        Path folder, int port, Optional<Path> webPage, Supplier<ReferencePrices> prices, DemoConfig market) {}
+        Path folder, int port, Optional<Path> webPage, Supplier<ReferencePrices> prices, DemoConfig market, OptionalInt fixPort) {
+    /** A demo without FIX. */
+    public DemoSettings(Path folder, int port, Optional<Path> webPage, Supplier<ReferencePrices> prices, DemoConfig market) {
+        this(folder, port, webPage, prices, market, OptionalInt.empty());
+    }
+}

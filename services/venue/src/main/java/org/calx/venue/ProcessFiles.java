@@ -169,6 +169,7 @@ public final class ProcessFiles {
             service.writeToken(folder);
             text += service.gatewayText(deployment);
         }
+        text += venue.fix().map(fix -> fix.gatewayText(node)).orElse("");
         add(sender.name(), Admin.GATEWAY, node, text + venue.gatewayText(), List.of("gateway", "--config"));
     }
 

@@ -1,5 +1,7 @@
 package org.calx.venue;
 
+import org.calx.app.config.HostPort;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -30,9 +32,19 @@ public record VenueDefinition(
         Optional<Duration> liquidateAfter,
         String dayEndText,
         String gatewayText,
+        Optional<Fix> fix,
         Optional<Index> index,
         Optional<Maker> maker,
         List<RegisteredService> services) {
+    /** The gateways' FIX acceptors. @param address of the first; those of further nodes take the following ports */
+    public record Fix(HostPort address, String compId) {
+        /** The section for the gateway beside a node. */
+        String gatewayText(int node) {
+            HostPort own = new HostPort(address.host(), address.port() == 0 ? 0 : address.port() + node);
+            return "fix { address = \"%s\", comp-id = \"%s\", folder = \"../fix/gateway-%s\" }\n".formatted(own, compId, node);
+        }
+    }
+
     /**
      * The index service.
      *

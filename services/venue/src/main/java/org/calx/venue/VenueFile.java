@@ -1,5 +1,7 @@
 package org.calx.venue;
 
+import org.calx.app.config.HostPort;
+
 import com.typesafe.config.ConfigUtil;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -23,6 +25,7 @@ public final class VenueFile {
     private static final Set<String> KEYS = Set.of(
             "http",
             "tls",
+            "fix",
             "insecure-http",
             "trusted-proxies",
             "nodes",
@@ -37,6 +40,7 @@ public final class VenueFile {
             "services");
     private static final Set<String> GATEWAY_KEYS =
             Set.of("notice", "notice-zh", "attributions", "web-sockets", "history", "maker-pages");
+    private static final String LOOPBACK = "localhost|127(\\.\\d+){3}";
     private static final int MAX_IDS = 65_536;
     private static final int MAX_ORDERS = 1 << 24;
     private static final int MICRO_DIGITS = 6;
@@ -79,6 +83,7 @@ public final class VenueFile {
                 Optional.ofNullable(file.duration("margin.liquidate-after", Duration.ofMinutes(1), MAX_WAIT, null)),
                 dayEndText(calendar),
                 (file.has("services.gateway") ? file.render("services.gateway") : "") + tlsText() + exposureText(),
+                fix(),
                 index(),
                 maker(products),
                 RegisteredService.read(file, providers));
@@ -181,12 +186,28 @@ public final class VenueFile {
             }
             return relocated("tls.certificate", "tls.certificate") + relocated("tls.key", "tls.key");
         }
-        if (!file.address("http").host().matches("localhost|127(\\.\\d+){3}") && !file.yes("insecure-http", false)) {
+        if (!file.address("http").host().matches(LOOPBACK) && !file.yes("insecure-http", false)) {
             throw file.wrong(
                     "http",
                     "is reachable from other machines and would carry secrets unencrypted; add tls { certificate = FILE, key = FILE }, or insecure-http = true behind a proxy on a private network");
         }
         return "";
+    }
+
+    private Optional<VenueDefinition.Fix> fix() {
+        if (!file.has("fix")) {
+            return Optional.empty();
+        }
+        allow("fix", "address", "comp-id");
+        HostPort address = file.address("fix.address");
+        if (!address.host().matches(LOOPBACK) && !file.has("tls") && !file.yes("insecure-http", false)) {
+            throw file.wrong("fix.address", "is reachable from other machines and would carry secrets unencrypted; add tls { certificate = FILE, key = FILE }");
+        }
+        String compId = file.text("fix.comp-id", "CALX");
+        if (!compId.matches("[A-Za-z0-9._-]{1,32}")) {
+            throw file.wrong("fix.comp-id", "must be 1 to 32 letters, digits, dots, hyphens or underscores");
+        }
+        return Optional.of(new VenueDefinition.Fix(address, compId));
     }
 
     private String exposureText() {

@@ -25,6 +25,7 @@ import picocli.CommandLine.Command;
             RiskArraysBench.class,
             IndexBench.class,
             GatewayBench.class,
+            FixBench.class,
             UiBench.class
         })
 public final class Bench {

@@ -76,8 +76,19 @@ final class NewOrders implements Handler {
     /** Without a report, the exchange has recognised a repeat and returned the first order's id. */
     @Override
     public void complete(Request request, Execution execution) {
-        if (!execution.isAnswered) {
-            reject(request, duplicate(), desk.orders().byId(execution.result().reference()));
+        if (execution.isAnswered) {
+            return;
+        }
+        long orderId = execution.result().reference();
+        Order first = desk.orders().byId(orderId);
+        if (first == null && request.message().mayBeRepeat()) {
+            // Every open order of the account is known here, so this one is done.
+            request.send(Reports.withoutOrder(request, 'I', Reports.STATUS_EXEC_ID)
+                    .set(Tag.ORDER_ID, orderId)
+                    .set(Tag.ORD_STATUS, '3')
+                    .set(Tag.TEXT, "DUPLICATE_CLIENT_ORDER_ID: the order was entered before and is no longer open; request its trades"));
+        } else {
+            reject(request, duplicate(), first);
         }
     }
 

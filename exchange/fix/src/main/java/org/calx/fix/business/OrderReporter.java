@@ -37,7 +37,7 @@ final class OrderReporter {
         for (ExchangeEvent event : executed.events) {
             switch (event) {
                 case ExchangeEvent.OrderAccepted e -> with(e.orderId(), this::accepted);
-                case ExchangeEvent.OrderTriggered e -> with(e.orderId(), order -> publish(order, 'L', eventId(), NOTHING_MORE));
+                case ExchangeEvent.OrderTriggered e -> with(e.orderId(), this::triggered);
                 case ExchangeEvent.OrderRested e -> with(e.orderId(), order -> rested(order, e.priceTicks()));
                 case ExchangeEvent.OrderAmended e -> with(e.orderId(), order -> amended(order, e));
                 case ExchangeEvent.OrderCancelled e -> with(e.orderId(), order -> cancelled(order, e.reason()));
@@ -66,6 +66,18 @@ final class OrderReporter {
     private void accepted(Order order) {
         execution.isAnswered |= execution.isNewOrder(order.orderId);
         publish(order, '0', eventId(), NOTHING_MORE);
+    }
+
+    /** FIX 4.4 has no ExecType for it. */
+    private void triggered(Order order) {
+        publish(order, 'D', eventId(), report -> {
+            report.set(Tag.TEXT, "TRIGGERED");
+            if (report.allows(Tag.EXEC_TYPE, "L")) {
+                report.set(Tag.EXEC_TYPE, 'L');
+            } else {
+                report.set(Tag.EXEC_RESTATEMENT_REASON, Codes.OTHER);
+            }
+        });
     }
 
     private void rested(Order order, long priceTicks) {

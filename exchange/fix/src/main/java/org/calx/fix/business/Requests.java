@@ -1,5 +1,9 @@
 package org.calx.fix.business;
 
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
 import java.util.Deque;
@@ -57,7 +61,9 @@ final class Requests {
     /** One session's requests. They start in order, and overlap only where a later one cannot depend on an earlier one. */
     private static final class Inbox {
         final Deque<Request> waiting = new ArrayDeque<>();
-        final Set<Request> atExchange = new HashSet<>();
+        final SequencedSet<Request> atExchange = new LinkedHashSet<>();
+        /** Rejections that wait for the answers to earlier requests, so that a client gets its answers in order. */
+        final SequencedMap<Request, Rejection> rejected = new LinkedHashMap<>();
         final Set<String> clOrdIdsAtExchange = new HashSet<>();
 
         boolean mayStart(Request request) {
@@ -67,7 +73,7 @@ final class Requests {
         }
 
         int size() {
-            return waiting.size() + atExchange.size();
+            return waiting.size() + atExchange.size() + rejected.size();
         }
     }
 
@@ -105,11 +111,10 @@ final class Requests {
         Request request = new Request(++lastId, session, type, message);
         journal.put(LAST_ID, Long.toString(lastId));
         Inbox inbox = inboxes.computeIfAbsent(session.id(), _ -> new Inbox());
-        if (message.rejection() != null) {
-            reject(request, message.rejection());
-        } else if (session.isDropCopy() && !type.isQuery()) {
-            reject(request, new Rejection("FORBIDDEN", "a drop copy session cannot trade"));
-        } else if (inbox.size() >= MAX_UNANSWERED) {
+        if (session.isDropCopy() && !type.isQuery()) {
+            message.setRejection(new Rejection("FORBIDDEN", "a drop copy session cannot trade"));
+        }
+        if (inbox.size() >= MAX_UNANSWERED) {
             reject(request, new Rejection("QUEUE_FULL", MAX_UNANSWERED + " requests of the session are unanswered"));
         } else {
             store(request, new CommandNumber(0, 0, 0));
@@ -123,6 +128,7 @@ final class Requests {
         for (Inbox inbox : runnable) {
             while (!inbox.waiting.isEmpty() && inbox.mayStart(inbox.waiting.getFirst())) {
                 start(inbox.waiting.removeFirst(), inbox);
+                sendRejections(inbox);
             }
         }
         runnable.clear();
@@ -131,6 +137,9 @@ final class Requests {
     private void start(Request request, Inbox inbox) {
         EncodedCommand command;
         try {
+            if (request.message().rejection() != null) {
+                throw request.message().rejection();
+            }
             Consumer<ExchangeCommands> wanted = handlers.get(request.type()).start(request);
             if (wanted == null) {
                 journal.remove(PREFIX + request.id());
@@ -138,11 +147,11 @@ final class Requests {
             }
             command = EncodedCommand.of(desk.mirror().venue().protocolVersion(), wanted);
         } catch (Rejection rejection) {
-            reject(request, rejection);
+            inbox.rejected.put(request, rejection);
             return;
         } catch (RuntimeException e) {
             LOG.log(System.Logger.Level.ERROR, "a FIX request failed", e);
-            reject(request, new Rejection("INTERNAL_ERROR", "the gateway failed; its log says why"));
+            inbox.rejected.put(request, new Rejection("INTERNAL_ERROR", "the gateway failed; its log says why"));
             return;
         }
         send(request, command, inbox);
@@ -164,7 +173,7 @@ final class Requests {
             if (inbox.atExchange.contains(request)) {
                 throw e;
             }
-            reject(request, new Rejection("QUEUE_FULL", "too many commands of this gateway are unanswered"));
+            inbox.rejected.put(request, new Rejection("QUEUE_FULL", "too many commands of this gateway are unanswered"));
         }
     }
 
@@ -189,6 +198,14 @@ final class Requests {
             handlers.get(request.type()).complete(request, execution);
         } else {
             reject(request, execution.all(ExchangeEvent.OrderRefused.class).stream().findFirst().map(Requests::explain).orElse(Rejection.of(reason)));
+        }
+        Optional.ofNullable(inboxes.get(request.session().id())).ifPresent(this::sendRejections);
+    }
+
+    private void sendRejections(Inbox inbox) {
+        while (!inbox.rejected.isEmpty() && (inbox.atExchange.isEmpty() || inbox.atExchange.getFirst().id() > inbox.rejected.firstEntry().getKey().id())) {
+            Map.Entry<Request, Rejection> next = inbox.rejected.pollFirstEntry();
+            reject(next.getKey(), next.getValue());
         }
     }
 

@@ -62,6 +62,11 @@ public final class Reply {
         return set(tag, value ? "Y" : "N");
     }
 
+    /** Whether the version has this value of a field. */
+    public boolean allows(int tag, String value) {
+ return dictionary.isFieldValue(tag, value);
+ }
+
     /** Sets a price or an amount. */
     public Reply micros(int tag, long micros) {
         return set(tag, decimal(micros));

@@ -38,6 +38,7 @@ public final class Tag {
     public static final int TRANSACT_TIME = 60;
     public static final int TRADE_DATE = 75;
     public static final int POSITION_EFFECT = 77;
+    public static final int RAW_DATA = 96;
     public static final int POSS_RESEND = 97;
     public static final int STOP_PX = 99;
     public static final int EX_DESTINATION = 100;

@@ -120,7 +120,7 @@ final class Connection implements Subscriber, Runnable {
             while (!tryConnect(name, logon) && System.nanoTime() - giveUpNs < 0) {
                 Thread.sleep(RETRY_MS);
             }
-            LOG.log(System.Logger.Level.INFO, "FIX logon of {0} from {1}{2}", name, caller.address(), isLoggedOn() ? "" : " failed: the session is in use");
+            LOG.log(System.Logger.Level.DEBUG, "FIX logon of {0} from {1}{2}", name, caller.address(), isLoggedOn() ? "" : " failed: the session is in use");
         } catch (Rejection rejection) {
             write(new Output.Text(logon.logout(rejection)));
         }

@@ -60,11 +60,7 @@ final class Logon {
         }
         String compId = header.id(Tag.SENDER_COMP_ID);
         heartbeatSeconds();
-        ObjectNode credentials = Json.object()
-                .put("grant_type", "client_credentials")
-                .put("client_id", body.text(Tag.USERNAME))
-                .put("client_secret", body.text(Tag.PASSWORD));
-        call(caller, "public/auth", credentials);
+        call(caller, "public/auth", credentials());
         Identity identity = caller.identity();
         if (identity == null || !identity.mayRead()) {
             throw new Rejection("FORBIDDEN", "needs scope account:read");
@@ -75,6 +71,16 @@ final class Logon {
             call(caller, "private/" + verb + "_cancel_on_disconnect", Json.object());
         }
         return new SessionName(identity.accountId(), version, isDropCopy ? SessionName.Role.DROP_COPY : role, compId);
+    }
+
+    /** With RawData, which is a timestamp and a nonce, the Password is a signature and not the secret. */
+    private ObjectNode credentials() {
+        ObjectNode params = Json.object().put("client_id", body.text(Tag.USERNAME));
+        if (!body.has(Tag.RAW_DATA)) {
+            return params.put("grant_type", "client_credentials").put("client_secret", body.text(Tag.PASSWORD));
+        }
+        String[] signed = body.text(Tag.RAW_DATA).split("\\.", 2);
+        return params.put("grant_type", "client_signature").put("timestamp", signed[0]).put("nonce", signed.length > 1 ? signed[1] : "").put("signature", body.text(Tag.PASSWORD));
     }
 
     private void call(Session caller, String method, ObjectNode params) {

@@ -130,6 +130,7 @@ public record GatewaySettings(
             "gateway-doors",
             "services",
             "tls",
+            "fix",
             "trusted-proxies",
             "insecure-http",
             "maker-pages");

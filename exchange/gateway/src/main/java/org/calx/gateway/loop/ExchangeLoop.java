@@ -25,6 +25,10 @@ public final class ExchangeLoop implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(ExchangeLoop.class.getName());
     private static final long IDLE_NS = 200_000;
+    /** Nothing wakes the loop for an event, so it naps briefly while the result of a fresh command is likely to come. */
+    private static final long NAP_NS = 20_000;
+
+    private static final long EXPECTS_RESULT_NS = 2_000_000;
 
     /** How long questions are answered before the exchange is listened to again; the last one may take longer. */
     private static final long QUESTIONS_NS = 500_000;
@@ -104,13 +108,16 @@ public final class ExchangeLoop implements AutoCloseable {
     }
 
     private void run() {
+        long taskNs = System.nanoTime();
         try {
             while (running) {
                 roundNs = System.nanoTime();
-                int work = client.poll() + runTasks();
+                int work = client.poll();
+                int tasksRun = runTasks();
+                taskNs = tasksRun > 0 ? roundNs : taskNs;
                 tick.run();
-                if (work == 0) {
-                    LockSupport.parkNanos(IDLE_NS);
+                if (work + tasksRun == 0) {
+                    LockSupport.parkNanos(roundNs - taskNs < EXPECTS_RESULT_NS ? NAP_NS : IDLE_NS);
                 }
             }
         } catch (RuntimeException | Error e) {

@@ -31,6 +31,7 @@ final class ModuleRules {
             entry("view", List.of("model", "margin", "api")),
             entry("service", List.of("model", "table", "api", "view")),
             entry("gateway", List.of("model", "margin", "api", "view", "service")),
+            entry("fix", List.of("model", "api", "view", "service", "gateway")),
             entry("index", List.of("model", "table", "api", "view", "service")),
             entry("grid", List.of("model", "table", "api", "view", "service", "fleet")),
             entry("records", List.of("model", "table", "api", "view", "service", "gateway")),

@@ -1,0 +1,165 @@
+package org.calx.fix;
+
+import org.calx.model.ApiKey;
+import java.util.ArrayList;
+import org.calx.api.client.CommandLog;
+import org.agrona.DirectBuffer;
+import org.calx.api.client.EventFeed;
+import org.calx.api.event.EventReader;
+import org.calx.api.client.ExchangeClient;
+import org.calx.api.event.ExchangeEvent;
+import org.calx.fix.message.FixVersion;
+import org.calx.gateway.GatewayConfig;
+import org.calx.gateway.GatewayServer;
+import java.util.List;
+import org.calx.gateway.auth.MemoryKeyStore;
+import java.nio.file.Path;
+import org.calx.testkit.process.Poll;
+import org.calx.fix.message.Rejection;
+import org.calx.api.client.SequencedClient;
+import org.calx.testkit.venue.SmallVenue;
+import java.util.function.UnaryOperator;
+
+/** A small venue whose gateway accepts FIX, and can crash at a chosen point. */
+final class FixVenue extends SmallVenue {
+    static final String MAKER_KEY = "maker-key";
+    static final String SPREAD = "H100-31DEC26_29JAN27";
+    static final String JANUARY = "H100-29JAN27";
+
+    /** While set, the gateway's commands do not reach the exchange. */
+    volatile boolean dropsCommands;
+    /** While set, the gateway reads no events. */
+    volatile boolean holdsEvents;
+    FixAcceptor acceptor;
+    GatewayServer gateway;
+
+    private final MemoryKeyStore keys = new MemoryKeyStore().put(KEY, SECRET).put(READER_KEY, READER_SECRET).put(MAKER_KEY, SECRET);
+    private final FixSettings settings;
+    private final UnaryOperator<GatewayConfig> change;
+    private ExchangeClient client;
+    private volatile boolean isCrashing;
+    private int epoch;
+
+    FixVenue(Path folder) {
+        this(FixSettings.local(0, folder), config -> config);
+    }
+
+    FixVenue(FixSettings settings, UnaryOperator<GatewayConfig> change) {
+        this.settings = settings;
+        this.change = change;
+        done(operator.registerApiKey(new ApiKey(MAKER_KEY, MAKER_ACCOUNT, ApiKey.READ | ApiKey.TRADE)));
+        start(0);
+    }
+
+    /** Starts a gateway that reads after an event, or from where the acceptor needs it to. */
+    void start(long afterSequence) {
+        start(FixAcceptor.open(settings), afterSequence, true);
+    }
+
+    /** Starts a gateway that finds all events so far pruned. */
+    void startAfterPruning() {
+        start(FixAcceptor.open(settings), lastEventSequence(), false);
+    }
+
+    private void start(FixAcceptor opened, long afterSequence, boolean resumes) {
+        acceptor = opened;
+        isCrashing = false;
+        dropsCommands = false;
+        holdsEvents = false;
+        EventFeed feed = exchange.feed(resumes ? Math.min(afterSequence, acceptor.resumeAfter()) : afterSequence);
+        client = new SequencedClient(GATEWAY, ++epoch, new FaultyLog(), new FaultyFeed(feed));
+        gateway = GatewayServer.start(change.apply(GatewayConfig.local(0, keys)), client, lastEventSequence(), acceptor);
+        // Other commands advance the state image that a late gateway asks for.
+        Poll.until("the acceptor is open", () -> {
+if (!gateway.isReady() && afterSequence > 0) {
+done(operator.heartbeat());
+}
+return acceptor.isOpen();
+});
+    }
+
+    /** Ends the gateway's loop between two polls, so that nothing more is committed or sent, as in a kill. */
+    void crash() {
+        dropsCommands = true;
+        isCrashing = true;
+        Poll.until("the loop has ended", () -> !gateway.isRunning());
+        stop();
+    }
+
+    void stop() {
+        gateway.close();
+        client.close();
+    }
+
+    FixClient connect(FixVersion version, String compId) {
+        return new FixClient(this, version, compId, "CALX");
+    }
+
+    FixClient trader(FixVersion version) {
+        return connect(version, "TRADER").logOn(KEY, SECRET, "");
+    }
+
+    FixClient dropCopy(FixVersion version) {
+        return new FixClient(this, version, "RISK", "CALX-DC").logOn(READER_KEY, READER_SECRET, "");
+    }
+
+    /** All events of one kind. */
+    <T> List<T> events(Class<T> kind) {
+        List<T> found = new ArrayList<>();
+        tell((_, _, _, event) -> {
+            if (kind.isInstance(event)) {
+                found.add(kind.cast(event));
+            }
+        });
+        return found;
+    }
+
+    List<ExchangeEvent.OrderAccepted> traderOrders() {
+        return events(ExchangeEvent.OrderAccepted.class).stream().filter(order -> order.accountId() == TRADER_ACCOUNT).toList();
+    }
+
+    @Override
+    public void awaitGateway() {
+        long last = lastEventSequence();
+        Poll.until("the gateway has read the events", () -> client == null || client.lastEventSequence() >= last);
+    }
+
+    @Override
+    public void close() {
+        stop();
+        super.close();
+    }
+
+    private final class FaultyLog implements CommandLog {
+        @Override
+        public boolean offer(DirectBuffer buffer, int offset, int length) {
+            return dropsCommands || exchange.offer(buffer, offset, length);
+        }
+
+        @Override
+        public int poll() {
+            return exchange.poll();
+        }
+    }
+
+    private final class FaultyFeed implements EventFeed {
+        private final EventFeed feed;
+
+        FaultyFeed(EventFeed feed) {
+            this.feed = feed;
+        }
+
+        @Override
+        public int poll(EventReader reader, int limit) {
+            if (isCrashing) {
+                throw new Rejection("CRASH", "the test ends the gateway");
+            }
+            return holdsEvents ? 0 : feed.poll(reader, limit);
+        }
+
+        @Override
+        public void close() {
+            feed.close();
+        }
+    }
+}

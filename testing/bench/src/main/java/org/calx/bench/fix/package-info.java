@@ -1,0 +1,2 @@
+/** The parts of {@code bench fix}. */
+package org.calx.bench.fix;
