@@ -1,11 +1,5 @@
 package org.calx.app;
 
-import org.calx.app.Ending;
-import org.calx.app.ExitCode;
-import java.util.OptionalInt;
-import org.calx.app.Ports;
-import org.calx.app.UserError;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -16,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -88,7 +83,10 @@ final class DemoCommand implements Callable<Integer> {
             description = "Random seed for the simulated traders (default: ${DEFAULT-VALUE}).")
     private long seed = 1;
 
-    @Option(names = "--fix", paramLabel = "PORT", description = "Accept FIX on this local port, and print a client configuration; 0 picks a free port.")
+    @Option(
+            names = "--fix",
+            paramLabel = "PORT",
+            description = "Accept FIX on this local port, and print a client configuration; 0 picks a free port.")
     private Integer fixPort;
 
     @Spec
@@ -133,7 +131,13 @@ final class DemoCommand implements Callable<Integer> {
         Path page = Path.of(System.getProperty("calx.ui", ""));
         boolean built = Files.isRegularFile(page.resolve("index.html"));
         DemoConfig market = new DemoConfig(day.toNanos(), seed, DemoConfig.DEFAULT.commandsPerSecond());
-        return new DemoSettings(folder, port, built ? Optional.of(page) : Optional.empty(), referencePrices(), market, fixPort == null ? OptionalInt.empty() : OptionalInt.of(freeFixPort()));
+        return new DemoSettings(
+                folder,
+                port,
+                built ? Optional.of(page) : Optional.empty(),
+                referencePrices(),
+                market,
+                fixPort == null ? OptionalInt.empty() : OptionalInt.of(freeFixPort()));
     }
 
     private Supplier<ReferencePrices> referencePrices() {

@@ -1,12 +1,5 @@
 package org.calx.app;
 
-import org.calx.app.ExitCode;
-import org.calx.fix.FixAcceptor;
-import org.calx.fix.FixSettings;
-import org.calx.gateway.GatewayExtension;
-import org.calx.app.Ports;
-import org.calx.app.UserError;
-
 import io.micrometer.core.instrument.Tags;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,7 +17,10 @@ import org.calx.app.ops.Doors;
 import org.calx.app.ops.Metrics;
 import org.calx.app.ops.OpsServer;
 import org.calx.cluster.ClientDriver;
+import org.calx.fix.FixAcceptor;
+import org.calx.fix.FixSettings;
 import org.calx.gateway.GatewayConfig;
+import org.calx.gateway.GatewayExtension;
 import org.calx.gateway.GatewayServer;
 import org.calx.gateway.auth.DerivedKeys;
 import org.calx.gateway.auth.FileKeyStore;
@@ -86,7 +82,9 @@ final class GatewayCommand implements Callable<Integer> {
         }
         long after = start.after();
         if (fix.isPresent() && fix.get().resumeAfter() < after) {
-            after = Math.max(fix.get().resumeAfter(), AeronExchangeClient.firstRecordedEvent(endpoint, HistoryStart.PATIENCE) - 1);
+            after = Math.max(
+                    fix.get().resumeAfter(),
+                    AeronExchangeClient.firstRecordedEvent(endpoint, HistoryStart.PATIENCE) - 1);
         }
         recordedSequence = AeronExchangeClient.lastRecordedEvent(endpoint, HistoryStart.PATIENCE);
         OptionalInt epoch =
@@ -117,7 +115,8 @@ final class GatewayCommand implements Callable<Integer> {
             config = config.withTerminal(settings.terminal().get());
         }
         try {
-            return GatewayServer.start(config, client, recordedSequence, fix.isPresent() ? fix.get() : GatewayExtension.NONE);
+            return GatewayServer.start(
+                    config, client, recordedSequence, fix.isPresent() ? fix.get() : GatewayExtension.NONE);
         } catch (RuntimeException e) {
             throw Ports.isTaken(e)
                     ? new UserError(ExitCode.CONFLICT, file + ": http: " + settings.http() + " is taken", e)
@@ -130,7 +129,8 @@ final class GatewayCommand implements Callable<Integer> {
                 .flag("calx.gateway.ready", "Whether the views are whole", gateway::isReady)
                 .gauge("calx.gateway.connections", "Open WebSockets", gateway::openConnections)
                 .counter("calx.gateway.events", "Number of the last event read", client::lastEventSequence);
-        fix.ifPresent(acceptor -> metrics.gauge("calx.gateway.fix.connections", "FIX sessions that are logged on", acceptor::connections));
+        fix.ifPresent(acceptor -> metrics.gauge(
+                "calx.gateway.fix.connections", "FIX sessions that are logged on", acceptor::connections));
         SessionCounts sessions = gateway.sessions();
         metrics.gauge("calx.gateway.sessions", "Sessions held: connections that are guarded", sessions::held)
                 .counter("calx.gateway.sessions.opened", "Sessions begun", sessions::opened)

@@ -1,9 +1,9 @@
 package org.calx.fix;
 
-import org.calx.fix.message.Dictionaries;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import org.calx.fix.message.Dictionaries;
 
 /** A QuickFIX initiator's settings for an acceptor on this machine, with the dictionaries that they name. */
 public final class ClientFiles {

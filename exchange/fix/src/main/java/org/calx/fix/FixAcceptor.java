@@ -1,43 +1,42 @@
 package org.calx.fix;
 
-import org.calx.app.config.HostPort;
-
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.SocketException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.function.BooleanSupplier;
-import org.calx.view.Changes;
-import java.util.stream.Collectors;
-import org.calx.api.client.CommandOutcome;
+import java.util.Deque;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.Deque;
-import org.calx.fix.message.Dictionaries;
-import org.calx.gateway.rpc.Dispatcher;
-import java.time.Duration;
-import org.calx.app.ExitCode;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
-import org.calx.fix.business.FixApplication;
-import org.calx.fix.message.FixVersion;
 import java.util.concurrent.Future;
-import org.calx.gateway.GatewayExtension;
-import org.calx.fix.session.Host;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import org.calx.fix.store.Journal;
-import org.calx.fix.session.Listener;
-import java.util.Map;
-import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import org.calx.gateway.rpc.RpcContext;
-import org.calx.fix.session.Sessions;
-import java.net.SocketException;
-import java.nio.file.StandardOpenOption;
-import java.util.function.Supplier;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.calx.api.client.CommandOutcome;
+import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.app.config.HostPort;
+import org.calx.fix.business.FixApplication;
+import org.calx.fix.message.Dictionaries;
+import org.calx.fix.message.FixVersion;
+import org.calx.fix.session.Host;
+import org.calx.fix.session.Listener;
+import org.calx.fix.session.Sessions;
+import org.calx.fix.store.Journal;
+import org.calx.gateway.GatewayExtension;
+import org.calx.gateway.rpc.Dispatcher;
+import org.calx.gateway.rpc.RpcContext;
+import org.calx.view.Changes;
 
 /** The FIX acceptor of a gateway. Open it, start the gateway with it, and let the gateway close it. */
 public final class FixAcceptor implements GatewayExtension {
@@ -70,20 +69,23 @@ public final class FixAcceptor implements GatewayExtension {
             acceptor.acquire();
         } catch (IOException | OverlappingFileLockException e) {
             acceptor.release();
-            String problem = switch (e) {
-                case SocketException _ -> "cannot listen on " + settings.address() + ": " + e.getMessage();
-                case OverlappingFileLockException _ -> settings.folder() + " is in use by another gateway";
-                default -> "cannot use " + settings.folder() + ": " + e;
-            };
+            String problem =
+                    switch (e) {
+                        case SocketException _ -> "cannot listen on " + settings.address() + ": " + e.getMessage();
+                        case OverlappingFileLockException _ -> settings.folder() + " is in use by another gateway";
+                        default -> "cannot use " + settings.folder() + ": " + e;
+                    };
             throw new UserError(ExitCode.CONFLICT, "fix: " + problem, e);
         }
-        Thread.ofPlatform().daemon().name("fix-dictionaries").start(() -> Arrays.stream(FixVersion.values()).forEach(FixVersion::transport));
+        Thread.ofPlatform().daemon().name("fix-dictionaries").start(() -> Arrays.stream(FixVersion.values())
+                .forEach(FixVersion::transport));
         return acceptor;
     }
 
     private void acquire() throws IOException {
         Path folder = createPrivateFolder(settings.folder());
-        FileChannel lock = FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        FileChannel lock =
+                FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         resources.push(lock);
         if (lock.tryLock() == null) {
             throw new OverlappingFileLockException();
@@ -92,18 +94,21 @@ public final class FixAcceptor implements GatewayExtension {
         resources.push(journal);
         sessions = new Sessions(journal, folder.resolve("messages"), settings.compId());
         resources.push(sessions::close);
-        listener = new Listener(new InetSocketAddress(settings.address().host(), settings.address().port()), settings.tls());
+        listener = new Listener(
+                new InetSocketAddress(
+                        settings.address().host(), settings.address().port()),
+                settings.tls());
         resources.push(listener);
     }
 
     /** Creates a folder that only its owner can read; an existing one stays as it is. */
     static Path createPrivateFolder(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
-        Files.createDirectories(folder);
-        if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
+            Files.createDirectories(folder);
+            if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+                Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
+            }
         }
-}
         return folder;
     }
 
@@ -169,7 +174,11 @@ public final class FixAcceptor implements GatewayExtension {
             listener.checkDeadlines(nowNs);
             application.commit();
         }
-        if (!isOpen && isBetweenCommands && fence != null && fence.state() == Future.State.SUCCESS && fence.join().accepted()) {
+        if (!isOpen
+                && isBetweenCommands
+                && fence != null
+                && fence.state() == Future.State.SUCCESS
+                && fence.join().accepted()) {
             application.recovered(fence.join().eventSequence(), context.client().lastEventSequence());
             isOpen = true;
         }
@@ -178,7 +187,9 @@ public final class FixAcceptor implements GatewayExtension {
 
     /** The first command of this process begins its epoch, which makes the exchange reject any that an earlier process still has under way. */
     private void sendFence() {
-        if (!isOpen && isGatewayReady.getAsBoolean() && (fence == null || fence.isDone() && !fence.join().accepted())) {
+        if (!isOpen
+                && isGatewayReady.getAsBoolean()
+                && (fence == null || fence.isDone() && !fence.join().accepted())) {
             fence = context.client().heartbeat();
         }
     }
@@ -186,7 +197,9 @@ public final class FixAcceptor implements GatewayExtension {
     @Override
     public Map<String, Supplier<byte[]>> xmlDocuments() {
         Map<String, byte[]> written = new ConcurrentHashMap<>();
-        return Dictionaries.FILES.stream().collect(Collectors.toMap(file -> "/fix/" + file, file -> () -> written.computeIfAbsent(file, Dictionaries::published)));
+        return Dictionaries.FILES.stream()
+                .collect(Collectors.toMap(
+                        file -> "/fix/" + file, file -> () -> written.computeIfAbsent(file, Dictionaries::published)));
     }
 
     @Override

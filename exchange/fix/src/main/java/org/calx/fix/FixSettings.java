@@ -1,11 +1,11 @@
 package org.calx.fix;
 
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
 import org.calx.app.config.ConfigFile;
 import org.calx.app.config.GatewaySettings;
 import org.calx.app.config.HostPort;
-import java.util.Optional;
-import java.nio.file.Path;
-import java.util.Set;
 import org.calx.gateway.web.TlsFiles;
 
 /**
@@ -42,7 +42,8 @@ public record FixSettings(HostPort address, String compId, Path folder, Optional
         HostPort address = config.address("fix.address");
         Optional<TlsFiles> tls = GatewaySettings.tls(file);
         if (tls.isEmpty() && !GatewaySettings.exposure(file).allowsPlainCredentialsOn(address.host())) {
-            throw config.wrong("fix.address", "is public and would carry secrets unencrypted; add tls, or insecure-http = true");
+            throw config.wrong(
+                    "fix.address", "is public and would carry secrets unencrypted; add tls, or insecure-http = true");
         }
         return Optional.of(new FixSettings(address, compId, folder, tls));
     }

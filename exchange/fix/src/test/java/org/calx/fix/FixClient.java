@@ -1,27 +1,28 @@
 package org.calx.fix;
 
-import java.util.ArrayList;
-import java.util.Arrays;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.BufferedInputStream;
-import java.util.concurrent.ConcurrentHashMap;
-import quickfix.ConfigError;
-import quickfix.DataDictionary;
-import org.calx.fix.message.FixVersion;
-import org.calx.fix.message.Frames;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.io.InputStream;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import quickfix.Message;
-import quickfix.MessageUtils;
-import org.calx.testkit.venue.SmallVenue;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
-import java.io.UncheckedIOException;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.calx.fix.message.FixVersion;
+import org.calx.fix.message.Frames;
+import org.calx.testkit.venue.SmallVenue;
+import quickfix.ConfigError;
+import quickfix.DataDictionary;
+import quickfix.Message;
+import quickfix.MessageUtils;
 
 /**
  * A client without a session layer: tests write fields with {@code |} and control every sequence number. Each message from the
@@ -53,7 +54,8 @@ final class FixClient implements AutoCloseable {
     FixClient reconnect() {
         try {
             close();
-            return use(new Socket(InetAddress.getLoopbackAddress(), venue.acceptor.address().port()));
+            return use(new Socket(
+                    InetAddress.getLoopbackAddress(), venue.acceptor.address().port()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -69,7 +71,9 @@ final class FixClient implements AutoCloseable {
     }
 
     FixClient sendLogon(String key, String secret, String more) {
-        return send("A", "98=0|108=300|553=" + key + "|554=" + secret + (version == FixVersion.FIX44 ? "" : "|1137=9") + more);
+        return send(
+                "A",
+                "98=0|108=300|553=" + key + "|554=" + secret + (version == FixVersion.FIX44 ? "" : "|1137=9") + more);
     }
 
     FixClient logOn(String key, String secret, String more) {
@@ -134,7 +138,9 @@ final class FixClient implements AutoCloseable {
                 return null;
             }
             DataDictionary transport = standard(version == FixVersion.FIX44 ? "FIX44.xml" : "FIXT11.xml");
-            DataDictionary body = version == FixVersion.FIX44 || MessageUtils.isAdminMessage(Frames.value(text, 35)) ? transport : standard("FIX50SP2.xml");
+            DataDictionary body = version == FixVersion.FIX44 || MessageUtils.isAdminMessage(Frames.value(text, 35))
+                    ? transport
+                    : standard("FIX50SP2.xml");
             body.validate(new Message(text, transport, body, true), version != FixVersion.FIX44);
             Received message = new Received(text.replace(Frames.SOH, '|'));
             nextIn = Math.max(nextIn, Integer.parseInt(message.get(34)) + 1);
@@ -201,13 +207,17 @@ final class FixClient implements AutoCloseable {
 
         List<String> all(int tag) {
             String prefix = tag + "=";
-            return Arrays.stream(text.split("\\|")).filter(field -> field.startsWith(prefix)).map(field -> field.substring(prefix.length())).toList();
+            return Arrays.stream(text.split("\\|"))
+                    .filter(field -> field.startsWith(prefix))
+                    .map(field -> field.substring(prefix.length()))
+                    .toList();
         }
 
         /** Asserts fields; a value that ends with {@code *} is a prefix. */
         Received has(String fields) {
             for (String field : fields.split("\\|")) {
-                assertThat(text).contains("|" + (field.endsWith("*") ? field.substring(0, field.length() - 1) : field + "|"));
+                assertThat(text)
+                        .contains("|" + (field.endsWith("*") ? field.substring(0, field.length() - 1) : field + "|"));
             }
             return this;
         }

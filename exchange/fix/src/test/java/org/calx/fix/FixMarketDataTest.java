@@ -1,25 +1,26 @@
 package org.calx.fix;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.calx.fix.message.FixVersion;
-import org.calx.model.HaltSubject;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import org.calx.api.client.OrderRequest;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
 import java.util.Random;
+import java.util.TreeMap;
+import org.calx.api.client.OrderRequest;
+import org.calx.fix.message.FixVersion;
+import org.calx.model.HaltSubject;
 import org.calx.model.Side;
 import org.calx.testkit.venue.SmallVenue;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import java.util.TreeMap;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
 @ParameterizedClass
 @EnumSource(FixVersion.class)
@@ -50,7 +51,8 @@ class FixMarketDataTest {
     void theSecurityListDescribesFuturesOptionsAndSpreads() {
         venue.listOptions();
         venue.listSpread();
-        FixClient.Received list = client.send("x", "320=all|559=4").expect("35=y|320=all|560=0|393=5|893=Y|231=730|541=20261231|202=2.5|58=tick=0.01");
+        FixClient.Received list = client.send("x", "320=all|559=4")
+                .expect("35=y|320=all|560=0|393=5|893=Y|231=730|541=20261231|202=2.5|58=tick=0.01");
         assertThat(list.all(167)).containsExactlyInAnyOrder("FUT", "FUT", "OPT", "OPT", "MLEG");
         assertThat(list.all(600)).containsExactly(SmallVenue.SYMBOL, FixVenue.JANUARY);
         client.send("x", "320=none|559=0|55=NONE").expect("35=y|560=2");
@@ -76,7 +78,8 @@ class FixMarketDataTest {
         client.send("V", request.formatted(1)).expect("35=W|262=m|269=C|271=0");
         client.send("V", request.formatted(1)).expect("35=Y|281=1");
         client.send("V", "262=n|263=0|264=0|267=1|269=0|146=1|55=NONE").expect("35=Y|281=0");
-        client.send("V", "262=n|263=0|264=0|267=1|269=0|146=1|55=" + FixVenue.JANUARY).expect("35=W|268=0");
+        client.send("V", "262=n|263=0|264=0|267=1|269=0|146=1|55=" + FixVenue.JANUARY)
+                .expect("35=W|268=0");
         venue.done(venue.operator.submitOrder(OrderRequest.limit(SmallVenue.TRADER_ACCOUNT, 1, Side.BUY, 251, 4)));
         assertThat(client.expect("35=X|269=2|270=2.51|269=C").all(271)).containsExactly("4", "4");
 
@@ -98,7 +101,8 @@ class FixMarketDataTest {
         apply(client.send("V", request.formatted("live", 1)).expect("35=W"), book);
         for (int round = 0; round < 30; round++) {
             for (int i = 0; i < 5; i++) {
-                venue.makerOrder(random.nextBoolean() ? Side.BUY : Side.SELL, 244 + random.nextInt(13), 1 + random.nextInt(15));
+                venue.makerOrder(
+                        random.nextBoolean() ? Side.BUY : Side.SELL, 244 + random.nextInt(13), 1 + random.nextInt(15));
             }
             venue.awaitGateway();
             client.drain().forEach(refresh -> apply(refresh, book));

@@ -1,21 +1,22 @@
 package org.calx.fix;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.calx.api.event.ExchangeEvent;
-import org.calx.fix.message.FixVersion;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import org.calx.testkit.process.Poll;
-import org.calx.model.Side;
-import org.calx.testkit.venue.SmallVenue;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.calx.app.UserError;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.calx.api.event.ExchangeEvent;
+import org.calx.app.UserError;
+import org.calx.fix.message.FixVersion;
+import org.calx.model.Side;
+import org.calx.testkit.process.Poll;
+import org.calx.testkit.venue.SmallVenue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FixRecoveryTest {
     private static final String BID = "54=1|38=5|40=2|44=2.5|59=1";
@@ -42,7 +43,8 @@ class FixRecoveryTest {
     @ValueSource(booleans = {true, false})
     void fillsWhileTheGatewayIsDownAreResentOnce(boolean readsWholeHistory) {
         trader.order("a", BID).expect("150=0");
-        trader.send("G", "11=b|41=a|60=NOW|55=" + SmallVenue.SYMBOL + "|" + BID.replace("38=5", "38=6")).expect("150=5");
+        trader.send("G", "11=b|41=a|60=NOW|55=" + SmallVenue.SYMBOL + "|" + BID.replace("38=5", "38=6"))
+                .expect("150=5");
         venue.makerOrder(Side.SELL, 250, 1);
         trader.expect("150=F|14=1");
         venue.crash();
@@ -63,17 +65,25 @@ class FixRecoveryTest {
         venue.crash();
         venue.start(0);
         List<FixClient.Received> missed = trader.recover();
-        assertThat(missed).extracting(report -> report.get(11) + report.get(150)).containsExactly("a0", "aF", "b8", "c0");
+        assertThat(missed)
+                .extracting(report -> report.get(11) + report.get(150))
+                .containsExactly("a0", "aF", "b8", "c0");
         missed.get(2).has("58=PRICE_OUT_OF_BAND*");
     }
 
     @Test
     void anOrderThatNeverReachedTheExchangeIsRejected() {
         venue.dropsCommands = true;
-        trader.order("a", BID).send("F", "11=b|41=a|54=1|60=NOW|55=" + SmallVenue.SYMBOL).send("1", "112=sync").expect("35=0|112=sync");
+        trader.order("a", BID)
+                .send("F", "11=b|41=a|54=1|60=NOW|55=" + SmallVenue.SYMBOL)
+                .send("1", "112=sync")
+                .expect("35=0|112=sync");
         venue.crash();
         venue.start(0);
-        assertThat(trader.recover()).satisfiesExactly(order -> order.has("150=8|11=a|58=NOT_EXECUTED*"), cancel -> cancel.has("35=9|11=b|58=NOT_EXECUTED*"));
+        assertThat(trader.recover())
+                .satisfiesExactly(
+                        order -> order.has("150=8|11=a|58=NOT_EXECUTED*"),
+                        cancel -> cancel.has("35=9|11=b|58=NOT_EXECUTED*"));
         assertThat(venue.traderOrders()).isEmpty();
     }
 
@@ -103,10 +113,12 @@ class FixRecoveryTest {
         trader.nextOut = 4;
         trader.order("late", BID).expect("35=2|7=2");
         trader.nextOut = 2;
-        trader.send("D", "43=Y|122=20060101-00:00:00|11=early|60=NOW|55=" + SmallVenue.SYMBOL + "|" + BID).send("4", "43=Y|123=Y|36=4");
+        trader.send("D", "43=Y|122=20060101-00:00:00|11=early|60=NOW|55=" + SmallVenue.SYMBOL + "|" + BID)
+                .send("4", "43=Y|123=Y|36=4");
         trader.expect("150=0|11=early");
         trader.nextOut = 4;
-        trader.send("D", "43=Y|122=20060101-00:00:00|11=late|60=NOW|55=" + SmallVenue.SYMBOL + "|" + BID).expect("150=0|11=late");
+        trader.send("D", "43=Y|122=20060101-00:00:00|11=late|60=NOW|55=" + SmallVenue.SYMBOL + "|" + BID)
+                .expect("150=0|11=late");
         assertThat(trader.drain()).isEmpty();
         assertThat(venue.traderOrders()).hasSize(2);
     }
@@ -117,7 +129,9 @@ class FixRecoveryTest {
         trader.send("5", "").expect("35=5");
         trader.nextOut = 1;
         trader.nextIn = 1;
-        trader.reconnect().sendLogon(SmallVenue.KEY, SmallVenue.SECRET, "|141=Y").expect("35=A|34=1|141=Y");
+        trader.reconnect()
+                .sendLogon(SmallVenue.KEY, SmallVenue.SECRET, "|141=Y")
+                .expect("35=A|34=1|141=Y");
         venue.crash();
         venue.makerOrder(Side.SELL, 250, 5);
         venue.start(0);
@@ -129,15 +143,21 @@ class FixRecoveryTest {
     void cancelOnDisconnectIsReportedAtTheNextLogon() {
         trader.order("stays", BID).expect("150=0");
         trader.send("5", "").expect("35=5");
-        trader.reconnect().logOn(SmallVenue.KEY, SmallVenue.SECRET, "|9001=Y").order("goes", BID).expect("150=0");
+        trader.reconnect()
+                .logOn(SmallVenue.KEY, SmallVenue.SECRET, "|9001=Y")
+                .order("goes", BID)
+                .expect("150=0");
         trader.close();
-        Poll.until("the order is cancelled", () -> !venue.events(ExchangeEvent.OrderCancelled.class).isEmpty());
+        Poll.until("the order is cancelled", () -> !venue.events(ExchangeEvent.OrderCancelled.class)
+                .isEmpty());
         venue.awaitGateway();
         assertThat(trader.recover()).singleElement().satisfies(cancel -> cancel.has("11=goes|150=4|58=DISCONNECTED"));
     }
 
     @Test
     void aSecondGatewayCannotUseTheFolder() {
-        assertThatThrownBy(() -> FixAcceptor.open(FixSettings.local(0, folder))).isInstanceOf(UserError.class).hasMessageContaining("in use by another gateway");
+        assertThatThrownBy(() -> FixAcceptor.open(FixSettings.local(0, folder)))
+                .isInstanceOf(UserError.class)
+                .hasMessageContaining("in use by another gateway");
     }
 }

@@ -1,34 +1,35 @@
 package org.calx.fix;
 
-import org.calx.model.ApiKey;
-import java.util.Base64;
-import quickfix.DataDictionary;
-import java.nio.file.Files;
-import org.calx.fix.message.FixVersion;
-import org.calx.testkit.process.ForeignProgram;
-import org.calx.gateway.GatewayConfig;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import java.io.IOException;
-import java.net.InetAddress;
 import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.KeyStore;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.nio.file.Path;
-import org.calx.testkit.process.Poll;
-import org.calx.gateway.rate.Rate;
-import org.calx.fix.message.RequestType;
-import javax.net.ssl.SSLContext;
-import org.calx.gateway.auth.Signatures;
-import org.calx.testkit.venue.SmallVenue;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import javax.net.ssl.TrustManagerFactory;
-import java.net.URI;
 import java.util.function.UnaryOperator;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import org.calx.fix.message.FixVersion;
+import org.calx.fix.message.RequestType;
+import org.calx.gateway.GatewayConfig;
+import org.calx.gateway.auth.Signatures;
+import org.calx.gateway.rate.Rate;
+import org.calx.model.ApiKey;
+import org.calx.testkit.process.ForeignProgram;
+import org.calx.testkit.process.Poll;
+import org.calx.testkit.venue.SmallVenue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import quickfix.DataDictionary;
 
 class FixSessionTest {
     private static final String BID = "54=1|38=1|40=2|44=2.4";
@@ -43,16 +44,23 @@ class FixSessionTest {
                 FixClient other = venue.connect(FixVersion.FIX44, "TRADER")) {
             other.sendLogon(SmallVenue.KEY, "wrong", "|141=Y").expect("35=5|58=INVALID_CREDENTIALS*");
             assertThat(other.read()).isNull();
-            assertThat(other.reconnect().sendLogon(SmallVenue.KEY, SmallVenue.SECRET, "|141=Y").read()).as("the session is in use").isNull();
+            assertThat(other.reconnect()
+                            .sendLogon(SmallVenue.KEY, SmallVenue.SECRET, "|141=Y")
+                            .read())
+                    .as("the session is in use")
+                    .isNull();
             assertThat(other.reconnect().order("a", BID).read()).as("no Logon").isNull();
 
             other.nextOut = 1;
             String nowMs = Long.toString(System.currentTimeMillis());
             String signature = Signatures.sign(SmallVenue.READER_SECRET, nowMs + "\nn\n");
-            other.reconnect().logOn(SmallVenue.READER_KEY, signature, "|95=" + (nowMs.length() + 2) + "|96=" + nowMs + ".n");
+            other.reconnect()
+                    .logOn(SmallVenue.READER_KEY, signature, "|95=" + (nowMs.length() + 2) + "|96=" + nowMs + ".n");
             other.order("a", BID).expect("150=8|58=FORBIDDEN*");
             try (FixClient copy = new FixClient(venue, FixVersion.FIX44, "TRADER", "CALX-DC")) {
-                copy.logOn(SmallVenue.KEY, SmallVenue.SECRET, "").order("a", BID).expect("150=8|58=FORBIDDEN*");
+                copy.logOn(SmallVenue.KEY, SmallVenue.SECRET, "")
+                        .order("a", BID)
+                        .expect("150=8|58=FORBIDDEN*");
             }
 
             trader.order("a", BID).expect("34=2|150=0");
@@ -64,12 +72,19 @@ class FixSessionTest {
 
     @Test
     void theGatewaysRateLimitsApply() {
-        UnaryOperator<GatewayConfig> slow = config -> config.withLimits(config.limits().withRates(config.limits().queries(), new Rate(3, 1), config.limits().cancels()));
+        UnaryOperator<GatewayConfig> slow = config -> config.withLimits(config.limits()
+                .withRates(
+                        config.limits().queries(),
+                        new Rate(3, 1),
+                        config.limits().cancels()));
         try (FixVenue venue = new FixVenue(FixSettings.local(0, folder), slow);
                 FixClient trader = venue.trader(FixVersion.FIX50SP2)) {
-            Poll.until("an order is over the limit", () -> "8".equals(trader.order("o" + trader.nextOut, BID).read().get(150)));
+            Poll.until("an order is over the limit", () -> "8"
+                    .equals(trader.order("o" + trader.nextOut, BID).read().get(150)));
             trader.send("q", "11=all|530=7|60=NOW");
-            assertThat(trader.drain().getLast().get(531)).as("cancels have their own limit").isEqualTo("7");
+            assertThat(trader.drain().getLast().get(531))
+                    .as("cancels have their own limit")
+                    .isEqualTo("7");
             assertThat(venue.traderOrders()).hasSizeBetween(3, trader.nextOut - 5);
         }
     }
@@ -78,8 +93,10 @@ class FixSessionTest {
     void aSilentClientIsTestedAndDropped() {
         try (FixVenue venue = new FixVenue(folder);
                 FixClient client = venue.connect(FixVersion.FIX44, "QUIET")) {
-            client.send("A", "98=0|108=1|553=" + SmallVenue.KEY + "|554=" + SmallVenue.SECRET).expect("35=A|108=1");
-            assertThat(Stream.generate(client::read).takeWhile(Objects::nonNull).map(message -> message.get(35))).isSubsetOf("0", "1");
+            client.send("A", "98=0|108=1|553=" + SmallVenue.KEY + "|554=" + SmallVenue.SECRET)
+                    .expect("35=A|108=1");
+            assertThat(Stream.generate(client::read).takeWhile(Objects::nonNull).map(message -> message.get(35)))
+                    .isSubsetOf("0", "1");
         }
     }
 
@@ -87,7 +104,9 @@ class FixSessionTest {
     void thePublishedDictionariesHaveTheSupportedMessagesAndCalxsFields() throws Exception {
         try (FixVenue venue = new FixVenue(folder)) {
             for (String file : List.of("FIX44.xml", "FIX50SP2.xml")) {
-                try (InputStream xml = URI.create("http://127.0.0.1:" + venue.gateway.port() + "/fix/" + file).toURL().openStream()) {
+                try (InputStream xml = URI.create("http://127.0.0.1:" + venue.gateway.port() + "/fix/" + file)
+                        .toURL()
+                        .openStream()) {
                     DataDictionary dictionary = new DataDictionary(xml);
                     assertThat(RequestType.values()).allMatch(type -> dictionary.isMsgType(type.code()));
                     assertThat(dictionary.isMsgField("D", 9106)).isTrue();
@@ -99,12 +118,23 @@ class FixSessionTest {
 
     @Test
     void tlsUsesTheGatewaysCertificate() throws Exception {
-        String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
-        ForeignProgram.run(folder, Map.of(), (keytool + "\n-genkeypair\n-alias\na\n-keyalg\nEC\n-dname\nCN=calx\n-keystore\ns.p12\n-storepass\npassword").split("\n"));
+        String keytool =
+                Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
+        ForeignProgram.run(
+                folder,
+                Map.of(),
+                (keytool
+                                + "\n-genkeypair\n-alias\na\n-keyalg\nEC\n-dname\nCN=calx\n-keystore\ns.p12\n-storepass\npassword")
+                        .split("\n"));
         KeyStore store = KeyStore.getInstance(folder.resolve("s.p12").toFile(), "password".toCharArray());
         pem("cert.pem", "CERTIFICATE", store.getCertificate("a").getEncoded());
-        pem("key.pem", "PRIVATE KEY", store.getKey("a", "password".toCharArray()).getEncoded());
-        Path file = Files.writeString(folder.resolve("gateway.conf"), "sender = 2\nfix.address = \"127.0.0.1:0\"\ntls { certificate = cert.pem, key = key.pem }");
+        pem(
+                "key.pem",
+                "PRIVATE KEY",
+                store.getKey("a", "password".toCharArray()).getEncoded());
+        Path file = Files.writeString(
+                folder.resolve("gateway.conf"),
+                "sender = 2\nfix.address = \"127.0.0.1:0\"\ntls { certificate = cert.pem, key = key.pem }");
         TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
         trust.init(store);
         SSLContext tls = SSLContext.getInstance("TLS");
@@ -112,7 +142,10 @@ class FixSessionTest {
 
         try (FixVenue venue = new FixVenue(FixSettings.read(file).orElseThrow(), config -> config);
                 FixClient client = venue.connect(FixVersion.FIX44, "TRADER")) {
-            client.use(tls.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), venue.acceptor.address().port()));
+            client.use(tls.getSocketFactory()
+                    .createSocket(
+                            InetAddress.getLoopbackAddress(),
+                            venue.acceptor.address().port()));
             client.logOn(SmallVenue.KEY, SmallVenue.SECRET, "").order("a", BID).expect("150=0");
             client.send("5", "").expect("35=5");
         }
@@ -121,6 +154,9 @@ class FixSessionTest {
     }
 
     private void pem(String name, String label, byte[] bytes) throws IOException {
-        Files.writeString(folder.resolve(name), "-----BEGIN %s-----\n%s\n-----END %1$s-----\n".formatted(label, Base64.getMimeEncoder().encodeToString(bytes)));
+        Files.writeString(
+                folder.resolve(name),
+                "-----BEGIN %s-----\n%s\n-----END %1$s-----\n"
+                        .formatted(label, Base64.getMimeEncoder().encodeToString(bytes)));
     }
 }

@@ -1,24 +1,24 @@
 package org.calx.fix;
 
-import org.calx.model.ApiKey;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import org.calx.api.client.CommandLog;
+import java.util.List;
+import java.util.function.UnaryOperator;
 import org.agrona.DirectBuffer;
+import org.calx.api.client.CommandLog;
 import org.calx.api.client.EventFeed;
-import org.calx.api.event.EventReader;
 import org.calx.api.client.ExchangeClient;
+import org.calx.api.client.SequencedClient;
+import org.calx.api.event.EventReader;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.fix.message.FixVersion;
+import org.calx.fix.message.Rejection;
 import org.calx.gateway.GatewayConfig;
 import org.calx.gateway.GatewayServer;
-import java.util.List;
 import org.calx.gateway.auth.MemoryKeyStore;
-import java.nio.file.Path;
+import org.calx.model.ApiKey;
 import org.calx.testkit.process.Poll;
-import org.calx.fix.message.Rejection;
-import org.calx.api.client.SequencedClient;
 import org.calx.testkit.venue.SmallVenue;
-import java.util.function.UnaryOperator;
 
 /** A small venue whose gateway accepts FIX, and can crash at a chosen point. */
 final class FixVenue extends SmallVenue {
@@ -30,10 +30,12 @@ final class FixVenue extends SmallVenue {
     volatile boolean dropsCommands;
     /** While set, the gateway reads no events. */
     volatile boolean holdsEvents;
+
     FixAcceptor acceptor;
     GatewayServer gateway;
 
-    private final MemoryKeyStore keys = new MemoryKeyStore().put(KEY, SECRET).put(READER_KEY, READER_SECRET).put(MAKER_KEY, SECRET);
+    private final MemoryKeyStore keys =
+            new MemoryKeyStore().put(KEY, SECRET).put(READER_KEY, READER_SECRET).put(MAKER_KEY, SECRET);
     private final FixSettings settings;
     private final UnaryOperator<GatewayConfig> change;
     private ExchangeClient client;
@@ -68,14 +70,15 @@ final class FixVenue extends SmallVenue {
         holdsEvents = false;
         EventFeed feed = exchange.feed(resumes ? Math.min(afterSequence, acceptor.resumeAfter()) : afterSequence);
         client = new SequencedClient(GATEWAY, ++epoch, new FaultyLog(), new FaultyFeed(feed));
-        gateway = GatewayServer.start(change.apply(GatewayConfig.local(0, keys)), client, lastEventSequence(), acceptor);
+        gateway =
+                GatewayServer.start(change.apply(GatewayConfig.local(0, keys)), client, lastEventSequence(), acceptor);
         // Other commands advance the state image that a late gateway asks for.
         Poll.until("the acceptor is open", () -> {
-if (!gateway.isReady() && afterSequence > 0) {
-done(operator.heartbeat());
-}
-return acceptor.isOpen();
-});
+            if (!gateway.isReady() && afterSequence > 0) {
+                done(operator.heartbeat());
+            }
+            return acceptor.isOpen();
+        });
     }
 
     /** Ends the gateway's loop between two polls, so that nothing more is committed or sent, as in a kill. */
@@ -115,7 +118,9 @@ return acceptor.isOpen();
     }
 
     List<ExchangeEvent.OrderAccepted> traderOrders() {
-        return events(ExchangeEvent.OrderAccepted.class).stream().filter(order -> order.accountId() == TRADER_ACCOUNT).toList();
+        return events(ExchangeEvent.OrderAccepted.class).stream()
+                .filter(order -> order.accountId() == TRADER_ACCOUNT)
+                .toList();
     }
 
     @Override

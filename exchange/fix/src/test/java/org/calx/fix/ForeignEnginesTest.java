@@ -1,25 +1,25 @@
 package org.calx.fix;
 
-import java.util.Arrays;
-import org.calx.testkit.process.ForeignProgram;
-import org.calx.fix.message.Frames;
-import java.io.IOException;
-import org.calx.testkit.process.Launcher;
-import java.util.List;
-import java.util.Map;
-import java.nio.file.Path;
-import org.calx.testkit.process.Poll;
-import java.io.PrintStream;
-import org.calx.testkit.process.Running;
-import java.net.ServerSocket;
-import org.calx.model.Side;
-import org.calx.testkit.venue.SmallVenue;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.calx.fix.message.Frames;
+import org.calx.model.Side;
+import org.calx.testkit.process.ForeignProgram;
+import org.calx.testkit.process.Launcher;
+import org.calx.testkit.process.Poll;
+import org.calx.testkit.process.Running;
+import org.calx.testkit.venue.SmallVenue;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Engines from other authors, with the settings and dictionaries that the demo prints. Needs {@code g++}, Debian's
@@ -38,7 +38,16 @@ class ForeignEnginesTest {
 
     @Test
     void quickFixCpp() throws Exception {
-        build(ENGINES.resolve("cpp"), "g++", "-std=c++14", "-w", "client.cpp", "-lquickfix", "-pthread", "-o", folder + "/client");
+        build(
+                ENGINES.resolve("cpp"),
+                "g++",
+                "-std=c++14",
+                "-w",
+                "client.cpp",
+                "-lquickfix",
+                "-pthread",
+                "-o",
+                folder + "/client");
         tradeThroughACrash();
     }
 
@@ -71,7 +80,9 @@ class ForeignEnginesTest {
                     trade(venue, session);
                     loseAndRecover(venue, session);
                 }
-                assertThat(lines("|35=3|")).as("session-level rejects in either direction").isEmpty();
+                assertThat(lines("|35=3|"))
+                        .as("session-level rejects in either direction")
+                        .isEmpty();
                 assertThat(lines("|35=j|")).isEmpty();
             }
             assertThat(venue.traderOrders()).hasSize(6);
@@ -105,7 +116,9 @@ class ForeignEnginesTest {
         venue.crash();
         Poll.until("the engine notices", () -> lines(session + " logout").size() > logouts);
         input.println(session + " D 11=offline 54=1 38=1 40=2 44=2.4 60=" + FixClient.now() + SYMBOL);
-        Poll.until("the engine has stored the order", () -> lines(session + " queued").size() > queued);
+        Poll.until(
+                "the engine has stored the order",
+                () -> lines(session + " queued").size() > queued);
         venue.makerOrder(Side.SELL, 250, 1);
         venue.start(0);
 
@@ -120,7 +133,9 @@ class ForeignEnginesTest {
 
     private void await(String... parts) {
         try {
-            Poll.until("the engine prints " + List.of(parts), () -> !lines(parts).isEmpty() || !lines("|35=3|").isEmpty());
+            Poll.until(
+                    "the engine prints " + List.of(parts),
+                    () -> !lines(parts).isEmpty() || !lines("|35=3|").isEmpty());
             assertThat(lines(parts)).isNotEmpty();
         } catch (AssertionError e) {
             throw new AssertionError(String.join("\n", lines()) + engine.errors(), e);
@@ -128,6 +143,9 @@ class ForeignEnginesTest {
     }
 
     private List<String> lines(String... parts) {
-        return engine.output().stream().map(line -> line.replace(Frames.SOH, '|')).filter(line -> Arrays.stream(parts).allMatch(line::contains)).toList();
+        return engine.output().stream()
+                .map(line -> line.replace(Frames.SOH, '|'))
+                .filter(line -> Arrays.stream(parts).allMatch(line::contains))
+                .toList();
     }
 }

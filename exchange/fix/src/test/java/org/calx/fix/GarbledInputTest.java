@@ -1,20 +1,21 @@
 package org.calx.fix;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import org.junit.jupiter.params.provider.EnumSource;
+import java.util.List;
+import java.util.Random;
 import org.calx.fix.message.FixVersion;
 import org.calx.fix.message.Frames;
-import java.io.IOException;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import org.calx.model.QuoteGroupLimits;
-import java.util.Random;
 import org.calx.gateway.rate.Rate;
+import org.calx.model.QuoteGroupLimits;
 import org.calx.testkit.venue.SmallVenue;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Damaged requests get an answer or a disconnect, never an internal error, and another session does not notice. */
 class GarbledInputTest {
@@ -28,7 +29,8 @@ class GarbledInputTest {
             "q:11=f|530=1|54=1|60=NOW|" + SYMBOL,
             "i:117=q|296=1|302=desk|304=1|295=1|299=1|" + SYMBOL + "|132=2.4|134=3",
             "R:131=r|146=1|" + SYMBOL + "|54=1|38=5|126=22000101-00:00:00",
-            "AE:571=t|856=2|818=1|828=12|9110=2|570=N|820=s|" + SYMBOL + "|32=20|31=2.5|75=20261126|60=NOW|552=1|54=1|37=NONE",
+            "AE:571=t|856=2|818=1|828=12|9110=2|570=N|820=s|" + SYMBOL
+                    + "|32=20|31=2.5|75=20261126|60=NOW|552=1|54=1|37=NONE",
             "AD:568=r|569=0|" + SYMBOL,
             "AF:584=s|585=1|" + SYMBOL,
             "AN:710=p|724=0|1=12|581=1|715=20261126|60=NOW",
@@ -39,24 +41,47 @@ class GarbledInputTest {
             "2:7=1|16=0",
             "4:123=Y|36=2",
             "A:98=0|108=30|141=Y");
-    private static final List<String> VALUES = List.of("", "0", "-1", "1", "2", "Y", "2147483647", "9223372036854775807", "-9223372036854775808", "9".repeat(400), "1e9", ".", "\u00ff\u0000", "a=b", " ", "99999999-99:99:99");
+    private static final List<String> VALUES = List.of(
+            "",
+            "0",
+            "-1",
+            "1",
+            "2",
+            "Y",
+            "2147483647",
+            "9223372036854775807",
+            "-9223372036854775808",
+            "9".repeat(400),
+            "1e9",
+            ".",
+            "\u00ff\u0000",
+            "a=b",
+            " ",
+            "99999999-99:99:99");
 
     @ParameterizedTest
     @EnumSource(FixVersion.class)
     void damagedRequestsHarmNobodyElse(FixVersion version, @TempDir Path folder) throws IOException {
         Random random = Seeds.random();
         Rate unlimited = new Rate(1_000_000, 1_000_000);
-        try (FixVenue venue = new FixVenue(FixSettings.local(0, folder), config -> config.withLimits(config.limits().withRates(unlimited, unlimited, unlimited)));
-                FixClient bystander = venue.connect(version, "MAKER").logOn(FixVenue.MAKER_KEY, SmallVenue.SECRET, "")) {
+        try (FixVenue venue = new FixVenue(
+                        FixSettings.local(0, folder),
+                        config -> config.withLimits(config.limits().withRates(unlimited, unlimited, unlimited)));
+                FixClient bystander =
+                        venue.connect(version, "MAKER").logOn(FixVenue.MAKER_KEY, SmallVenue.SECRET, "")) {
             venue.listSpread();
             venue.offerBlocks();
-            venue.done(venue.operator.setQuoteGroup(SmallVenue.TRADER_ACCOUNT, new QuoteGroupLimits(1_000_000_000, 0, 100, 0, 0, 10), "desk"));
+            venue.done(venue.operator.setQuoteGroup(
+                    SmallVenue.TRADER_ACCOUNT, new QuoteGroupLimits(1_000_000_000, 0, 100, 0, 0, 10), "desk"));
             for (int round = 0; round < Integer.getInteger("fix.rounds", 400); round++) {
-                try (FixClient client = venue.connect(version, "FUZZ" + round % 40).logOn(SmallVenue.KEY, SmallVenue.SECRET, "|141=Y")) {
-                    String[] sample = SAMPLES.get(random.nextInt(SAMPLES.size())).split(":", 2);
+                try (FixClient client = venue.connect(version, "FUZZ" + round % 40)
+                        .logOn(SmallVenue.KEY, SmallVenue.SECRET, "|141=Y")) {
+                    String[] sample =
+                            SAMPLES.get(random.nextInt(SAMPLES.size())).split(":", 2);
                     String damaged = damage(version, client.body(sample[0], sample[1]), random);
                     // The query is answered after the request, unless the connection has ended or waits for a resend.
-                    client.write(damaged + Frames.frame(version.beginString(), client.body("H", "11=?|54=1|55=?"))).endOutput();
+                    client.write(damaged + Frames.frame(version.beginString(), client.body("H", "11=?|54=1|55=?")))
+                            .endOutput();
                     assertThat(client.readRaw()).as(damaged).doesNotContain("INTERNAL_ERROR");
                 }
                 int expected = bystander.nextIn;
@@ -72,10 +97,14 @@ class GarbledInputTest {
     void aWrongChecksumOrLengthEndsTheConnectionWithTheReason(@TempDir Path folder) {
         try (FixVenue venue = new FixVenue(folder);
                 FixClient client = venue.trader(FixVersion.FIX44)) {
-            client.write(Frames.frame("FIX.4.4", client.body("0", "")).replace("TRADER", "TRADES")).expect("35=5|58=garbled message: CheckSum (10) is wrong");
+            client.write(Frames.frame("FIX.4.4", client.body("0", "")).replace("TRADER", "TRADES"))
+                    .expect("35=5|58=garbled message: CheckSum (10) is wrong");
             assertThat(client.read()).isNull();
             client.nextOut--;
-            client.reconnect().logOn(SmallVenue.KEY, SmallVenue.SECRET, "").write("8=FIX.4.4\u00019=99999999\u0001").expect("35=5|58=garbled message: BodyLength*");
+            client.reconnect()
+                    .logOn(SmallVenue.KEY, SmallVenue.SECRET, "")
+                    .write("8=FIX.4.4\u00019=99999999\u0001")
+                    .expect("35=5|58=garbled message: BodyLength*");
         }
     }
 

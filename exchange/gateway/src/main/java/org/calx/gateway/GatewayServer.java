@@ -79,8 +79,9 @@ public final class GatewayServer implements AutoCloseable {
     private final GatewayExtension extension;
     private long knockedNs = System.nanoTime();
 
-    private GatewayServer(GatewayConfig config, ExchangeClient client, long recordedSequence, GatewayExtension extension) {
- this.extension = extension;
+    private GatewayServer(
+            GatewayConfig config, ExchangeClient client, long recordedSequence, GatewayExtension extension) {
+        this.extension = extension;
         GatewayLimits limits = config.limits();
         count = new ConnectionCount(limits.maxConnections());
         VenueMirror mirror = new VenueMirror(Detail.HISTORY);
@@ -127,9 +128,9 @@ public final class GatewayServer implements AutoCloseable {
     }
 
     private void onChanges(Changes changes) {
- hub.onChanges(changes);
- extension.onChanges(changes);
- }
+        hub.onChanges(changes);
+        extension.onChanges(changes);
+    }
 
     /** The others, and this gateway itself. */
     private List<ProcessState> processes(GatewayConfig config, ExchangeClient client) {
@@ -145,7 +146,11 @@ public final class GatewayServer implements AutoCloseable {
                 .register("/api/v2", new HttpRpc(entrance, maxMessage))
                 .register("/", new Health(entrance));
         documents.route(http);
-        extension.xmlDocuments().forEach((path, xml) -> http.get(path, (_, response) -> response.header(HeaderNames.CONTENT_TYPE, "application/xml").send(xml.get())));
+        extension
+                .xmlDocuments()
+                .forEach((path, xml) ->
+                        http.get(path, (_, response) -> response.header(HeaderNames.CONTENT_TYPE, "application/xml")
+                                .send(xml.get())));
         Terminal.route(http, config.terminalFolder(), config.notes().get().makerPages());
         WsConfig webSockets = WsConfig.create();
         WebServerConfig.Builder server = WebServer.builder();
@@ -190,7 +195,8 @@ public final class GatewayServer implements AutoCloseable {
     }
 
     /** The same with another protocol next to JSON-RPC. The gateway closes the extension. */
-    public static GatewayServer start(GatewayConfig config, ExchangeClient client, long recordedSequence, GatewayExtension extension) {
+    public static GatewayServer start(
+            GatewayConfig config, ExchangeClient client, long recordedSequence, GatewayExtension extension) {
         GatewayServer gateway = new GatewayServer(config, client, recordedSequence, extension);
         gateway.loop.start(gateway::tick);
         gateway.server.start();

@@ -1,9 +1,5 @@
 package org.calx.lab.run;
 
-import org.calx.fix.FixAcceptor;
-import org.calx.fix.FixSettings;
-import org.calx.gateway.GatewayExtension;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,7 +20,10 @@ import org.calx.cluster.ClusterNodeConfig;
 import org.calx.cluster.IdleMode;
 import org.calx.cluster.MemberStatus;
 import org.calx.cluster.NodeState;
+import org.calx.fix.FixAcceptor;
+import org.calx.fix.FixSettings;
 import org.calx.gateway.GatewayConfig;
+import org.calx.gateway.GatewayExtension;
 import org.calx.gateway.GatewayServer;
 import org.calx.gateway.auth.MemoryKeyStore;
 import org.calx.gateway.shape.ProcessState;
@@ -115,7 +114,8 @@ final class AllInOne implements DemoVenue {
         long after = firstSequence <= LONGEST_HISTORY ? 0 : firstSequence;
         GatewayExtension extension = GatewayExtension.NONE;
         if (settings.fixPort().isPresent()) {
-            FixAcceptor fix = FixAcceptor.open(FixSettings.local(settings.fixPort().getAsInt(), settings.folder().resolve("fix")));
+            FixAcceptor fix = FixAcceptor.open(FixSettings.local(
+                    settings.fixPort().getAsInt(), settings.folder().resolve("fix")));
             after = Math.min(after, fix.resumeAfter());
             extension = fix;
         }

@@ -1,13 +1,12 @@
 package org.calx.lab.run;
 
-import org.calx.fix.ClientFiles;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import org.calx.fix.ClientFiles;
 import org.calx.lab.demo.DemoGuests;
 
 /**
@@ -69,7 +68,8 @@ record DemoBanner(
         Path folder = settings.folder().toAbsolutePath().resolve("fix-client");
         try {
             String text = ClientFiles.write(folder, port, key, secrets.get(key));
-            out.printf("%nA QuickFIX client configuration, also saved as %s:%n%n%s%n", folder.resolve("client.cfg"), text);
+            out.printf(
+                    "%nA QuickFIX client configuration, also saved as %s:%n%n%s%n", folder.resolve("client.cfg"), text);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

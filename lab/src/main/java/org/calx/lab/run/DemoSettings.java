@@ -1,9 +1,8 @@
 package org.calx.lab.run;
 
-import java.util.OptionalInt;
-
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Supplier;
 import org.calx.index.ReferencePrices;
 import org.calx.lab.demo.DemoConfig;
@@ -19,9 +18,15 @@ import org.calx.lab.demo.DemoConfig;
  * @param fixPort port of the FIX acceptor, if there is to be one
  */
 public record DemoSettings(
-        Path folder, int port, Optional<Path> webPage, Supplier<ReferencePrices> prices, DemoConfig market, OptionalInt fixPort) {
+        Path folder,
+        int port,
+        Optional<Path> webPage,
+        Supplier<ReferencePrices> prices,
+        DemoConfig market,
+        OptionalInt fixPort) {
     /** A demo without FIX. */
-    public DemoSettings(Path folder, int port, Optional<Path> webPage, Supplier<ReferencePrices> prices, DemoConfig market) {
+    public DemoSettings(
+            Path folder, int port, Optional<Path> webPage, Supplier<ReferencePrices> prices, DemoConfig market) {
         this(folder, port, webPage, prices, market, OptionalInt.empty());
     }
 }

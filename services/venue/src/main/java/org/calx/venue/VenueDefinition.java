@@ -1,11 +1,10 @@
 package org.calx.venue;
 
-import org.calx.app.config.HostPort;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.calx.app.config.HostPort;
 import org.calx.model.VenueLimits;
 import org.calx.operations.calendar.VenueCalendar;
 
@@ -41,7 +40,8 @@ public record VenueDefinition(
         /** The section for the gateway beside a node. */
         String gatewayText(int node) {
             HostPort own = new HostPort(address.host(), address.port() == 0 ? 0 : address.port() + node);
-            return "fix { address = \"%s\", comp-id = \"%s\", folder = \"../fix/gateway-%s\" }\n".formatted(own, compId, node);
+            return "fix { address = \"%s\", comp-id = \"%s\", folder = \"../fix/gateway-%s\" }\n"
+                    .formatted(own, compId, node);
         }
     }
 

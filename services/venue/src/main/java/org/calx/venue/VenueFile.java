@@ -1,7 +1,5 @@
 package org.calx.venue;
 
-import org.calx.app.config.HostPort;
-
 import com.typesafe.config.ConfigUtil;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -14,6 +12,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.calx.app.config.CalendarFile;
 import org.calx.app.config.ConfigFile;
+import org.calx.app.config.HostPort;
 import org.calx.index.methodology.Methodology;
 import org.calx.model.Currency;
 import org.calx.model.VenueLimits;
@@ -201,7 +200,9 @@ public final class VenueFile {
         allow("fix", "address", "comp-id");
         HostPort address = file.address("fix.address");
         if (!address.host().matches(LOOPBACK) && !file.has("tls") && !file.yes("insecure-http", false)) {
-            throw file.wrong("fix.address", "is reachable from other machines and would carry secrets unencrypted; add tls { certificate = FILE, key = FILE }");
+            throw file.wrong(
+                    "fix.address",
+                    "is reachable from other machines and would carry secrets unencrypted; add tls { certificate = FILE, key = FILE }");
         }
         String compId = file.text("fix.comp-id", "CALX");
         if (!compId.matches("[A-Za-z0-9._-]{1,32}")) {

@@ -1,22 +1,24 @@
 package org.calx.bench;
 
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import org.calx.bench.fix.EchoAcceptor;
 import java.nio.file.Files;
-import org.calx.bench.fix.FixRig;
-import org.HdrHistogram.Histogram;
-import org.calx.cluster.IdleMode;
-import java.util.List;
-import picocli.CommandLine.Option;
 import java.nio.file.Path;
-import org.calx.bench.fix.RawClient;
+import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-
+import org.HdrHistogram.Histogram;
 import org.agrona.IoUtil;
+import org.calx.bench.fix.EchoAcceptor;
+import org.calx.bench.fix.FixRig;
+import org.calx.bench.fix.RawClient;
+import org.calx.cluster.IdleMode;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** {@code bench fix}: an order over FIX, beside the two things that it cannot avoid. */
-@Command(name = "fix", mixinStandardHelpOptions = true, description = "FIX order to execution report, beside a bare QuickFIX/J echo and the cluster's own round trip.")
+@Command(
+        name = "fix",
+        mixinStandardHelpOptions = true,
+        description = "FIX order to execution report, beside a bare QuickFIX/J echo and the cluster's own round trip.")
 final class FixBench implements Callable<Integer> {
     private static final int TURN_ORDERS = 100;
     private static final double NS_PER_US = 1_000;
@@ -28,7 +30,10 @@ final class FixBench implements Callable<Integer> {
     @Option(names = "--warmup", defaultValue = "20", description = "Warm-up seconds.")
     private int warmupSeconds;
 
-    @Option(names = "--idle", defaultValue = "BACKOFF", description = "What the node's idle threads do: ${COMPLETION-CANDIDATES}.")
+    @Option(
+            names = "--idle",
+            defaultValue = "BACKOFF",
+            description = "What the node's idle threads do: ${COMPLETION-CANDIDATES}.")
     private IdleMode idle;
 
     @Override
@@ -42,15 +47,28 @@ final class FixBench implements Callable<Integer> {
             List<Callable<Long>> cases = List.of(toCalx::timeOrderNs, toEcho::timeOrderNs, rig::timeOrderNs);
             measure(cases, warmupSeconds);
             List<Histogram> timed = measure(cases, seconds);
-            JsonLine line = new JsonLine().put("bench", "fix").put("unit", "us").put("orders", timed.getFirst().getTotalCount());
+            JsonLine line = new JsonLine()
+                    .put("bench", "fix")
+                    .put("unit", "us")
+                    .put("orders", timed.getFirst().getTotalCount());
             List<String> names = List.of("fix", "echo", "cluster");
             for (int i = 0; i < names.size(); i++) {
-                line.put(names.get(i) + "P50", micros(timed.get(i), 50)).put(names.get(i) + "P99", micros(timed.get(i), 99));
+                line.put(names.get(i) + "P50", micros(timed.get(i), 50))
+                        .put(names.get(i) + "P99", micros(timed.get(i), 99));
             }
             double target = ECHO_ALLOWANCE * micros(timed.get(1), 50) + micros(timed.get(2), 50);
-            System.out.println(line.put("targetP50", target)
-                    .put("ratioToTarget", micros(timed.getFirst(), 50) / target)
-                    .put("conditions", conditions.json().put("seconds", seconds).put("idle", idle.name()).put("load", "one resting order at a time, to its first report, then cancelled untimed; by turns; FIX 4.4 from a raw socket; one node, gateway, echo and clients in one process; target = 1.3 x echo + cluster")));
+            System.out.println(
+                    line.put("targetP50", target)
+                            .put("ratioToTarget", micros(timed.getFirst(), 50) / target)
+                            .put(
+                                    "conditions",
+                                    conditions
+                                            .json()
+                                            .put("seconds", seconds)
+                                            .put("idle", idle.name())
+                                            .put(
+                                                    "load",
+                                                    "one resting order at a time, to its first report, then cancelled untimed; by turns; FIX 4.4 from a raw socket; one node, gateway, echo and clients in one process; target = 1.3 x echo + cluster")));
         } finally {
             IoUtil.delete(folder.toFile(), true);
         }

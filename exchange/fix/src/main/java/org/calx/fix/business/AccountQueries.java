@@ -1,17 +1,17 @@
 package org.calx.fix.business;
 
-import org.calx.view.AccountView;
 import java.util.Arrays;
-import org.calx.model.Currency;
-import org.calx.fix.message.Fields;
-import org.calx.view.InstrumentView;
 import java.util.Iterator;
 import java.util.List;
-import org.calx.view.PositionView;
+import org.calx.fix.message.Fields;
 import org.calx.fix.message.Rejection;
 import org.calx.fix.message.Reply;
-import org.calx.view.SettlementView;
 import org.calx.fix.message.Tag;
+import org.calx.model.Currency;
+import org.calx.view.AccountView;
+import org.calx.view.InstrumentView;
+import org.calx.view.PositionView;
+import org.calx.view.SettlementView;
 
 /** RequestForPositions and CollateralInquiry. Both give snapshots. */
 final class AccountQueries {
@@ -67,7 +67,10 @@ final class AccountQueries {
                 .micros(Tag.SETTL_PRICE, instrument.lastSettlementMicros())
                 .set(Tag.SETTL_PRICE_TYPE, instrument.isSettled() ? 1 : 2)
                 .micros(Tag.PRIOR_SETTL_PRICE, priorMicros);
-        report.add(Tag.NO_POSITIONS).set(Tag.POS_TYPE, "FIN").set(Tag.LONG_QTY, Math.max(0, position.lots())).set(Tag.SHORT_QTY, Math.max(0, -position.lots()));
+        report.add(Tag.NO_POSITIONS)
+                .set(Tag.POS_TYPE, "FIN")
+                .set(Tag.LONG_QTY, Math.max(0, position.lots()))
+                .set(Tag.SHORT_QTY, Math.max(0, -position.lots()));
         report.add(Tag.NO_POS_AMT).set(Tag.POS_AMT_TYPE, "IMTM").micros(Tag.POS_AMT, position.floatingMicros());
         return report;
     }
@@ -77,10 +80,14 @@ final class AccountQueries {
         requireSnapshot(body);
         AccountView account = desk.account(request);
         List<Currency> currencies = Arrays.stream(Currency.values())
-                .filter(currency -> account.has(currency) && body.text(Tag.CURRENCY, currency.name()).equals(currency.name()))
+                .filter(currency -> account.has(currency)
+                        && body.text(Tag.CURRENCY, currency.name()).equals(currency.name()))
                 .toList();
         if (currencies.isEmpty()) {
-            request.send(request.reply("BG").set(Tag.COLL_INQUIRY_ID, body.text(Tag.COLL_INQUIRY_ID, request.reportId())).set(Tag.COLL_INQUIRY_STATUS, 2).set(Tag.TOT_NUM_REPORTS, 0));
+            request.send(request.reply("BG")
+                    .set(Tag.COLL_INQUIRY_ID, body.text(Tag.COLL_INQUIRY_ID, request.reportId()))
+                    .set(Tag.COLL_INQUIRY_STATUS, 2)
+                    .set(Tag.TOT_NUM_REPORTS, 0));
         }
         for (Currency currency : currencies) {
             request.send(request.reply("BA")

@@ -1,7 +1,7 @@
 package org.calx.fix.business;
 
-import org.calx.model.RejectReason;
 import org.calx.fix.message.Rejection;
+import org.calx.model.RejectReason;
 
 /** FIX's reason codes for rejections. Only values that FIX 4.4 and 5.0 SP2 share are used; the Text has the exact reason. */
 final class Codes {
@@ -14,7 +14,15 @@ final class Codes {
         return switch (rejection.name()) {
             case "UNKNOWN_INSTRUMENT" -> 1;
             case "MARKET_CLOSED", "MARKET_HALTED", "INSTRUMENT_HALTED", "INSTRUMENT_NOT_TRADING" -> 2;
-            case "INSUFFICIENT_MARGIN", "INSUFFICIENT_CASH", "POSITION_LIMIT", "ORDER_VALUE_LIMIT", "ACCOUNT_ORDER_LIMIT", "LEVERAGE_LIMIT", "FLOATING_LOSS", "DRAWDOWN", "TOO_MANY_ORDERS" -> 3;
+            case "INSUFFICIENT_MARGIN",
+                    "INSUFFICIENT_CASH",
+                    "POSITION_LIMIT",
+                    "ORDER_VALUE_LIMIT",
+                    "ACCOUNT_ORDER_LIMIT",
+                    "LEVERAGE_LIMIT",
+                    "FLOATING_LOSS",
+                    "DRAWDOWN",
+                    "TOO_MANY_ORDERS" -> 3;
             case "INSTRUMENT_EXPIRED", "DATE_PASSED" -> 4;
             case "UNKNOWN_ORDER" -> 5;
             case "DUPLICATE_CLIENT_ORDER_ID" -> 6;

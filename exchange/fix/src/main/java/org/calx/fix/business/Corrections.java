@@ -1,11 +1,11 @@
 package org.calx.fix.business;
 
 import org.calx.api.event.ExchangeEvent;
-import org.calx.fix.session.FixSession;
-import org.calx.view.InstrumentView;
 import org.calx.fix.message.Reply;
-import org.calx.model.Side;
 import org.calx.fix.message.Tag;
+import org.calx.fix.session.FixSession;
+import org.calx.model.Side;
+import org.calx.view.InstrumentView;
 
 /** Reports busts and price adjustments: of a fill as an execution report, of a block or a forgotten fill as a trade capture report. */
 final class Corrections {
@@ -17,15 +17,33 @@ final class Corrections {
         this.tradeReports = tradeReports;
     }
 
-    private record Correction(char execType, long tradeId, int instrumentId, long priceTicks, long lots, int buyerId, int sellerId) {}
+    private record Correction(
+            char execType, long tradeId, int instrumentId, long priceTicks, long lots, int buyerId, int sellerId) {}
 
     void report(Execution execution) {
         for (int i = 0; i < execution.events.size(); i++) {
-            Correction correction = switch (execution.events.get(i)) {
-                case ExchangeEvent.TradeBusted e -> new Correction('H', e.tradeId(), e.instrumentId(), e.priceTicks(), e.quantityLots(), e.buyerAccountId(), e.sellerAccountId());
-                case ExchangeEvent.TradeAdjusted e -> new Correction('G', e.tradeId(), e.instrumentId(), e.newPriceTicks(), e.quantityLots(), e.buyerAccountId(), e.sellerAccountId());
-                default -> null;
-            };
+            Correction correction =
+                    switch (execution.events.get(i)) {
+                        case ExchangeEvent.TradeBusted e ->
+                            new Correction(
+                                    'H',
+                                    e.tradeId(),
+                                    e.instrumentId(),
+                                    e.priceTicks(),
+                                    e.quantityLots(),
+                                    e.buyerAccountId(),
+                                    e.sellerAccountId());
+                        case ExchangeEvent.TradeAdjusted e ->
+                            new Correction(
+                                    'G',
+                                    e.tradeId(),
+                                    e.instrumentId(),
+                                    e.newPriceTicks(),
+                                    e.quantityLots(),
+                                    e.buyerAccountId(),
+                                    e.sellerAccountId());
+                        default -> null;
+                    };
             if (correction != null) {
                 long sequence = execution.firstSequence + i;
                 desk.listings().byId(correction.instrumentId()).ifPresent(instrument -> {
@@ -42,7 +60,13 @@ final class Corrections {
         Order order = desk.orders().byExecId(original);
         for (FixSession session : desk.sessions().of(side == Side.BUY ? correction.buyerId() : correction.sellerId())) {
             if (order == null && tradeReports.isRecipient(session)) {
-                TradeReports.Trade trade = new TradeReports.Trade(correction.tradeId(), instrument, side, correction.priceTicks(), correction.lots(), timestampNs);
+                TradeReports.Trade trade = new TradeReports.Trade(
+                        correction.tradeId(),
+                        instrument,
+                        side,
+                        correction.priceTicks(),
+                        correction.lots(),
+                        timestampNs);
                 session.send(TradeReports.of(session, trade, 0, 0)
                         .set(Tag.TRADE_REPORT_ID, execId)
                         .set(Tag.TRADE_REPORT_REF_ID, original)
@@ -50,10 +74,11 @@ final class Corrections {
                         .set(Tag.EXEC_TYPE, correction.execType()));
             } else if (order != null && (session.isDropCopy() || session.id() == order.sessionId)) {
                 Reply report = Reports.of(session, order, correction.execType(), execId, timestampNs);
-                session.send(OrderReporter.describeTrade(report, order, instrument.spec.symbol(), side, correction.tradeId())
-                        .set(Tag.EXEC_REF_ID, original)
-                        .set(Tag.LAST_QTY, correction.lots())
-                        .micros(Tag.LAST_PX, correction.priceTicks() * instrument.product.spec.tickMicros()));
+                session.send(
+                        OrderReporter.describeTrade(report, order, instrument.spec.symbol(), side, correction.tradeId())
+                                .set(Tag.EXEC_REF_ID, original)
+                                .set(Tag.LAST_QTY, correction.lots())
+                                .micros(Tag.LAST_PX, correction.priceTicks() * instrument.product.spec.tickMicros()));
             }
         }
     }

@@ -1,13 +1,13 @@
 package org.calx.fix.business;
 
-import org.calx.view.AccountView;
 import org.calx.fix.message.Fields;
+import org.calx.fix.message.Rejection;
+import org.calx.fix.message.Tag;
+import org.calx.fix.session.Sessions;
+import org.calx.model.RejectReason;
+import org.calx.view.AccountView;
 import org.calx.view.InstrumentView;
 import org.calx.view.Listings;
-import org.calx.model.RejectReason;
-import org.calx.fix.message.Rejection;
-import org.calx.fix.session.Sessions;
-import org.calx.fix.message.Tag;
 import org.calx.view.VenueMirror;
 
 /** What the handlers share. */
@@ -24,13 +24,16 @@ record Desk(VenueMirror mirror, Sessions sessions, Orders orders) {
     /** The account of a request, which its Account field may name but not change. */
     AccountView account(Request request) {
         checkAccount(request, request.body());
-        return mirror.accounts().find(request.accountId()).orElseThrow(() -> Rejection.of(RejectReason.UNKNOWN_ACCOUNT));
+        return mirror.accounts()
+                .find(request.accountId())
+                .orElseThrow(() -> Rejection.of(RejectReason.UNKNOWN_ACCOUNT));
     }
 
     static void checkAccount(Request request, Fields fields) {
         String own = Integer.toString(request.accountId());
         if (!fields.text(Tag.ACCOUNT, own).equals(own)) {
-            throw new Rejection(RejectReason.UNKNOWN_ACCOUNT, "Account (1) must be " + own + ", the account of the API key");
+            throw new Rejection(
+                    RejectReason.UNKNOWN_ACCOUNT, "Account (1) must be " + own + ", the account of the API key");
         }
     }
 
@@ -39,7 +42,8 @@ record Desk(VenueMirror mirror, Sessions sessions, Orders orders) {
         return account(request).quoteGroups().values().stream()
                 .filter(group -> group.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new Rejection(RejectReason.UNKNOWN_QUOTE_GROUP, "the account has no MMP group " + name))
+                .orElseThrow(
+                        () -> new Rejection(RejectReason.UNKNOWN_QUOTE_GROUP, "the account has no MMP group " + name))
                 .number();
     }
 

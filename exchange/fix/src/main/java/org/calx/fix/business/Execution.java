@@ -1,7 +1,7 @@
 package org.calx.fix.business;
 
-import org.calx.api.event.ExchangeEvent;
 import java.util.List;
+import org.calx.api.event.ExchangeEvent;
 import org.calx.fix.message.RequestType;
 
 /** The events of one command or timer tick, and the request that caused them if it came through this acceptor. */
@@ -42,7 +42,9 @@ final class Execution {
     }
 
     boolean isReplace(long orderId) {
-        return !isAnswered && (isFor(RequestType.REPLACE) || isFor(RequestType.REPLACE_MULTILEG)) && result().reference() == orderId;
+        return !isAnswered
+                && (isFor(RequestType.REPLACE) || isFor(RequestType.REPLACE_MULTILEG))
+                && result().reference() == orderId;
     }
 
     boolean isCancel(long orderId) {

@@ -2,21 +2,21 @@ package org.calx.fix.business;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import org.calx.view.Changes;
 import java.util.Deque;
 import java.util.EnumMap;
-import org.calx.api.event.EventReader;
-import org.calx.api.client.ExchangeClient;
-import org.calx.api.event.ExchangeEvent;
-import org.calx.fix.session.FixSession;
-import org.calx.fix.message.Inbound;
-import org.calx.fix.store.Journal;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.calx.api.client.ExchangeClient;
+import org.calx.api.event.EventReader;
+import org.calx.api.event.ExchangeEvent;
+import org.calx.fix.message.Inbound;
 import org.calx.fix.message.RequestType;
+import org.calx.fix.session.FixSession;
 import org.calx.fix.session.SessionListener;
 import org.calx.fix.session.Sessions;
+import org.calx.fix.store.Journal;
+import org.calx.view.Changes;
 import org.calx.view.VenueMirror;
 
 /** The application layer: requests of sessions in, and reports made from the event stream out. */
@@ -34,6 +34,7 @@ public final class FixApplication implements SessionListener, EventReader {
     private final Requests requests;
     /** Commands that wait until the gateway's view knows the instruments, as after a start from a state image. */
     private final Deque<Execution> backlog = new ArrayDeque<>();
+
     private List<ExchangeEvent> events = new ArrayList<>();
     private long readSequence;
     private long reportedSequence;
@@ -52,7 +53,9 @@ public final class FixApplication implements SessionListener, EventReader {
         readSequence = cursor(journal);
         reportedSequence = readSequence;
         committedSequence = readSequence;
-        sessions.listen(this, session -> requests.hasUnanswered(session) || desk.orders().hasOpen(session));
+        sessions.listen(
+                this,
+                session -> requests.hasUnanswered(session) || desk.orders().hasOpen(session));
     }
 
     /** The last event that a journal reflects. */
@@ -67,22 +70,23 @@ public final class FixApplication implements SessionListener, EventReader {
         AccountQueries account = new AccountQueries(desk);
         Map<RequestType, Handler> handlers = new EnumMap<>(RequestType.class);
         for (RequestType type : RequestType.values()) {
-            Handler handler = switch (type) {
-                case NEW_ORDER, NEW_MULTILEG -> newOrders;
-                case REPLACE, REPLACE_MULTILEG, CANCEL -> changes;
-                case MASS_CANCEL -> new MassCancels(desk);
-                case MASS_QUOTE -> new MassQuotes(desk);
-                case QUOTE_REQUEST -> new QuoteRequests(desk);
-                case TRADE_CAPTURE -> new Blocks(desk, tradeReports);
-                case TRADE_CAPTURE_REQUEST -> tradeReports;
-                case ORDER_STATUS -> Handler.query(orders::status);
-                case MASS_STATUS -> Handler.query(orders::massStatus);
-                case SECURITY_LIST -> Handler.query(securities::list);
-                case SECURITY_STATUS -> Handler.query(securities::status);
-                case MARKET_DATA -> marketData;
-                case POSITIONS -> Handler.query(account::positions);
-                case COLLATERAL -> Handler.query(account::collateral);
-            };
+            Handler handler =
+                    switch (type) {
+                        case NEW_ORDER, NEW_MULTILEG -> newOrders;
+                        case REPLACE, REPLACE_MULTILEG, CANCEL -> changes;
+                        case MASS_CANCEL -> new MassCancels(desk);
+                        case MASS_QUOTE -> new MassQuotes(desk);
+                        case QUOTE_REQUEST -> new QuoteRequests(desk);
+                        case TRADE_CAPTURE -> new Blocks(desk, tradeReports);
+                        case TRADE_CAPTURE_REQUEST -> tradeReports;
+                        case ORDER_STATUS -> Handler.query(orders::status);
+                        case MASS_STATUS -> Handler.query(orders::massStatus);
+                        case SECURITY_LIST -> Handler.query(securities::list);
+                        case SECURITY_STATUS -> Handler.query(securities::status);
+                        case MARKET_DATA -> marketData;
+                        case POSITIONS -> Handler.query(account::positions);
+                        case COLLATERAL -> Handler.query(account::collateral);
+                    };
             handlers.put(type, handler);
         }
         return handlers;
@@ -140,7 +144,9 @@ public final class FixApplication implements SessionListener, EventReader {
     /** Without the missing events the reports would be wrong. Lower sequence numbers make clients notice and reconcile. */
     private void forgetSessions(String why) {
         if (!desk.sessions().isEmpty()) {
-            LOG.log(System.Logger.Level.WARNING, "the FIX acceptor starts all sessions again at sequence number 1: " + why);
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "the FIX acceptor starts all sessions again at sequence number 1: " + why);
             requests.forgetInterrupted();
             desk.orders().clear();
             desk.sessions().clear();

@@ -1,24 +1,24 @@
 package org.calx.fix.business;
 
 import java.util.ArrayList;
-import org.calx.view.Changes;
-import java.util.stream.Collectors;
-import java.util.function.Consumer;
-import org.calx.api.client.ExchangeCommands;
-import org.calx.fix.message.Fields;
-import org.calx.fix.session.FixSession;
 import java.util.HashMap;
-import org.calx.view.InstrumentView;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import org.calx.model.OrderSelection;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.calx.view.QuoteRequestView;
+import java.util.stream.Collectors;
+import org.calx.api.client.ExchangeCommands;
+import org.calx.fix.message.Fields;
 import org.calx.fix.message.Rejection;
 import org.calx.fix.message.Reply;
-import java.util.Set;
 import org.calx.fix.message.Tag;
+import org.calx.fix.session.FixSession;
+import org.calx.model.OrderSelection;
+import org.calx.view.Changes;
+import org.calx.view.InstrumentView;
+import org.calx.view.QuoteRequestView;
 
 /** MarketDataRequest. Subscriptions end with the connection. Subscribers to an instrument also get its requests for quotes. */
 final class MarketData implements Handler {
@@ -77,7 +77,13 @@ final class MarketData implements Handler {
         return symbols.stream()
                 .map(desk::instrument)
                 .distinct()
-                .map(instrument -> new MarketFeed(request.session(), id, instrument, types, Math.clamp(depth, 0, Integer.MAX_VALUE), isIncremental))
+                .map(instrument -> new MarketFeed(
+                        request.session(),
+                        id,
+                        instrument,
+                        types,
+                        Math.clamp(depth, 0, Integer.MAX_VALUE),
+                        isIncremental))
                 .toList();
     }
 
@@ -87,11 +93,20 @@ final class MarketData implements Handler {
             throw new Rejection("DUPLICATE_REQUEST_ID", "the MDReqID is in use");
         }
         if (own.size() + feeds.size() > MAX_FEEDS_PER_SESSION
-                || feeds.stream().anyMatch(feed -> of(feed.instrument).stream().filter(other -> other.session == session).count() >= MAX_FEEDS_PER_INSTRUMENT)) {
-            throw new Rejection("TOO_MANY_SUBSCRIPTIONS", "a session can have " + MAX_FEEDS_PER_SESSION + ", and " + MAX_FEEDS_PER_INSTRUMENT + " to one instrument");
+                || feeds.stream()
+                        .anyMatch(feed -> of(feed.instrument).stream()
+                                        .filter(other -> other.session == session)
+                                        .count()
+                                >= MAX_FEEDS_PER_INSTRUMENT)) {
+            throw new Rejection(
+                    "TOO_MANY_SUBSCRIPTIONS",
+                    "a session can have " + MAX_FEEDS_PER_SESSION + ", and " + MAX_FEEDS_PER_INSTRUMENT
+                            + " to one instrument");
         }
         own.addAll(feeds);
-        feeds.forEach(feed -> byInstrument.computeIfAbsent(feed.instrument, _ -> new ArrayList<>()).add(feed));
+        feeds.forEach(feed -> byInstrument
+                .computeIfAbsent(feed.instrument, _ -> new ArrayList<>())
+                .add(feed));
     }
 
     private List<MarketFeed> of(InstrumentView instrument) {
@@ -105,7 +120,10 @@ final class MarketData implements Handler {
 
     private void remove(FixSession session, Predicate<MarketFeed> isRemoved) {
         List<MarketFeed> own = bySession.getOrDefault(session, new ArrayList<>());
-        own.stream().filter(isRemoved).forEach(feed -> byInstrument.computeIfPresent(feed.instrument, (_, feeds) -> feeds.remove(feed) && feeds.isEmpty() ? null : feeds));
+        own.stream()
+                .filter(isRemoved)
+                .forEach(feed -> byInstrument.computeIfPresent(
+                        feed.instrument, (_, feeds) -> feeds.remove(feed) && feeds.isEmpty() ? null : feeds));
         own.removeIf(isRemoved);
     }
 
@@ -113,7 +131,8 @@ final class MarketData implements Handler {
         if (byInstrument.isEmpty()) {
             return;
         }
-        Set<InstrumentView> touched = new LinkedHashSet<>(changes.fixings().isEmpty() ? changes.instruments() : byInstrument.keySet());
+        Set<InstrumentView> touched =
+                new LinkedHashSet<>(changes.fixings().isEmpty() ? changes.instruments() : byInstrument.keySet());
         touched.addAll(changes.valued());
         for (InstrumentView instrument : touched) {
             of(instrument).forEach(feed -> feed.update(changes));
@@ -122,7 +141,10 @@ final class MarketData implements Handler {
             }
         }
         for (QuoteRequestView asked : changes.quoteRequests()) {
-            of(asked.instrument()).stream().map(feed -> feed.session).distinct().forEach(session -> session.send(quoteRequest(session, asked)));
+            of(asked.instrument()).stream()
+                    .map(feed -> feed.session)
+                    .distinct()
+                    .forEach(session -> session.send(quoteRequest(session, asked)));
         }
     }
 
@@ -130,7 +152,9 @@ final class MarketData implements Handler {
         Reply request = to.reply("R").set(Tag.QUOTE_REQ_ID, asked.requestId());
         request.add(Tag.NO_RELATED_SYM)
                 .set(Tag.SYMBOL, asked.instrument().spec.symbol())
-                .set(Tag.SIDE, asked.sides() == OrderSelection.BUYS ? "1" : asked.sides() == OrderSelection.SELLS ? "2" : "")
+                .set(
+                        Tag.SIDE,
+                        asked.sides() == OrderSelection.BUYS ? "1" : asked.sides() == OrderSelection.SELLS ? "2" : "")
                 .set(Tag.ORDER_QTY, asked.quantityLots() == 0 ? "" : Long.toString(asked.quantityLots()))
                 .time(Tag.EXPIRE_TIME, asked.untilNs());
         return request;
@@ -138,14 +162,18 @@ final class MarketData implements Handler {
 
     @Override
     public void reject(Request request, Rejection rejection) {
-        String reason = switch (rejection.name()) {
-            case "UNKNOWN_INSTRUMENT" -> "0";
-            case "DUPLICATE_REQUEST_ID" -> "1";
-            case "TOO_MANY_SUBSCRIPTIONS", "TOO_MANY_REQUESTS" -> "2";
-            case "UNSUPPORTED_BOOK" -> "7";
-            case "UNSUPPORTED_ENTRY_TYPE" -> "8";
-            default -> "";
-        };
-        request.send(request.reply("Y").echo(request.body(), Tag.MD_REQ_ID).set(Tag.MD_REQ_REJ_REASON, reason).set(Tag.TEXT, rejection.getMessage()));
+        String reason =
+                switch (rejection.name()) {
+                    case "UNKNOWN_INSTRUMENT" -> "0";
+                    case "DUPLICATE_REQUEST_ID" -> "1";
+                    case "TOO_MANY_SUBSCRIPTIONS", "TOO_MANY_REQUESTS" -> "2";
+                    case "UNSUPPORTED_BOOK" -> "7";
+                    case "UNSUPPORTED_ENTRY_TYPE" -> "8";
+                    default -> "";
+                };
+        request.send(request.reply("Y")
+                .echo(request.body(), Tag.MD_REQ_ID)
+                .set(Tag.MD_REQ_REJ_REASON, reason)
+                .set(Tag.TEXT, rejection.getMessage()));
     }
 }

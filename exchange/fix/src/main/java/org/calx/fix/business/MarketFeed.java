@@ -1,22 +1,22 @@
 package org.calx.fix.business;
 
-import java.util.ArrayList;
-import org.calx.view.Changes;
-import java.util.EnumMap;
-import org.calx.fix.session.FixSession;
-import org.calx.fix.message.Frames;
-import java.util.HashMap;
 import java.time.Instant;
-import org.calx.view.InstrumentView;
-import org.calx.view.LevelChange;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.calx.fix.message.Reply;
-import org.calx.model.Side;
-import org.calx.fix.message.Tag;
-import org.calx.view.TradeView;
 import java.util.TreeMap;
+import org.calx.fix.message.Frames;
+import org.calx.fix.message.Reply;
+import org.calx.fix.message.Tag;
+import org.calx.fix.session.FixSession;
+import org.calx.model.Side;
+import org.calx.view.Changes;
+import org.calx.view.InstrumentView;
+import org.calx.view.LevelChange;
+import org.calx.view.TradeView;
 
 /** One instrument of one MarketDataRequest, with what the client has been sent. Books are by price level. */
 final class MarketFeed {
@@ -39,7 +39,13 @@ final class MarketFeed {
     private Reply refresh;
 
     /** @param depth levels on each side, 0 for all */
-    MarketFeed(FixSession session, String requestId, InstrumentView instrument, String types, int depth, boolean isIncremental) {
+    MarketFeed(
+            FixSession session,
+            String requestId,
+            InstrumentView instrument,
+            String types,
+            int depth,
+            boolean isIncremental) {
         this.session = session;
         this.requestId = requestId;
         this.instrument = instrument;
@@ -61,11 +67,15 @@ final class MarketFeed {
     }
 
     void sendSnapshot() {
-        Reply snapshot = session.reply("W").set(Tag.MD_REQ_ID, requestId).set(Tag.SYMBOL, instrument.spec.symbol()).set(Tag.NO_MD_ENTRIES, 0);
+        Reply snapshot = session.reply("W")
+                .set(Tag.MD_REQ_ID, requestId)
+                .set(Tag.SYMBOL, instrument.spec.symbol())
+                .set(Tag.NO_MD_ENTRIES, 0);
         for (Side side : Side.values()) {
             if (wants(typeOf(side))) {
                 Map<Long, Long> levels = top(side);
-                levels.forEach((ticks, lots) -> level(snapshot.add(Tag.NO_MD_ENTRIES), side, ticks).set(Tag.MD_ENTRY_SIZE, lots));
+                levels.forEach((ticks, lots) ->
+                        level(snapshot.add(Tag.NO_MD_ENTRIES), side, ticks).set(Tag.MD_ENTRY_SIZE, lots));
                 sentLevels.put(side, depth == 0 ? Map.of() : levels);
             }
         }
@@ -108,8 +118,10 @@ final class MarketFeed {
         List<LevelChange> changes = new ArrayList<>();
         sentLevels.replaceAll((side, before) -> {
             Map<Long, Long> after = top(side);
-            before.forEach((ticks, lots) -> changes.add(new LevelChange(side, ticks, lots, after.getOrDefault(ticks, 0L))));
-            after.forEach((ticks, lots) -> changes.add(new LevelChange(side, ticks, before.containsKey(ticks) ? lots : 0, lots)));
+            before.forEach(
+                    (ticks, lots) -> changes.add(new LevelChange(side, ticks, lots, after.getOrDefault(ticks, 0L))));
+            after.forEach((ticks, lots) ->
+                    changes.add(new LevelChange(side, ticks, before.containsKey(ticks) ? lots : 0, lots)));
             return after;
         });
         return changes;
@@ -117,7 +129,10 @@ final class MarketFeed {
 
     private void addLevel(LevelChange change) {
         if (wants(typeOf(change.side())) && change.beforeLots() != change.afterLots()) {
-            Reply entry = level(entry(change.afterLots() == 0 ? DELETE : change.beforeLots() == 0 ? NEW : CHANGE), change.side(), change.priceTicks());
+            Reply entry = level(
+                    entry(change.afterLots() == 0 ? DELETE : change.beforeLots() == 0 ? NEW : CHANGE),
+                    change.side(),
+                    change.priceTicks());
             if (change.afterLots() != 0) {
                 entry.set(Tag.MD_ENTRY_SIZE, change.afterLots());
             }
@@ -128,7 +143,9 @@ final class MarketFeed {
         if (refresh == null) {
             refresh = session.reply("X").set(Tag.MD_REQ_ID, requestId);
         }
-        return refresh.add(Tag.NO_MD_ENTRIES).set(Tag.MD_UPDATE_ACTION, action).set(Tag.SYMBOL, instrument.spec.symbol());
+        return refresh.add(Tag.NO_MD_ENTRIES)
+                .set(Tag.MD_UPDATE_ACTION, action)
+                .set(Tag.SYMBOL, instrument.spec.symbol());
     }
 
     private Map<Long, Long> top(Side side) {
@@ -147,7 +164,8 @@ final class MarketFeed {
     }
 
     private Reply trade(Reply entry, TradeView trade) {
-        String[] time = Frames.timestamp(Instant.ofEpochSecond(0, trade.timestampNs())).split("-");
+        String[] time =
+                Frames.timestamp(Instant.ofEpochSecond(0, trade.timestampNs())).split("-");
         return entry.set(Tag.MD_ENTRY_TYPE, TRADE)
                 .micros(Tag.MD_ENTRY_PX, micros(trade.priceTicks()))
                 .set(Tag.MD_ENTRY_SIZE, trade.quantityLots())
@@ -157,7 +175,11 @@ final class MarketFeed {
 
     private Map<Character, Long> figures() {
         Map<Character, Long> figures = new TreeMap<>();
-        instrument.product.fixings.last().ifPresent(index -> figures.put('3', index.fixing().priceMicros()));
+        instrument
+                .product
+                .fixings
+                .last()
+                .ifPresent(index -> figures.put('3', index.fixing().priceMicros()));
         if (instrument.isSettled()) {
             figures.put('6', instrument.settlementMicros());
         }

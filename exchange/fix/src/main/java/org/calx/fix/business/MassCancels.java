@@ -1,16 +1,16 @@
 package org.calx.fix.business;
 
-import org.calx.model.CancelReason;
 import java.util.function.Consumer;
 import org.calx.api.client.ExchangeCommands;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.fix.message.Fields;
-import org.calx.model.OrderSelection;
-import org.calx.model.RejectReason;
 import org.calx.fix.message.Rejection;
 import org.calx.fix.message.Reply;
-import org.calx.model.Side;
 import org.calx.fix.message.Tag;
+import org.calx.model.CancelReason;
+import org.calx.model.OrderSelection;
+import org.calx.model.RejectReason;
+import org.calx.model.Side;
 
 /** OrderMassCancelRequest. It applies to the whole account, whichever session or protocol entered the orders. */
 final class MassCancels implements Handler {
@@ -27,11 +27,17 @@ final class MassCancels implements Handler {
         int productId = 0;
         switch (body.text(Tag.MASS_CANCEL_REQUEST_TYPE)) {
             case "1" -> instrumentId = desk.instrument(body).spec.instrumentId();
-            case "A" -> productId = desk.listings().productByCode(body.text(Tag.SECURITY_GROUP)).orElseThrow(() -> Rejection.of(RejectReason.UNKNOWN_PRODUCT)).spec.productId();
+            case "A" ->
+                productId = desk.listings()
+                        .productByCode(body.text(Tag.SECURITY_GROUP))
+                        .orElseThrow(() -> Rejection.of(RejectReason.UNKNOWN_PRODUCT))
+                        .spec
+                        .productId();
             case "7" -> {}
             default -> throw new Rejection("NOT_IMPLEMENTED", "MassCancelRequestType (530) must be 1, 7 or A");
         }
-        int sides = !body.has(Tag.SIDE) ? 0 : body.side(Tag.SIDE) == Side.BUY ? OrderSelection.BUYS : OrderSelection.SELLS;
+        int sides =
+                !body.has(Tag.SIDE) ? 0 : body.side(Tag.SIDE) == Side.BUY ? OrderSelection.BUYS : OrderSelection.SELLS;
         OrderSelection selection = new OrderSelection(instrumentId, productId, 0, 0, sides, 0, 0, "");
         return productId == 0 && sides == 0
                 ? commands -> commands.massCancel(request.accountId(), selection.instrumentId())
@@ -41,9 +47,12 @@ final class MassCancels implements Handler {
     @Override
     public void complete(Request request, Execution execution) {
         long count = execution.all(ExchangeEvent.OrderCancelled.class).stream()
-                .filter(cancel -> cancel.accountId() == request.accountId() && cancel.reason() == CancelReason.MASS_CANCEL)
+                .filter(cancel ->
+                        cancel.accountId() == request.accountId() && cancel.reason() == CancelReason.MASS_CANCEL)
                 .count();
-        request.send(report(request).set(Tag.MASS_CANCEL_RESPONSE, request.body().text(Tag.MASS_CANCEL_REQUEST_TYPE)).set(Tag.TOTAL_AFFECTED_ORDERS, count));
+        request.send(report(request)
+                .set(Tag.MASS_CANCEL_RESPONSE, request.body().text(Tag.MASS_CANCEL_REQUEST_TYPE))
+                .set(Tag.TOTAL_AFFECTED_ORDERS, count));
     }
 
     @Override
@@ -51,7 +60,11 @@ final class MassCancels implements Handler {
         // FIX 4.4's dictionary types this field as one character, so its code for other reasons, 99, cannot be sent.
         request.send(report(request)
                 .set(Tag.MASS_CANCEL_RESPONSE, '0')
-                .set(Tag.MASS_CANCEL_REJECT_REASON, rejection.is(RejectReason.UNKNOWN_INSTRUMENT) ? "1" : "NOT_IMPLEMENTED".equals(rejection.name()) ? "0" : "")
+                .set(
+                        Tag.MASS_CANCEL_REJECT_REASON,
+                        rejection.is(RejectReason.UNKNOWN_INSTRUMENT)
+                                ? "1"
+                                : "NOT_IMPLEMENTED".equals(rejection.name()) ? "0" : "")
                 .set(Tag.TEXT, rejection.getMessage()));
     }
 

@@ -1,20 +1,20 @@
 package org.calx.fix.business;
 
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.function.Consumer;
 import org.calx.api.client.ExchangeCommands;
-import org.calx.fix.message.Fields;
-import org.calx.view.InstrumentView;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import org.calx.api.client.OrderRequest;
-import org.calx.model.RejectReason;
+import org.calx.fix.message.Fields;
 import org.calx.fix.message.Rejection;
 import org.calx.fix.message.Reply;
-import org.calx.fix.store.Row;
-import java.nio.charset.StandardCharsets;
 import org.calx.fix.message.Tag;
+import org.calx.fix.store.Row;
+import org.calx.model.RejectReason;
+import org.calx.view.InstrumentView;
 
 /** NewOrderSingle and NewOrderMultileg. */
 final class NewOrders implements Handler {
@@ -58,14 +58,17 @@ final class NewOrders implements Handler {
                 clOrdId,
                 request.message().guardNumber(),
                 body.whole(Tag.LINKED_ORDER_ID, 0),
-                reader.terms().withQuoteGroup(body.has(Tag.MMP_GROUP) ? desk.quoteGroup(request, body.text(Tag.MMP_GROUP)) : 0));
+                reader.terms()
+                        .withQuoteGroup(
+                                body.has(Tag.MMP_GROUP) ? desk.quoteGroup(request, body.text(Tag.MMP_GROUP)) : 0));
         return commands -> commands.submitOrder(order);
     }
 
     /** The exchange enters an order with this id only once, even if the client repeats it at another gateway. */
     private String clientOrderId(Request request) {
         String day = request.body().text(Tag.TRANSACT_TIME).substring(0, DATE_LENGTH);
-        byte[] hash = sha256.digest(Row.of(request.session().name().compId(), day, request.clOrdId()).getBytes(StandardCharsets.ISO_8859_1));
+        byte[] hash = sha256.digest(Row.of(request.session().name().compId(), day, request.clOrdId())
+                .getBytes(StandardCharsets.ISO_8859_1));
         return Base64.getEncoder().encodeToString(Arrays.copyOf(hash, CLIENT_ORDER_ID_BYTES));
     }
 
@@ -83,10 +86,13 @@ final class NewOrders implements Handler {
         Order first = desk.orders().byId(orderId);
         if (first == null && request.message().mayBeRepeat()) {
             // Every open order of the account is known here, so this one is done.
-            request.send(Reports.withoutOrder(request, 'I', Reports.STATUS_EXEC_ID)
-                    .set(Tag.ORDER_ID, orderId)
-                    .set(Tag.ORD_STATUS, '3')
-                    .set(Tag.TEXT, "DUPLICATE_CLIENT_ORDER_ID: the order was entered before and is no longer open; request its trades"));
+            request.send(
+                    Reports.withoutOrder(request, 'I', Reports.STATUS_EXEC_ID)
+                            .set(Tag.ORDER_ID, orderId)
+                            .set(Tag.ORD_STATUS, '3')
+                            .set(
+                                    Tag.TEXT,
+                                    "DUPLICATE_CLIENT_ORDER_ID: the order was entered before and is no longer open; request its trades"));
         } else {
             reject(request, duplicate(), first);
         }
@@ -95,7 +101,8 @@ final class NewOrders implements Handler {
     @Override
     public void reject(Request request, Rejection rejection) {
         // A repeat that is over the rate limit must not look as if its order had been rejected.
-        boolean isDuplicate = rejection.is(RejectReason.DUPLICATE_CLIENT_ORDER_ID) || request.message().mayBeRepeat();
+        boolean isDuplicate = rejection.is(RejectReason.DUPLICATE_CLIENT_ORDER_ID)
+                || request.message().mayBeRepeat();
         reject(request, rejection, isDuplicate ? desk.orders().byClOrdId(request.session(), request.clOrdId()) : null);
     }
 
@@ -107,6 +114,8 @@ final class NewOrders implements Handler {
         Reply report = existing == null
                 ? Reports.withoutOrder(request, '8', request.reportId()).time(Tag.TRANSACT_TIME, desk.nowNs())
                 : Reports.of(request.session(), existing, '8', request.reportId(), desk.nowNs());
-        request.send(report.echo(request.body(), Tag.CL_ORD_ID).set(Tag.ORD_REJ_REASON, Codes.orderReject(rejection)).set(Tag.TEXT, rejection.getMessage()));
+        request.send(report.echo(request.body(), Tag.CL_ORD_ID)
+                .set(Tag.ORD_REJ_REASON, Codes.orderReject(rejection))
+                .set(Tag.TEXT, rejection.getMessage()));
     }
 }

@@ -1,12 +1,12 @@
 package org.calx.fix.business;
 
-import org.calx.model.AuctionOnly;
-import org.calx.view.InstrumentView;
-import org.calx.model.OrderType;
-import org.calx.view.OrderView;
 import org.calx.fix.store.Row;
+import org.calx.model.AuctionOnly;
+import org.calx.model.OrderType;
 import org.calx.model.Side;
 import org.calx.model.TimeInForce;
+import org.calx.view.InstrumentView;
+import org.calx.view.OrderView;
 
 /**
  * An order as its execution reports show it. It carries its symbol and tick, since it can outlive the instrument's id. Fields
@@ -25,6 +25,7 @@ final class Order {
     final Side side;
     /** The session that gets its reports, 0 if it came from elsewhere. */
     long sessionId;
+
     String clOrdId = "";
     String previousClOrdId = "";
     String firstClOrdId = "";
@@ -98,7 +99,30 @@ final class Order {
     }
 
     String row() {
-        return Row.of(accountId, symbol, tickMicros, isSpread, side, sessionId, clOrdId, previousClOrdId, firstClOrdId, isQuote, type, timeInForce, isPostOnly, isReduceOnly, priceTicks, triggerTicks, isIfTouched, displayLots, expireNs, quantityLots, filledLots, filledCostTicks, endStatus);
+        return Row.of(
+                accountId,
+                symbol,
+                tickMicros,
+                isSpread,
+                side,
+                sessionId,
+                clOrdId,
+                previousClOrdId,
+                firstClOrdId,
+                isQuote,
+                type,
+                timeInForce,
+                isPostOnly,
+                isReduceOnly,
+                priceTicks,
+                triggerTicks,
+                isIfTouched,
+                displayLots,
+                expireNs,
+                quantityLots,
+                filledLots,
+                filledCostTicks,
+                endStatus);
     }
 
     void setTerms(OrderType orderType, TimeInForce validity, boolean postOnly) {

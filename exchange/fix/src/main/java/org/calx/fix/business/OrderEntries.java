@@ -2,11 +2,11 @@ package org.calx.fix.business;
 
 import java.util.function.Consumer;
 import org.calx.api.event.ExchangeEvent;
+import org.calx.fix.message.RequestType;
+import org.calx.fix.message.Tag;
 import org.calx.model.LongLabel;
 import org.calx.model.Pricing;
-import org.calx.fix.message.RequestType;
 import org.calx.model.ShortText;
-import org.calx.fix.message.Tag;
 
 /** Follows the events that create orders and give them their terms, so that an order is complete before its first report. */
 final class OrderEntries {
@@ -23,16 +23,21 @@ final class OrderEntries {
             switch (event) {
                 case ExchangeEvent.OrderAccepted e -> accept(e, execution);
                 case ExchangeEvent.OrderLabelled e -> edit(e.orderId(), order -> label(order, e));
-                case ExchangeEvent.OrderQualified e -> edit(e.orderId(), order -> order.qualify(e.displayLots(), e.reduceOnly(), e.goodTilNs()));
+                case ExchangeEvent.OrderQualified e ->
+                    edit(e.orderId(), order -> order.qualify(e.displayLots(), e.reduceOnly(), e.goodTilNs()));
                 case ExchangeEvent.OrderWaiting e -> edit(e.orderId(), order -> order.triggerTicks = e.triggerTicks());
                 case ExchangeEvent.AuctionChosen e -> edit(e.orderId(), order -> order.setAuction(e.auctionOnly()));
-                case ExchangeEvent.TriggerSet e -> edit(e.orderId(), order -> {
-                    order.setTrigger(e.triggerTicks(), e.takesProfit());
-                    order.priceTicks = e.priceTicks();
-                });
-                case ExchangeEvent.OrderInstructed e when e.pricing() == Pricing.MARKET_TO_LIMIT -> edit(e.orderId(), order -> order.type = 'K');
-                case ExchangeEvent.ExitEntered e -> edit(e.orderId(), exit -> inherit(exit, orders.byId(e.entryOrderId())));
-                case ExchangeEvent.QuoteAnswered e when execution.isFor(RequestType.MASS_QUOTE) -> {
+                case ExchangeEvent.TriggerSet e ->
+                    edit(e.orderId(), order -> {
+                        order.setTrigger(e.triggerTicks(), e.takesProfit());
+                        order.priceTicks = e.priceTicks();
+                    });
+                case ExchangeEvent.OrderInstructed e
+                when e.pricing() == Pricing.MARKET_TO_LIMIT -> edit(e.orderId(), order -> order.type = 'K');
+                case ExchangeEvent.ExitEntered e ->
+                    edit(e.orderId(), exit -> inherit(exit, orders.byId(e.entryOrderId())));
+                case ExchangeEvent.QuoteAnswered e
+                when execution.isFor(RequestType.MASS_QUOTE) -> {
                     edit(e.bidOrderId(), order -> claim(order, execution.request));
                     edit(e.askOrderId(), order -> claim(order, execution.request));
                 }
@@ -63,7 +68,8 @@ final class OrderEntries {
     /** An order from elsewhere has its label as its ClOrdID. */
     private static void label(Order order, ExchangeEvent.OrderLabelled rest) {
         if (order.sessionId == 0 && order.clOrdId.length() == ShortText.MAX_LENGTH) {
-            order.clOrdId += LongLabel.text(rest.third(), rest.fourth(), rest.fifth(), rest.sixth(), rest.seventh(), rest.eighth());
+            order.clOrdId += LongLabel.text(
+                    rest.third(), rest.fourth(), rest.fifth(), rest.sixth(), rest.seventh(), rest.eighth());
         }
     }
 

@@ -1,21 +1,22 @@
 package org.calx.fix.business;
 
-import org.calx.model.CancelReason;
-import java.util.function.Consumer;
 import java.util.EnumSet;
-import org.calx.api.event.ExchangeEvent;
-import org.calx.fix.session.FixSession;
-import org.calx.view.InstrumentView;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.calx.api.event.ExchangeEvent;
 import org.calx.fix.message.Reply;
 import org.calx.fix.message.RequestType;
-import java.util.Set;
-import org.calx.model.Side;
 import org.calx.fix.message.Tag;
+import org.calx.fix.session.FixSession;
+import org.calx.model.CancelReason;
+import org.calx.model.Side;
+import org.calx.view.InstrumentView;
 
 /** Turns events into execution reports, for the order's session and its account's drop copies. */
 final class OrderReporter {
-    private static final Set<CancelReason> EXPIRIES = EnumSet.of(CancelReason.END_OF_DAY, CancelReason.EXPIRED, CancelReason.GOOD_TIL_DATE);
+    private static final Set<CancelReason> EXPIRIES =
+            EnumSet.of(CancelReason.END_OF_DAY, CancelReason.EXPIRED, CancelReason.GOOD_TIL_DATE);
     private static final Consumer<Reply> NOTHING_MORE = _ -> {};
 
     private final Desk desk;
@@ -116,7 +117,11 @@ final class OrderReporter {
         Request request = execution.request;
         if (request.session().id() == order.sessionId) {
             orders.rename(order, request.clOrdId());
-            publish(order, '4', eventId(), why.andThen(report -> report.set(Tag.ORIG_CL_ORD_ID, order.previousClOrdId)));
+            publish(
+                    order,
+                    '4',
+                    eventId(),
+                    why.andThen(report -> report.set(Tag.ORIG_CL_ORD_ID, order.previousClOrdId)));
         } else {
             publish(order, '4', eventId(), why);
             Reply answer = Reports.of(request.session(), order, '4', eventId(), execution.timestampNs);
@@ -134,7 +139,8 @@ final class OrderReporter {
     private void traded(Order order, ExchangeEvent.Trade trade, boolean isAggressor) {
         Optional<InstrumentView> instrument = desk.listings().byId(trade.instrumentId());
         String symbol = instrument.map(known -> known.spec.symbol()).orElse(order.symbol);
-        long tickMicros = instrument.map(known -> known.product.spec.tickMicros()).orElse(order.tickMicros);
+        long tickMicros =
+                instrument.map(known -> known.product.spec.tickMicros()).orElse(order.tickMicros);
         Side side = isAggressor ? trade.aggressorSide() : trade.aggressorSide().opposite();
         if (symbol.equals(order.symbol)) {
             order.fill(trade.priceTicks(), trade.quantityLots());
@@ -148,7 +154,8 @@ final class OrderReporter {
                     .micros(Tag.COMMISSION, isAggressor ? trade.aggressorFeeMicros() : trade.restingFeeMicros())
                     .set(Tag.COMM_TYPE, '3')
                     .set(Tag.LAST_LIQUIDITY_IND, isAggressor ? 2 : 1);
-            instrument.ifPresent(known -> report.set(Tag.CURRENCY, known.product.spec.currency().name()));
+            instrument.ifPresent(known ->
+                    report.set(Tag.CURRENCY, known.product.spec.currency().name()));
         });
     }
 
@@ -162,9 +169,12 @@ final class OrderReporter {
 
     private void publish(Order order, char execType, String execId, Consumer<Reply> more) {
         orders.save(order);
-        // The acknowledgement answers a mass quote; a report for each side that it moved would only slow the maker down.
-        boolean isAcknowledged = order.isQuote && execution.isFor(RequestType.MASS_QUOTE)
-                && execution.request.session().id() == order.sessionId && (execType == '0' || execType == 'D');
+        // The acknowledgement answers a mass quote; a report for each side that it moved would only slow the maker
+        // down.
+        boolean isAcknowledged = order.isQuote
+                && execution.isFor(RequestType.MASS_QUOTE)
+                && execution.request.session().id() == order.sessionId
+                && (execType == '0' || execType == 'D');
         for (FixSession session : desk.sessions().of(order.accountId)) {
             if (session.isDropCopy() || session.id() == order.sessionId && !isAcknowledged) {
                 Reply report = Reports.of(session, order, execType, execId, execution.timestampNs);

@@ -1,32 +1,76 @@
 package org.calx.fix.business;
 
-import org.calx.model.AuctionOnly;
-import org.calx.fix.message.Fields;
-import org.calx.view.InstrumentView;
 import java.util.List;
+import java.util.Set;
 import org.calx.api.client.OrderRequest;
 import org.calx.api.client.OrderTerms;
+import org.calx.fix.message.Fields;
+import org.calx.fix.message.Rejection;
+import org.calx.fix.message.Tag;
+import org.calx.model.AuctionOnly;
 import org.calx.model.OrderType;
 import org.calx.model.Pricing;
 import org.calx.model.RejectReason;
-import org.calx.fix.message.Rejection;
 import org.calx.model.SelfMatch;
-import java.util.Set;
-import org.calx.fix.message.Tag;
 import org.calx.model.TimeInForce;
 import org.calx.model.TriggerPrice;
+import org.calx.view.InstrumentView;
 
 /** Reads the terms of a new order. */
 final class OrderTermsReader {
     /** The fields that are carried out, then those that only describe the order or its sender. */
     static final Set<Integer> ALLOWED = Set.of(
-            Tag.CL_ORD_ID, Tag.ORIG_CL_ORD_ID, Tag.ORDER_ID, Tag.ACCOUNT, Tag.SYMBOL, Tag.SIDE, Tag.ORDER_QTY, Tag.ORD_TYPE, Tag.PRICE, Tag.STOP_PX,
-            Tag.TIME_IN_FORCE, Tag.EXPIRE_TIME, Tag.EXEC_INST, Tag.MIN_QTY, Tag.MAX_FLOOR, Tag.DISPLAY_QTY, Tag.PEG_OFFSET_VALUE, Tag.NO_LEGS,
-            Tag.TRANSACT_TIME, Tag.MMP_GROUP, Tag.TRIGGER_SOURCE, Tag.SELF_MATCH_MODE, Tag.SLIDE, Tag.LINKED_ORDER_ID, Tag.ATTACHED_STOP_PX,
-            Tag.TAKE_PROFIT_PX, Tag.STOP_LOSS_PX, Tag.NEXT_AUCTION,
-            Tag.HANDL_INST, Tag.TEXT, Tag.SECONDARY_CL_ORD_ID, Tag.NO_PARTY_IDS, Tag.SECURITY_ID, Tag.SECURITY_ID_SOURCE, Tag.SECURITY_TYPE,
-            Tag.SECURITY_EXCHANGE, Tag.SECURITY_DESC, Tag.SECURITY_GROUP, Tag.CFI_CODE, Tag.PRODUCT, Tag.MATURITY_MONTH_YEAR, Tag.MATURITY_DATE, Tag.STRIKE_PRICE, Tag.PUT_OR_CALL,
-            Tag.EX_DESTINATION, Tag.CURRENCY, Tag.ACCOUNT_TYPE, Tag.ORDER_CAPACITY, Tag.CUST_ORDER_CAPACITY, Tag.POSITION_EFFECT, Tag.ORIG_ORD_MOD_TIME);
+            Tag.CL_ORD_ID,
+            Tag.ORIG_CL_ORD_ID,
+            Tag.ORDER_ID,
+            Tag.ACCOUNT,
+            Tag.SYMBOL,
+            Tag.SIDE,
+            Tag.ORDER_QTY,
+            Tag.ORD_TYPE,
+            Tag.PRICE,
+            Tag.STOP_PX,
+            Tag.TIME_IN_FORCE,
+            Tag.EXPIRE_TIME,
+            Tag.EXEC_INST,
+            Tag.MIN_QTY,
+            Tag.MAX_FLOOR,
+            Tag.DISPLAY_QTY,
+            Tag.PEG_OFFSET_VALUE,
+            Tag.NO_LEGS,
+            Tag.TRANSACT_TIME,
+            Tag.MMP_GROUP,
+            Tag.TRIGGER_SOURCE,
+            Tag.SELF_MATCH_MODE,
+            Tag.SLIDE,
+            Tag.LINKED_ORDER_ID,
+            Tag.ATTACHED_STOP_PX,
+            Tag.TAKE_PROFIT_PX,
+            Tag.STOP_LOSS_PX,
+            Tag.NEXT_AUCTION,
+            Tag.HANDL_INST,
+            Tag.TEXT,
+            Tag.SECONDARY_CL_ORD_ID,
+            Tag.NO_PARTY_IDS,
+            Tag.SECURITY_ID,
+            Tag.SECURITY_ID_SOURCE,
+            Tag.SECURITY_TYPE,
+            Tag.SECURITY_EXCHANGE,
+            Tag.SECURITY_DESC,
+            Tag.SECURITY_GROUP,
+            Tag.CFI_CODE,
+            Tag.PRODUCT,
+            Tag.MATURITY_MONTH_YEAR,
+            Tag.MATURITY_DATE,
+            Tag.STRIKE_PRICE,
+            Tag.PUT_OR_CALL,
+            Tag.EX_DESTINATION,
+            Tag.CURRENCY,
+            Tag.ACCOUNT_TYPE,
+            Tag.ORDER_CAPACITY,
+            Tag.CUST_ORDER_CAPACITY,
+            Tag.POSITION_EFFECT,
+            Tag.ORIG_ORD_MOD_TIME);
 
     private final Fields body;
     private final InstrumentView instrument;
@@ -37,7 +81,8 @@ final class OrderTermsReader {
         this.body = body;
         this.instrument = instrument;
         ordType = body.text(Tag.ORD_TYPE);
-        instructions = body.has(Tag.EXEC_INST) ? List.of(body.text(Tag.EXEC_INST).split(" ")) : List.of();
+        instructions =
+                body.has(Tag.EXEC_INST) ? List.of(body.text(Tag.EXEC_INST).split(" ")) : List.of();
         if (!Set.of("6", "E", "a").containsAll(instructions)) {
             throw unsupported(Tag.EXEC_INST, "6 (post-only), E (reduce-only) or a (trailing)");
         }
@@ -98,7 +143,14 @@ final class OrderTermsReader {
                 .withGoodTilNs(goodTilNs())
                 .withAuctionOnly(auction())
                 .withPricing("K".equals(ordType) ? Pricing.MARKET_TO_LIMIT : given)
-                .withSelfMatch(choice(Tag.SELF_MATCH_MODE, List.of(SelfMatch.TRADE, SelfMatch.CANCEL_RESTING, SelfMatch.CANCEL_INCOMING, SelfMatch.CANCEL_BOTH, SelfMatch.DECREMENT)))
+                .withSelfMatch(choice(
+                        Tag.SELF_MATCH_MODE,
+                        List.of(
+                                SelfMatch.TRADE,
+                                SelfMatch.CANCEL_RESTING,
+                                SelfMatch.CANCEL_INCOMING,
+                                SelfMatch.CANCEL_BOTH,
+                                SelfMatch.DECREMENT)))
                 .withStopTicks(optionalTicks(Tag.ATTACHED_STOP_PX))
                 .withProfitTicks(optionalTicks(Tag.TAKE_PROFIT_PX))
                 .withLossTicks(optionalTicks(Tag.STOP_LOSS_PX));
@@ -126,7 +178,8 @@ final class OrderTermsReader {
 
     private OrderTerms withTrigger(OrderTerms terms) {
         if (!Set.of("3", "4", "J").contains(ordType)) {
-            List.of(Tag.STOP_PX, Tag.PEG_OFFSET_VALUE, Tag.TRIGGER_SOURCE).forEach(tag -> rejectIfThere(tag, "needs OrdType 3, 4 or J"));
+            List.of(Tag.STOP_PX, Tag.PEG_OFFSET_VALUE, Tag.TRIGGER_SOURCE)
+                    .forEach(tag -> rejectIfThere(tag, "needs OrdType 3, 4 or J"));
             if (instructions.contains("a")) {
                 throw Rejection.invalid(Tag.EXEC_INST, "a (trailing) needs a stop order");
             }
@@ -140,7 +193,8 @@ final class OrderTermsReader {
         return terms.withTriggerTicks(body.ticks(Tag.STOP_PX, instrument))
                 .withTakesProfit("J".equals(ordType))
                 .withTrailTicks(trailTicks)
-                .withTriggerPrice(choice(Tag.TRIGGER_SOURCE, List.of(TriggerPrice.LAST_TRADE, TriggerPrice.MARK, TriggerPrice.INDEX)));
+                .withTriggerPrice(choice(
+                        Tag.TRIGGER_SOURCE, List.of(TriggerPrice.LAST_TRADE, TriggerPrice.MARK, TriggerPrice.INDEX)));
     }
 
     private void rejectIfThere(int tag, String problem) {

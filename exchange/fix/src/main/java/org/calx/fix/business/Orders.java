@@ -1,17 +1,17 @@
 package org.calx.fix.business;
 
 import java.util.ArrayList;
-import org.calx.fix.session.FixSession;
 import java.util.HashMap;
-import org.calx.fix.store.Journal;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import org.calx.fix.store.Row;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 import org.calx.fix.message.Tag;
+import org.calx.fix.session.FixSession;
+import org.calx.fix.store.Journal;
+import org.calx.fix.store.Row;
 
 /**
  * The orders of accounts that have a session: the open ones, and the latest closed ones and fills, for late cancels, status
@@ -50,7 +50,9 @@ final class Orders {
     /** The order of the request's account that it names by OrderID, else by the ClOrdID in a tag; or null. */
     Order named(Request request, int clOrdIdTag) {
         String orderId = request.body().text(Tag.ORDER_ID, "");
-        Order order = orderId.matches("\\d{1,18}") ? byId(Long.parseLong(orderId)) : byClOrdId(request.session(), request.body().text(clOrdIdTag, ""));
+        Order order = orderId.matches("\\d{1,18}")
+                ? byId(Long.parseLong(orderId))
+                : byClOrdId(request.session(), request.body().text(clOrdIdTag, ""));
         return order != null && order.accountId == request.accountId() ? order : null;
     }
 
@@ -100,7 +102,9 @@ final class Orders {
             closed.add(order);
         }
         // A ClOrdID may be used again once its order is closed; a late report on the old order must not take it back.
-        names(order).forEach(name -> byName.merge(name, order, (other, _) -> other.isOpen() && !order.isOpen() ? other : order));
+        names(order)
+                .forEach(name ->
+                        byName.merge(name, order, (other, _) -> other.isOpen() && !order.isOpen() ? other : order));
     }
 
     private void unindex(Order order) {

@@ -1,15 +1,15 @@
 package org.calx.fix.business;
 
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.calx.api.client.ExchangeCommands;
 import org.calx.fix.message.Fields;
-import java.util.List;
-import org.calx.model.OrderSelection;
 import org.calx.fix.message.Rejection;
 import org.calx.fix.message.Reply;
-import org.calx.model.Side;
 import org.calx.fix.message.Tag;
-import java.util.concurrent.TimeUnit;
+import org.calx.model.OrderSelection;
+import org.calx.model.Side;
 
 /** QuoteRequest from a client. It is published anonymously, and the answers are orders and quotes in the book. */
 final class QuoteRequests implements Handler {
@@ -29,9 +29,12 @@ final class QuoteRequests implements Handler {
         }
         Fields entry = entries.getFirst();
         int instrumentId = desk.instrument(entry).spec.instrumentId();
-        int sides = !entry.has(Tag.SIDE) ? 0 : entry.side(Tag.SIDE) == Side.BUY ? OrderSelection.BUYS : OrderSelection.SELLS;
+        int sides = !entry.has(Tag.SIDE)
+                ? 0
+                : entry.side(Tag.SIDE) == Side.BUY ? OrderSelection.BUYS : OrderSelection.SELLS;
         long lots = entry.whole(Tag.ORDER_QTY, 0);
-        long durationNs = entry.has(Tag.EXPIRE_TIME) ? entry.timestampNs(Tag.EXPIRE_TIME) - desk.nowNs() : DEFAULT_DURATION_NS;
+        long durationNs =
+                entry.has(Tag.EXPIRE_TIME) ? entry.timestampNs(Tag.EXPIRE_TIME) - desk.nowNs() : DEFAULT_DURATION_NS;
         return commands -> commands.requestQuote(request.accountId(), instrumentId, sides, lots, durationNs, true);
     }
 

@@ -1,11 +1,11 @@
 package org.calx.fix.business;
 
 import java.math.BigDecimal;
-import org.calx.fix.session.FixSession;
-import org.calx.fix.message.Reply;
 import java.math.RoundingMode;
-import org.calx.model.Side;
+import org.calx.fix.message.Reply;
 import org.calx.fix.message.Tag;
+import org.calx.fix.session.FixSession;
+import org.calx.model.Side;
 
 /** Builds execution reports. */
 final class Reports {

@@ -1,11 +1,11 @@
 package org.calx.fix.business;
 
 import org.calx.fix.message.Fields;
-import org.calx.fix.session.FixSession;
 import org.calx.fix.message.Inbound;
 import org.calx.fix.message.Reply;
 import org.calx.fix.message.RequestType;
 import org.calx.fix.message.Tag;
+import org.calx.fix.session.FixSession;
 
 /** An application message of a client, from its arrival to its answer. @param id unique in the acceptor's store */
 record Request(long id, FixSession session, RequestType type, Inbound message) {

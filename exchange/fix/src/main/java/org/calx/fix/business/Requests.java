@@ -1,35 +1,34 @@
 package org.calx.fix.business;
 
+import java.io.UncheckedIOException;
+import java.net.ProtocolException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
-
-import java.util.ArrayDeque;
+import java.util.Set;
 import java.util.function.Consumer;
-import java.util.Deque;
+import java.util.function.LongFunction;
 import org.calx.api.client.EncodedCommand;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.ExchangeCommands;
 import org.calx.api.event.ExchangeEvent;
-import org.calx.fix.session.FixSession;
-import java.util.HashMap;
-import java.util.HashSet;
 import org.calx.fix.message.Inbound;
-import org.calx.fix.store.Journal;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.function.LongFunction;
-import java.util.Map;
-import java.util.Objects;
-import java.net.ProtocolException;
-import org.calx.model.RejectReason;
 import org.calx.fix.message.Rejection;
 import org.calx.fix.message.Reply;
 import org.calx.fix.message.RequestType;
-import org.calx.fix.store.Row;
-import java.util.Set;
 import org.calx.fix.message.Tag;
-import java.io.UncheckedIOException;
+import org.calx.fix.session.FixSession;
+import org.calx.fix.store.Journal;
+import org.calx.fix.store.Row;
+import org.calx.model.RejectReason;
 
 /**
  * Requests between their arrival and their answer. A request is in the journal in the same commit as its sequence number, and its
@@ -64,12 +63,14 @@ final class Requests {
         final SequencedSet<Request> atExchange = new LinkedHashSet<>();
         /** Rejections that wait for the answers to earlier requests, so that a client gets its answers in order. */
         final SequencedMap<Request, Rejection> rejected = new LinkedHashMap<>();
+
         final Set<String> clOrdIdsAtExchange = new HashSet<>();
 
         boolean mayStart(Request request) {
             return request.type().isQuery()
                     ? atExchange.isEmpty()
-                    : !clOrdIdsAtExchange.contains(request.clOrdId()) && !clOrdIdsAtExchange.contains(request.body().text(Tag.ORIG_CL_ORD_ID, ""));
+                    : !clOrdIdsAtExchange.contains(request.clOrdId())
+                            && !clOrdIdsAtExchange.contains(request.body().text(Tag.ORIG_CL_ORD_ID, ""));
         }
 
         int size() {
@@ -103,7 +104,14 @@ final class Requests {
     }
 
     private void store(Request request, CommandNumber number) {
-        journal.put(PREFIX + request.id(), Row.of(request.session().id(), number.senderId(), number.epoch(), number.sequence(), request.message().text()));
+        journal.put(
+                PREFIX + request.id(),
+                Row.of(
+                        request.session().id(),
+                        number.senderId(),
+                        number.epoch(),
+                        number.sequence(),
+                        request.message().text()));
     }
 
     /** Queues a request for {@link #startQueued}. */
@@ -173,7 +181,8 @@ final class Requests {
             if (inbox.atExchange.contains(request)) {
                 throw e;
             }
-            inbox.rejected.put(request, new Rejection("QUEUE_FULL", "too many commands of this gateway are unanswered"));
+            inbox.rejected.put(
+                    request, new Rejection("QUEUE_FULL", "too many commands of this gateway are unanswered"));
         }
     }
 
@@ -197,13 +206,21 @@ final class Requests {
             journal.remove(PREFIX + request.id());
             handlers.get(request.type()).complete(request, execution);
         } else {
-            reject(request, execution.all(ExchangeEvent.OrderRefused.class).stream().findFirst().map(Requests::explain).orElse(Rejection.of(reason)));
+            reject(
+                    request,
+                    execution.all(ExchangeEvent.OrderRefused.class).stream()
+                            .findFirst()
+                            .map(Requests::explain)
+                            .orElse(Rejection.of(reason)));
         }
         Optional.ofNullable(inboxes.get(request.session().id())).ifPresent(this::sendRejections);
     }
 
     private void sendRejections(Inbox inbox) {
-        while (!inbox.rejected.isEmpty() && (inbox.atExchange.isEmpty() || inbox.atExchange.getFirst().id() > inbox.rejected.firstEntry().getKey().id())) {
+        while (!inbox.rejected.isEmpty()
+                && (inbox.atExchange.isEmpty()
+                        || inbox.atExchange.getFirst().id()
+                                > inbox.rejected.firstEntry().getKey().id())) {
             Map.Entry<Request, Rejection> next = inbox.rejected.pollFirstEntry();
             reject(next.getKey(), next.getValue());
         }
@@ -215,7 +232,11 @@ final class Requests {
             return Rejection.of(reason);
         }
         LongFunction<String> amount = reason.isCountedInLots() ? Long::toString : Reply::decimal;
-        return new Rejection(reason, reason.text() + " (required " + amount.apply(refusal.required()) + ", available " + amount.apply(refusal.available()) + ", acceptable quantity " + refusal.acceptableLots() + ")");
+        return new Rejection(
+                reason,
+                reason.text() + " (required " + amount.apply(refusal.required()) + ", available "
+                        + amount.apply(refusal.available()) + ", acceptable quantity " + refusal.acceptableLots()
+                        + ")");
     }
 
     private void reject(Request request, Rejection rejection) {
@@ -225,7 +246,8 @@ final class Requests {
 
     /** Rejects what the previous process left unanswered. Only once its commands can no longer be executed. */
     void rejectInterrupted() {
-        interrupted.forEach(request -> reject(request, new Rejection(NOT_EXECUTED, "the gateway restarted before the request reached the exchange")));
+        interrupted.forEach(request -> reject(
+                request, new Rejection(NOT_EXECUTED, "the gateway restarted before the request reached the exchange")));
         forgetInterrupted();
     }
 

@@ -1,23 +1,23 @@
 package org.calx.fix.business;
 
-import org.calx.view.Changes;
-import org.calx.fix.message.Fields;
-import org.calx.fix.session.FixSession;
 import java.util.HashMap;
-import org.calx.model.InstrumentSpec;
-import org.calx.view.InstrumentView;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.calx.model.MarketPhase;
-import org.calx.view.MarketView;
-import org.calx.model.OptionType;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.calx.model.ProductSpec;
+import org.calx.fix.message.Fields;
 import org.calx.fix.message.Rejection;
 import org.calx.fix.message.Reply;
 import org.calx.fix.message.Tag;
+import org.calx.fix.session.FixSession;
+import org.calx.model.InstrumentSpec;
+import org.calx.model.MarketPhase;
+import org.calx.model.OptionType;
+import org.calx.model.ProductSpec;
+import org.calx.view.Changes;
+import org.calx.view.InstrumentView;
+import org.calx.view.MarketView;
 
 /** SecurityListRequest, and SecurityStatusRequest with its subscriptions. */
 final class Securities {
@@ -42,13 +42,18 @@ final class Securities {
 
     void list(Request request) {
         Fields body = request.body();
-        Predicate<InstrumentView> isWanted = switch (body.text(Tag.SECURITY_LIST_REQUEST_TYPE)) {
-            case "0" -> instrument -> body.text(Tag.SYMBOL).equals(instrument.spec.symbol()) || body.text(Tag.SYMBOL).equals(instrument.product.spec.code());
-            case "1" -> instrument -> body.text(Tag.SECURITY_TYPE).equals(securityType(instrument));
-            case "4" -> _ -> true;
-            default -> throw new Rejection("NOT_IMPLEMENTED", "SecurityListRequestType (559) must be 0, 1 or 4");
-        };
-        List<InstrumentView> found = desk.listings().live().stream().filter(isWanted).toList();
+        Predicate<InstrumentView> isWanted =
+                switch (body.text(Tag.SECURITY_LIST_REQUEST_TYPE)) {
+                    case "0" ->
+                        instrument -> body.text(Tag.SYMBOL).equals(instrument.spec.symbol())
+                                || body.text(Tag.SYMBOL).equals(instrument.product.spec.code());
+                    case "1" -> instrument -> body.text(Tag.SECURITY_TYPE).equals(securityType(instrument));
+                    case "4" -> _ -> true;
+                    default ->
+                        throw new Rejection("NOT_IMPLEMENTED", "SecurityListRequestType (559) must be 0, 1 or 4");
+                };
+        List<InstrumentView> found =
+                desk.listings().live().stream().filter(isWanted).toList();
         for (int start = 0; start == 0 || start < found.size(); start += PER_FRAGMENT) {
             Reply fragment = request.reply("y")
                     .echo(body, Tag.SECURITY_REQ_ID)
@@ -56,7 +61,8 @@ final class Securities {
                     .set(Tag.SECURITY_REQUEST_RESULT, found.isEmpty() ? 2 : 0)
                     .set(Tag.TOT_NO_RELATED_SYM, found.size())
                     .set(Tag.LAST_FRAGMENT, start + PER_FRAGMENT >= found.size());
-            found.subList(start, Math.min(start + PER_FRAGMENT, found.size())).forEach(instrument -> describe(fragment.add(Tag.NO_RELATED_SYM), instrument));
+            found.subList(start, Math.min(start + PER_FRAGMENT, found.size()))
+                    .forEach(instrument -> describe(fragment.add(Tag.NO_RELATED_SYM), instrument));
             request.send(fragment);
         }
     }
@@ -80,11 +86,20 @@ final class Securities {
                 .set(Tag.TEXT, "tick=" + Reply.decimal(product.tickMicros()));
         if (spec.isOption()) {
             boolean isCall = spec.option().type() == OptionType.CALL;
-            entry.set(Tag.CFI_CODE, isCall ? "OCXXXX" : "OPXXXX").set(Tag.PUT_OR_CALL, isCall ? 1 : 0).micros(Tag.STRIKE_PRICE, spec.option().strikeMicros());
-            entry.add(Tag.NO_UNDERLYINGS).set(Tag.UNDERLYING_SYMBOL, instrument.underlying().spec.symbol());
+            entry.set(Tag.CFI_CODE, isCall ? "OCXXXX" : "OPXXXX")
+                    .set(Tag.PUT_OR_CALL, isCall ? 1 : 0)
+                    .micros(Tag.STRIKE_PRICE, spec.option().strikeMicros());
+            entry.add(Tag.NO_UNDERLYINGS)
+                    .set(Tag.UNDERLYING_SYMBOL, instrument.underlying().spec.symbol());
         } else if (spec.kind().hasLegs()) {
-            entry.add(Tag.NO_LEGS).set(Tag.LEG_SYMBOL, instrument.legs().getFirst().spec.symbol()).set(Tag.LEG_SIDE, '1').set(Tag.LEG_RATIO_QTY, spec.spread().firstLots());
-            entry.add(Tag.NO_LEGS).set(Tag.LEG_SYMBOL, instrument.legs().getLast().spec.symbol()).set(Tag.LEG_SIDE, '2').set(Tag.LEG_RATIO_QTY, spec.spread().secondLots());
+            entry.add(Tag.NO_LEGS)
+                    .set(Tag.LEG_SYMBOL, instrument.legs().getFirst().spec.symbol())
+                    .set(Tag.LEG_SIDE, '1')
+                    .set(Tag.LEG_RATIO_QTY, spec.spread().firstLots());
+            entry.add(Tag.NO_LEGS)
+                    .set(Tag.LEG_SYMBOL, instrument.legs().getLast().spec.symbol())
+                    .set(Tag.LEG_SIDE, '2')
+                    .set(Tag.LEG_RATIO_QTY, spec.spread().secondLots());
         }
     }
 
@@ -93,7 +108,8 @@ final class Securities {
         String requestId = request.body().id(Tag.SECURITY_STATUS_REQ_ID);
         String type = request.body().text(Tag.SUBSCRIPTION_REQUEST_TYPE);
         if ("2".equals(type)) {
-            Optional.ofNullable(watches.get(instrument)).ifPresent(watch -> watch.subscribers.remove(request.session()));
+            Optional.ofNullable(watches.get(instrument))
+                    .ifPresent(watch -> watch.subscribers.remove(request.session()));
             return;
         }
         if ("1".equals(type) && request.session().isConnected()) {

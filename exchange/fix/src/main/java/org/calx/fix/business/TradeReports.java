@@ -1,28 +1,28 @@
 package org.calx.fix.business;
 
 import java.util.ArrayList;
-import org.calx.model.BlockKind;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.calx.api.client.ExchangeCommands;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.fix.message.Fields;
-import org.calx.fix.session.FixSession;
-import java.util.HashSet;
-import org.calx.view.InstrumentView;
-import org.calx.fix.store.Journal;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.Predicate;
-import org.calx.model.RejectReason;
 import org.calx.fix.message.Rejection;
 import org.calx.fix.message.Reply;
-import java.util.Set;
-import org.calx.model.Side;
-import java.util.SortedMap;
 import org.calx.fix.message.Tag;
-import java.util.concurrent.TimeUnit;
+import org.calx.fix.session.FixSession;
+import org.calx.fix.store.Journal;
+import org.calx.model.BlockKind;
+import org.calx.model.RejectReason;
+import org.calx.model.Side;
+import org.calx.view.InstrumentView;
 import org.calx.view.TradeView;
-import java.util.TreeMap;
 
 /** TradeCaptureReports to clients: of blocks as they clear, and of an account's recent trades on request. */
 final class TradeReports implements Handler {
@@ -71,7 +71,9 @@ final class TradeReports implements Handler {
                 .set(Tag.PREVIOUSLY_REPORTED, false)
                 .set(Tag.SYMBOL, trade.instrument().spec.symbol())
                 .set(Tag.LAST_QTY, trade.lots())
-                .micros(Tag.LAST_PX, trade.priceTicks() * trade.instrument().product.spec.tickMicros())
+                .micros(
+                        Tag.LAST_PX,
+                        trade.priceTicks() * trade.instrument().product.spec.tickMicros())
                 .date(Tag.TRADE_DATE, (int) TimeUnit.NANOSECONDS.toDays(trade.timestampNs()))
                 .time(Tag.TRANSACT_TIME, trade.timestampNs());
         Reply side = report.add(Tag.NO_SIDES)
@@ -95,9 +97,11 @@ final class TradeReports implements Handler {
 
     private void reportBlock(ExchangeEvent.BlockTraded block, Side side, long timestampNs) {
         Optional<InstrumentView> instrument = desk.listings().byId(block.instrumentId());
-        for (FixSession session : desk.sessions().of(side == Side.BUY ? block.buyerAccountId() : block.sellerAccountId())) {
+        for (FixSession session :
+                desk.sessions().of(side == Side.BUY ? block.buyerAccountId() : block.sellerAccountId())) {
             if (isRecipient(session) && instrument.isPresent()) {
-                Trade trade = new Trade(block.tradeId(), instrument.get(), side, block.priceTicks(), block.quantityLots(), timestampNs);
+                Trade trade = new Trade(
+                        block.tradeId(), instrument.get(), side, block.priceTicks(), block.quantityLots(), timestampNs);
                 session.send(of(session, trade, 0, side == Side.BUY ? block.feeMicros() : block.sellerFeeMicros())
                         .set(Tag.TRD_TYPE, trdType(block.kind()))
                         .set(Tag.SECONDARY_TRADE_REPORT_ID, block.blockId())
@@ -111,11 +115,15 @@ final class TradeReports implements Handler {
     public Consumer<ExchangeCommands> start(Request request) {
         Fields body = request.body();
         if (body.whole(Tag.TRADE_REQUEST_TYPE) > 1 || !"0".equals(body.text(Tag.SUBSCRIPTION_REQUEST_TYPE, "0"))) {
-            throw new Rejection("NOT_IMPLEMENTED", "TradeRequestType (569) must be 0 or 1, without a subscription; use drop copy for that");
+            throw new Rejection(
+                    "NOT_IMPLEMENTED",
+                    "TradeRequestType (569) must be 0 or 1, without a subscription; use drop copy for that");
         }
-        body.allowOnly(Set.of(Tag.TRADE_REQUEST_ID, Tag.TRADE_REQUEST_TYPE, Tag.SUBSCRIPTION_REQUEST_TYPE, Tag.SYMBOL, Tag.TEXT));
+        body.allowOnly(Set.of(
+                Tag.TRADE_REQUEST_ID, Tag.TRADE_REQUEST_TYPE, Tag.SUBSCRIPTION_REQUEST_TYPE, Tag.SYMBOL, Tag.TEXT));
         InstrumentView wanted = body.has(Tag.SYMBOL) ? desk.instrument(body) : null;
-        List<Reply> reports = recent(request, instrument -> wanted == null ? !instrument.spec.kind().hasLegs() : instrument == wanted);
+        List<Reply> reports = recent(
+                request, instrument -> wanted == null ? !instrument.spec.kind().hasLegs() : instrument == wanted);
         request.send(ack(request, 0, reports.isEmpty() ? 1 : 0).set(Tag.TOT_NUM_TRADE_REPORTS, reports.size()));
         for (Reply report : reports) {
             request.send(report.echo(body, Tag.TRADE_REQUEST_ID)
@@ -131,8 +139,17 @@ final class TradeReports implements Handler {
         desk.account(request).tradesNewestFirst().forEachRemaining(own -> {
             TradeView view = own.trade();
             if (isWanted.test(view.instrument())) {
-                Trade trade = new Trade(view.tradeId(), view.instrument(), own.side(), view.priceTicks(), view.quantityLots(), view.timestampNs());
-                byTradeId.computeIfAbsent(view.tradeId(), _ -> new ArrayList<>()).add(of(request.session(), trade, own.order().orderId, own.feeMicros()).set(Tag.TRD_TYPE, 0));
+                Trade trade = new Trade(
+                        view.tradeId(),
+                        view.instrument(),
+                        own.side(),
+                        view.priceTicks(),
+                        view.quantityLots(),
+                        view.timestampNs());
+                byTradeId
+                        .computeIfAbsent(view.tradeId(), _ -> new ArrayList<>())
+                        .add(of(request.session(), trade, own.order().orderId, own.feeMicros())
+                                .set(Tag.TRD_TYPE, 0));
             }
         });
         int accountId = request.accountId();
@@ -140,15 +157,25 @@ final class TradeReports implements Handler {
                 .flatMap(List::stream)
                 .filter(block -> block.isOf(accountId) && isWanted.test(block.instrument()))
                 .forEach(block -> {
-                    Trade trade = new Trade(block.tradeId(), block.instrument(), block.side(accountId), block.priceTicks(), block.quantityLots(), block.timeNs());
-                    byTradeId.computeIfAbsent(block.tradeId(), _ -> new ArrayList<>()).add(of(request.session(), trade, 0, block.feeMicros(accountId)).set(Tag.TRD_TYPE, trdType(block.kind())));
+                    Trade trade = new Trade(
+                            block.tradeId(),
+                            block.instrument(),
+                            block.side(accountId),
+                            block.priceTicks(),
+                            block.quantityLots(),
+                            block.timeNs());
+                    byTradeId
+                            .computeIfAbsent(block.tradeId(), _ -> new ArrayList<>())
+                            .add(of(request.session(), trade, 0, block.feeMicros(accountId))
+                                    .set(Tag.TRD_TYPE, trdType(block.kind())));
                 });
         return byTradeId.values().stream().flatMap(List::stream).toList();
     }
 
     @Override
     public void reject(Request request, Rejection rejection) {
-        request.send(ack(request, rejection.is(RejectReason.UNKNOWN_INSTRUMENT) ? 1 : Codes.OTHER, 2).set(Tag.TEXT, rejection.getMessage()));
+        request.send(ack(request, rejection.is(RejectReason.UNKNOWN_INSTRUMENT) ? 1 : Codes.OTHER, 2)
+                .set(Tag.TEXT, rejection.getMessage()));
     }
 
     private static Reply ack(Request request, int result, int status) {

@@ -1,24 +1,24 @@
 package org.calx.fix.message;
 
-import java.util.ArrayList;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import quickfix.ConfigError;
-import javax.xml.transform.dom.DOMSource;
-import quickfix.DataDictionary;
-import org.w3c.dom.Document;
-import javax.xml.parsers.DocumentBuilderFactory;
-import org.w3c.dom.Element;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.List;
-import org.w3c.dom.Node;
-import javax.xml.parsers.ParserConfigurationException;
-import org.xml.sax.SAXException;
 import java.util.Set;
-import javax.xml.transform.stream.StreamResult;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
 import javax.xml.transform.TransformerException;
 import javax.xml.transform.TransformerFactory;
+import javax.xml.transform.dom.DOMSource;
+import javax.xml.transform.stream.StreamResult;
+import org.w3c.dom.Document;
+import org.w3c.dom.Element;
+import org.w3c.dom.Node;
+import org.xml.sax.SAXException;
+import quickfix.ConfigError;
+import quickfix.DataDictionary;
 
 /** QuickFIX data dictionaries: the standard ones, with Calx's own fields added. */
 public final class Dictionaries {
@@ -26,7 +26,8 @@ public final class Dictionaries {
     public static final List<String> FILES = List.of("FIX44.xml", "FIXT11.xml", "FIX50SP2.xml");
 
     /** Session messages, and the application messages that only the acceptor sends. */
-    private static final Set<String> OTHER_TYPES = Set.of("0 1 2 3 4 5 A j 8 9 r b AG AI AQ AR y f W X Y AO AP BA BG".split(" "));
+    private static final Set<String> OTHER_TYPES =
+            Set.of("0 1 2 3 4 5 A j 8 9 r b AG AI AQ AR y f W X Y AO AP BA BG".split(" "));
 
     private static final Set<String> ORDERS = Set.of("D", "AB");
     private static final List<CustomField> CUSTOM = List.of(
@@ -73,7 +74,9 @@ public final class Dictionaries {
     private static Document extended(String file) {
         Document document;
         try (InputStream standard = DataDictionary.class.getResourceAsStream("/" + file)) {
-            document = DocumentBuilderFactory.newDefaultInstance().newDocumentBuilder().parse(standard);
+            document = DocumentBuilderFactory.newDefaultInstance()
+                    .newDocumentBuilder()
+                    .parse(standard);
         } catch (IOException | ParserConfigurationException | SAXException e) {
             throw new IllegalStateException("cannot read " + file, e);
         }
@@ -114,7 +117,9 @@ public final class Dictionaries {
     private static byte[] write(Document document) {
         try {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-            TransformerFactory.newDefaultInstance().newTransformer().transform(new DOMSource(document), new StreamResult(bytes));
+            TransformerFactory.newDefaultInstance()
+                    .newTransformer()
+                    .transform(new DOMSource(document), new StreamResult(bytes));
             return bytes.toByteArray();
         } catch (TransformerException e) {
             throw new IllegalStateException("cannot write a dictionary", e);

@@ -1,20 +1,20 @@
 package org.calx.fix.message;
 
 import java.math.BigDecimal;
-import java.time.temporal.ChronoUnit;
 import java.time.DateTimeException;
-import quickfix.FieldConvertError;
-import quickfix.FieldMap;
 import java.time.Instant;
-import org.calx.view.InstrumentView;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
-import org.calx.view.Listings;
+import java.util.Set;
 import org.calx.model.LongLabel;
 import org.calx.model.RejectReason;
-import java.util.Set;
 import org.calx.model.Side;
+import org.calx.view.InstrumentView;
+import org.calx.view.Listings;
+import quickfix.FieldConvertError;
+import quickfix.FieldMap;
 import quickfix.field.converter.UtcTimestampConverter;
-import java.time.ZoneOffset;
 
 /** Reads the body of a validated message, or one entry of a group. What cannot be read exactly is a {@link Rejection}. */
 public record Fields(FieldMap map) {
@@ -63,7 +63,8 @@ public record Fields(FieldMap map) {
         long tickMicros = instrument.product.spec.tickMicros();
         long micros = scaled(tag, MICROS_DIGITS, "is not a valid price");
         if (micros % tickMicros != 0) {
-            throw new Rejection("PRICE_WRONG_TICK", "tag " + tag + " must be a multiple of the tick " + Reply.decimal(tickMicros));
+            throw new Rejection(
+                    "PRICE_WRONG_TICK", "tag " + tag + " must be a multiple of the tick " + Reply.decimal(tickMicros));
         }
         return micros / tickMicros;
     }
@@ -83,7 +84,9 @@ public record Fields(FieldMap map) {
     /** A UTCTimestamp in nanoseconds since 1970. */
     public long timestampNs(int tag) {
         try {
-            return ChronoUnit.NANOS.between(Instant.EPOCH, UtcTimestampConverter.convertToLocalDateTime(text(tag)).toInstant(ZoneOffset.UTC));
+            return ChronoUnit.NANOS.between(
+                    Instant.EPOCH,
+                    UtcTimestampConverter.convertToLocalDateTime(text(tag)).toInstant(ZoneOffset.UTC));
         } catch (FieldConvertError | ArithmeticException | DateTimeException _) {
             throw Rejection.invalid(tag, "is not a valid time");
         }
@@ -100,12 +103,15 @@ public record Fields(FieldMap map) {
     /** The instrument that a field names. */
     public InstrumentView instrument(int tag, Listings listings) {
         String symbol = text(tag);
-        return listings.bySymbol(symbol).orElseThrow(() -> new Rejection(RejectReason.UNKNOWN_INSTRUMENT, "there is no instrument " + symbol));
+        return listings.bySymbol(symbol)
+                .orElseThrow(() -> new Rejection(RejectReason.UNKNOWN_INSTRUMENT, "there is no instrument " + symbol));
     }
 
     /** The entries of a repeating group. */
     public List<Fields> group(int countTag) {
-        return map.hasGroup(countTag) ? map.getGroups(countTag).stream().map(Fields::new).toList() : List.of();
+        return map.hasGroup(countTag)
+                ? map.getGroups(countTag).stream().map(Fields::new).toList()
+                : List.of();
     }
 
     /** Rejects any other field: ignoring it could change what the client meant. */

@@ -1,8 +1,8 @@
 package org.calx.fix.message;
 
 import java.util.Arrays;
-import quickfix.DataDictionary;
 import java.util.Optional;
+import quickfix.DataDictionary;
 
 /** The versions that the acceptor speaks. A version's dictionaries are loaded on first use, by any thread. */
 public enum FixVersion {
@@ -26,7 +26,9 @@ public enum FixVersion {
 
     /** The version with this BeginString. */
     public static Optional<FixVersion> of(String beginString) {
-        return Arrays.stream(values()).filter(version -> version.beginString.equals(beginString)).findFirst();
+        return Arrays.stream(values())
+                .filter(version -> version.beginString.equals(beginString))
+                .findFirst();
     }
 
     public String beginString() {

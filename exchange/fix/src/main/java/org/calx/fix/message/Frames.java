@@ -1,14 +1,14 @@
 package org.calx.fix.message;
 
-import java.time.format.DateTimeFormatter;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.time.Instant;
-import java.util.Locale;
 import java.net.ProtocolException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 
 /** The outer form of a FIX message: BeginString, BodyLength and CheckSum. Messages are Latin-1 strings. */
 public final class Frames {
@@ -18,7 +18,8 @@ public final class Frames {
 
     private static final int MAX_PREFIX_FIELD_BYTES = 16;
     private static final int TRAILER_BYTES = "10=000".length() + 1;
-    private static final DateTimeFormatter TIMESTAMP = DateTimeFormatter.ofPattern("uuuuMMdd-HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter TIMESTAMP =
+            DateTimeFormatter.ofPattern("uuuuMMdd-HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private Frames() {}
 
@@ -32,7 +33,9 @@ public final class Frames {
         try {
             String begin = field(in, "8=");
             String length = field(in, "9=");
-            if (length.isEmpty() || !length.chars().allMatch(c -> c >= '0' && c <= '9') || Long.parseLong(length) > MAX_BODY_BYTES) {
+            if (length.isEmpty()
+                    || !length.chars().allMatch(c -> c >= '0' && c <= '9')
+                    || Long.parseLong(length) > MAX_BODY_BYTES) {
                 throw new ProtocolException("BodyLength (9) must be a number up to " + MAX_BODY_BYTES);
             }
             int restBytes = Integer.parseInt(length) + TRAILER_BYTES;
@@ -61,7 +64,9 @@ public final class Frames {
             if (next < 0) {
                 throw new EOFException();
             }
-            if (field.length() < prefix.length() ? next != prefix.charAt(field.length()) : field.length() > MAX_PREFIX_FIELD_BYTES) {
+            if (field.length() < prefix.length()
+                    ? next != prefix.charAt(field.length())
+                    : field.length() > MAX_PREFIX_FIELD_BYTES) {
                 throw new ProtocolException("a message must start with BeginString (8) and BodyLength (9)");
             }
             if (next == SOH) {

@@ -1,9 +1,9 @@
 package org.calx.fix.message;
 
+import java.net.ProtocolException;
 import quickfix.InvalidMessage;
 import quickfix.Message;
 import quickfix.MessageUtils;
-import java.net.ProtocolException;
 
 /** A parsed message from a client, with the verdict of the gateway's key check and rate limit. */
 public final class Inbound extends Message {
@@ -22,12 +22,20 @@ public final class Inbound extends Message {
         this.text = text;
         try {
             boolean isSessionMessage = MessageUtils.isAdminMessage(type());
-            fromString(text, version.transport(), isSessionMessage ? version.transport() : version.application(), true, false);
+            fromString(
+                    text,
+                    version.transport(),
+                    isSessionMessage ? version.transport() : version.application(),
+                    true,
+                    false);
         } catch (InvalidMessage | RuntimeException _) {
             // The exception quotes the message, which may hold a password.
             throw new ProtocolException("the message cannot be parsed");
         }
-        if (!getHeader().getOptionalString(Tag.APPL_VER_ID).orElse(FixVersion.APPL_VER_ID).equals(FixVersion.APPL_VER_ID)) {
+        if (!getHeader()
+                .getOptionalString(Tag.APPL_VER_ID)
+                .orElse(FixVersion.APPL_VER_ID)
+                .equals(FixVersion.APPL_VER_ID)) {
             throw new ProtocolException("ApplVerID (1128) must be " + FixVersion.APPL_VER_ID);
         }
     }

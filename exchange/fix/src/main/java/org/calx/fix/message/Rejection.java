@@ -1,8 +1,8 @@
 package org.calx.fix.message;
 
-import tools.jackson.databind.JsonNode;
 import java.util.Locale;
 import org.calx.model.RejectReason;
+import tools.jackson.databind.JsonNode;
 
 /** Why a request is not carried out. Its message is the Text of the reject: a name for programs, a colon, and words for people. */
 public final class Rejection extends RuntimeException {
@@ -22,12 +22,16 @@ public final class Rejection extends RuntimeException {
 
     /** @param reason null for one that this version does not know */
     public static Rejection of(RejectReason reason) {
-        return reason == null ? new Rejection("UNKNOWN_REASON", "the exchange rejected it") : new Rejection(reason, reason.text());
+        return reason == null
+                ? new Rejection("UNKNOWN_REASON", "the exchange rejected it")
+                : new Rejection(reason, reason.text());
     }
 
     /** The gateway's error object of JSON-RPC. */
     public static Rejection of(JsonNode error) {
-        return new Rejection(error.path("message").asString().toUpperCase(Locale.ROOT), error.path("data").path("reason").asString(""));
+        return new Rejection(
+                error.path("message").asString().toUpperCase(Locale.ROOT),
+                error.path("data").path("reason").asString(""));
     }
 
     /** A field that is missing or has a value that cannot be used. */

@@ -1,14 +1,14 @@
 package org.calx.fix.message;
 
 import java.math.BigDecimal;
-import quickfix.DataDictionary;
-import java.time.format.DateTimeFormatter;
-import quickfix.FieldMap;
-import quickfix.Group;
 import java.time.Instant;
 import java.time.LocalDate;
-import quickfix.Message;
+import java.time.format.DateTimeFormatter;
 import org.calx.model.Side;
+import quickfix.DataDictionary;
+import quickfix.FieldMap;
+import quickfix.Group;
+import quickfix.Message;
 
 /**
  * Builds a message, or one entry of a group, for one version. Empty values are left out, and so are fields that the version does not
@@ -44,7 +44,8 @@ public final class Reply {
     }
 
     public Reply set(int tag, String value) {
-        if (!value.isEmpty() && (fields instanceof Group ? dictionary.isField(tag) : dictionary.isMsgField(type, tag))) {
+        if (!value.isEmpty()
+                && (fields instanceof Group ? dictionary.isField(tag) : dictionary.isMsgField(type, tag))) {
             fields.setString(tag, value);
         }
         return this;
@@ -64,8 +65,8 @@ public final class Reply {
 
     /** Whether the version has this value of a field. */
     public boolean allows(int tag, String value) {
- return dictionary.isFieldValue(tag, value);
- }
+        return dictionary.isFieldValue(tag, value);
+    }
 
     /** Sets a price or an amount. */
     public Reply micros(int tag, long micros) {
@@ -93,7 +94,8 @@ public final class Reply {
     /** Adds an entry to a repeating group. @return the entry */
     public Reply add(int countTag) {
         DataDictionary.GroupInfo group = dictionary.getGroup(type, countTag);
-        Group entry = new Group(countTag, group.getDelimiterField(), group.getDataDictionary().getOrderedFields());
+        Group entry = new Group(
+                countTag, group.getDelimiterField(), group.getDataDictionary().getOrderedFields());
         fields.addGroupRef(entry);
         return new Reply(type, group.getDataDictionary(), entry);
     }

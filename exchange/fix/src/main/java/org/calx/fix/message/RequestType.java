@@ -1,8 +1,8 @@
 package org.calx.fix.message;
 
 import java.util.Arrays;
-import java.util.stream.Collectors;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The application messages that clients may send, each with the JSON-RPC method whose scope and rate limit it shares. */
 public enum RequestType {
@@ -27,7 +27,8 @@ public enum RequestType {
     /** The method that every query, session message and unknown message counts as. */
     public static final String QUERY_METHOD = "private/get_order_state";
 
-    private static final Map<String, RequestType> BY_CODE = Arrays.stream(values()).collect(Collectors.toMap(RequestType::code, type -> type));
+    private static final Map<String, RequestType> BY_CODE =
+            Arrays.stream(values()).collect(Collectors.toMap(RequestType::code, type -> type));
 
     private final String code;
     private final String method;

@@ -1,30 +1,30 @@
 package org.calx.fix.session;
 
-import java.util.concurrent.atomic.AtomicLong;
 import java.io.BufferedInputStream;
-import java.util.concurrent.CancellationException;
-import java.time.Duration;
-import java.util.concurrent.ExecutionException;
-import org.calx.gateway.channel.Frame;
-import org.calx.fix.message.Frames;
-import java.util.concurrent.FutureTask;
 import java.io.IOException;
-import org.calx.fix.message.Inbound;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.ProtocolException;
-import org.calx.fix.message.Rejection;
-import org.calx.fix.message.RequestType;
-import org.calx.gateway.rpc.RpcException;
-import java.util.concurrent.Semaphore;
-import org.calx.model.SessionEnd;
 import java.net.Socket;
-import org.calx.gateway.channel.Subscriber;
-import org.calx.fix.message.Tag;
+import java.time.Duration;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-
+import java.util.concurrent.atomic.AtomicLong;
+import org.calx.fix.message.Frames;
+import org.calx.fix.message.Inbound;
+import org.calx.fix.message.Rejection;
+import org.calx.fix.message.RequestType;
+import org.calx.fix.message.Tag;
+import org.calx.gateway.channel.Frame;
+import org.calx.gateway.channel.Subscriber;
+import org.calx.gateway.rpc.RpcException;
 import org.calx.gateway.session.Session;
+import org.calx.model.SessionEnd;
+
 /** One client's socket. Its reader thread frames, parses and admits messages, and hands them to the gateway's loop. */
 final class Connection implements Subscriber, Runnable {
     private static final System.Logger LOG = System.getLogger(Connection.class.getName());
@@ -32,6 +32,7 @@ final class Connection implements Subscriber, Runnable {
     private static final long CLOSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
     /** How long a Logon waits for its session's previous connection to be noticed as lost. */
     private static final long TAKEOVER_NS = TimeUnit.SECONDS.toNanos(1);
+
     private static final long RETRY_MS = 20;
     private static final long NO_DEADLINE = Long.MIN_VALUE;
     /** Messages handed to the loop and not yet processed; beyond that, TCP holds the client back. */
@@ -120,7 +121,12 @@ final class Connection implements Subscriber, Runnable {
             while (!tryConnect(name, logon) && System.nanoTime() - giveUpNs < 0) {
                 Thread.sleep(RETRY_MS);
             }
-            LOG.log(System.Logger.Level.DEBUG, "FIX logon of {0} from {1}{2}", name, caller.address(), isLoggedOn() ? "" : " failed: the session is in use");
+            LOG.log(
+                    System.Logger.Level.DEBUG,
+                    "FIX logon of {0} from {1}{2}",
+                    name,
+                    caller.address(),
+                    isLoggedOn() ? "" : " failed: the session is in use");
         } catch (Rejection rejection) {
             write(new Output.Text(logon.logout(rejection)));
         }
@@ -150,7 +156,8 @@ final class Connection implements Subscriber, Runnable {
     private void admit(Inbound message) {
         message.setGuardNumber(caller.guards().number(session.accountId()));
         RequestType type = RequestType.of(message.type());
-        boolean isSubscription = type == RequestType.SECURITY_STATUS || type == RequestType.MARKET_DATA && message.getGroupCount(Tag.NO_RELATED_SYM) == 1;
+        boolean isSubscription = type == RequestType.SECURITY_STATUS
+                || type == RequestType.MARKET_DATA && message.getGroupCount(Tag.NO_RELATED_SYM) == 1;
         if (isSubscription && ++subscriptions % SUBSCRIPTIONS_PER_QUERY != 0) {
             return;
         }

@@ -1,11 +1,11 @@
 package org.calx.fix.session;
 
-import quickfix.field.ApplVerID;
+import org.calx.fix.message.FixVersion;
+import org.calx.fix.message.Tag;
 import quickfix.Application;
 import quickfix.ConfigError;
 import quickfix.DefaultDataDictionaryProvider;
 import quickfix.DefaultSessionFactory;
-import org.calx.fix.message.FixVersion;
 import quickfix.Group;
 import quickfix.Log;
 import quickfix.Message;
@@ -14,7 +14,7 @@ import quickfix.MessageStore;
 import quickfix.Session;
 import quickfix.SessionID;
 import quickfix.SessionSettings;
-import org.calx.fix.message.Tag;
+import quickfix.field.ApplVerID;
 
 /** Creates QuickFIX/J sessions that have no threads, sockets or schedule of their own. */
 final class Engine {
@@ -24,9 +24,11 @@ final class Engine {
     private Engine() {}
 
     /** @param qualifier tells sessions with the same CompIDs apart */
-    static Session create(SessionName name, String venueCompId, String qualifier, Application application, MessageStore store) {
+    static Session create(
+            SessionName name, String venueCompId, String qualifier, Application application, MessageStore store) {
         FixVersion version = name.version();
-        String sender = name.role() == SessionName.Role.DROP_COPY ? venueCompId + SessionName.DROP_COPY_SUFFIX : venueCompId;
+        String sender =
+                name.role() == SessionName.Role.DROP_COPY ? venueCompId + SessionName.DROP_COPY_SUFFIX : venueCompId;
         SessionID id = new SessionID(version.beginString(), sender, name.compId(), qualifier);
         SessionSettings settings = new SessionSettings();
         settings.setString(id, "ConnectionType", "acceptor");
@@ -36,10 +38,15 @@ final class Engine {
         settings.setString(id, Session.SETTING_TRANSPORT_DATA_DICTIONARY, PLACEHOLDER);
         settings.setBool(id, Session.SETTING_VALIDATE_CHECKSUM, false);
         try {
-            Session session = new DefaultSessionFactory(application, _ -> store, _ -> new Silence(), new PlainMessages()).create(id, settings);
-            DefaultDataDictionaryProvider dictionaries = (DefaultDataDictionaryProvider) session.getDataDictionaryProvider();
+            Session session = new DefaultSessionFactory(
+                            application, _ -> store, _ -> new Silence(), new PlainMessages())
+                    .create(id, settings);
+            DefaultDataDictionaryProvider dictionaries =
+                    (DefaultDataDictionaryProvider) session.getDataDictionaryProvider();
             dictionaries.addTransportDictionary(version.beginString(), version.transport());
-            dictionaries.addApplicationDictionary(new ApplVerID(version == FixVersion.FIX44 ? ApplVerID.FIX44 : ApplVerID.FIX50SP2), version.application());
+            dictionaries.addApplicationDictionary(
+                    new ApplVerID(version == FixVersion.FIX44 ? ApplVerID.FIX44 : ApplVerID.FIX50SP2),
+                    version.application());
             return session;
         } catch (ConfigError e) {
             throw new IllegalStateException("cannot create the session " + id, e);

@@ -1,18 +1,18 @@
 package org.calx.fix.session;
 
-import quickfix.ApplicationAdapter;
-import org.calx.fix.message.Frames;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import org.calx.fix.message.Frames;
 import org.calx.fix.message.Inbound;
-import quickfix.Message;
 import org.calx.fix.message.Reply;
 import org.calx.fix.message.RequestType;
+import org.calx.fix.message.Tag;
+import org.calx.model.SessionEnd;
+import quickfix.ApplicationAdapter;
+import quickfix.Message;
 import quickfix.Responder;
 import quickfix.Session;
-import org.calx.model.SessionEnd;
 import quickfix.SessionID;
-import org.calx.fix.message.Tag;
-import java.io.UncheckedIOException;
 import quickfix.UnsupportedMessageType;
 
 /** One session, connected or not. Messages sent while it is not connected are numbered and stored for a resend. */
@@ -33,7 +33,8 @@ public final class FixSession {
         this.id = id;
         this.name = name;
         this.sessions = sessions;
-        store = new SessionStore(generation -> sessions.folder().resolve(id + "-" + generation), () -> sessions.changed(this));
+        store = new SessionStore(
+                generation -> sessions.folder().resolve(id + "-" + generation), () -> sessions.changed(this));
     }
 
     /** Its number in the acceptor's store, from 1; never reused. */
@@ -102,7 +103,9 @@ public final class FixSession {
             LOG.log(System.Logger.Level.DEBUG, "the engine cannot process a message of " + name, e);
             logout(from, "the message cannot be processed");
         }
-        bytesBeyondGap = store.getNextTargetMsgSeqNum() == expected ? bytesBeyondGap + message.text().length() : Math.max(0, bytesBeyondGap - message.text().length());
+        bytesBeyondGap = store.getNextTargetMsgSeqNum() == expected
+                ? bytesBeyondGap + message.text().length()
+                : Math.max(0, bytesBeyondGap - message.text().length());
         if (bytesBeyondGap > MAX_BYTES_BEYOND_GAP) {
             logout(from, "the ResendRequest was not answered");
         }

@@ -1,9 +1,9 @@
 package org.calx.fix.session;
 
-import java.util.function.BooleanSupplier;
-import org.calx.gateway.rpc.Dispatcher;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import org.calx.gateway.guard.Guards;
+import org.calx.gateway.rpc.Dispatcher;
 
 /**
  * What connections need from the acceptor.

@@ -1,21 +1,21 @@
 package org.calx.fix.session;
 
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
-import java.net.ServerSocket;
-import org.calx.model.SessionEnd;
-import java.net.Socket;
-import java.util.concurrent.TimeUnit;
 import org.calx.gateway.web.TlsFiles;
+import org.calx.model.SessionEnd;
 
 /** The acceptor's port. */
 public final class Listener implements AutoCloseable {
@@ -23,6 +23,7 @@ public final class Listener implements AutoCloseable {
     private static final int MAX_CONNECTIONS = 512;
     /** So that one address cannot use up the connections, with or without a key. */
     private static final int MAX_PER_ADDRESS = 128;
+
     private static final int MAX_ANONYMOUS_PER_ADDRESS = 32;
     private static final String[] TLS_VERSIONS = {"TLSv1.3", "TLSv1.2"};
     private static final long ACCEPT_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -47,7 +48,8 @@ public final class Listener implements AutoCloseable {
 
     /** How many connections are logged on. */
     public int loggedOn() {
-        return (int) connections.keySet().stream().filter(Connection::isLoggedOn).count();
+        return (int)
+                connections.keySet().stream().filter(Connection::isLoggedOn).count();
     }
 
     /** Starts to accept connections. */
@@ -57,7 +59,10 @@ public final class Listener implements AutoCloseable {
                 try {
                     serve(server.accept(), host);
                 } catch (IOException e) {
-                    LOG.log(server.isClosed() ? System.Logger.Level.TRACE : System.Logger.Level.WARNING, "cannot accept a FIX connection", e);
+                    LOG.log(
+                            server.isClosed() ? System.Logger.Level.TRACE : System.Logger.Level.WARNING,
+                            "cannot accept a FIX connection",
+                            e);
                     LockSupport.parkNanos(ACCEPT_RETRY_NS);
                 }
             }
@@ -83,7 +88,9 @@ public final class Listener implements AutoCloseable {
     }
 
     private boolean hasRoomFor(String address) {
-        List<Connection> same = connections.keySet().stream().filter(each -> each.caller().address().equals(address)).toList();
+        List<Connection> same = connections.keySet().stream()
+                .filter(each -> each.caller().address().equals(address))
+                .toList();
         return connections.size() < MAX_CONNECTIONS
                 && same.size() < MAX_PER_ADDRESS
                 && same.stream().filter(each -> !each.isLoggedOn()).count() < MAX_ANONYMOUS_PER_ADDRESS;

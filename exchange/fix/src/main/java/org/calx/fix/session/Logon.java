@@ -1,19 +1,19 @@
 package org.calx.fix.session;
 
-import org.calx.gateway.rpc.Answer;
+import java.net.ProtocolException;
+import java.time.Instant;
 import org.calx.fix.message.Fields;
 import org.calx.fix.message.FixVersion;
 import org.calx.fix.message.Frames;
-import org.calx.gateway.auth.Identity;
 import org.calx.fix.message.Inbound;
-import java.time.Instant;
-import org.calx.gateway.json.Json;
-import tools.jackson.databind.node.ObjectNode;
-import java.net.ProtocolException;
 import org.calx.fix.message.Rejection;
 import org.calx.fix.message.Tag;
-
+import org.calx.gateway.auth.Identity;
+import org.calx.gateway.json.Json;
+import org.calx.gateway.rpc.Answer;
 import org.calx.gateway.session.Session;
+import tools.jackson.databind.node.ObjectNode;
+
 /** Checks the first message of a connection and signs it in, through the same calls as a WebSocket. Runs on the reader's thread. */
 final class Logon {
     private static final int MAX_HEARTBEAT_SECONDS = 300;
@@ -27,11 +27,14 @@ final class Logon {
     /** @throws ProtocolException if it is not a Logon of a known version; such a connection gets no answer */
     Logon(Host host, String text) throws ProtocolException {
         this.host = host;
-        version = FixVersion.of(text.substring("8=".length(), text.indexOf(Frames.SOH))).orElseThrow(() -> new ProtocolException("unknown BeginString"));
+        version = FixVersion.of(text.substring("8=".length(), text.indexOf(Frames.SOH)))
+                .orElseThrow(() -> new ProtocolException("unknown BeginString"));
         message = new Inbound(version, text);
         body = new Fields(message);
         header = new Fields(message.getHeader());
-        if (!"A".equals(message.type()) || header.text(Tag.SENDER_COMP_ID, "").isEmpty() || header.text(Tag.TARGET_COMP_ID, "").isEmpty()) {
+        if (!"A".equals(message.type())
+                || header.text(Tag.SENDER_COMP_ID, "").isEmpty()
+                || header.text(Tag.TARGET_COMP_ID, "").isEmpty()) {
             throw new ProtocolException("the first message must be a Logon");
         }
     }
@@ -53,9 +56,12 @@ final class Logon {
         String venue = host.sessions().compId();
         boolean isDropCopy = header.text(Tag.TARGET_COMP_ID).equals(venue + SessionName.DROP_COPY_SUFFIX);
         if (!isDropCopy && !header.text(Tag.TARGET_COMP_ID).equals(venue)) {
-            throw Rejection.invalid(Tag.TARGET_COMP_ID, "must be " + venue + ", or " + venue + SessionName.DROP_COPY_SUFFIX + " for drop copy");
+            throw Rejection.invalid(
+                    Tag.TARGET_COMP_ID,
+                    "must be " + venue + ", or " + venue + SessionName.DROP_COPY_SUFFIX + " for drop copy");
         }
-        if (version == FixVersion.FIX50SP2 && !body.text(Tag.DEFAULT_APPL_VER_ID).equals(FixVersion.APPL_VER_ID)) {
+        if (version == FixVersion.FIX50SP2
+                && !body.text(Tag.DEFAULT_APPL_VER_ID).equals(FixVersion.APPL_VER_ID)) {
             throw Rejection.invalid(Tag.DEFAULT_APPL_VER_ID, "must be " + FixVersion.APPL_VER_ID + " (FIX 5.0 SP2)");
         }
         String compId = header.id(Tag.SENDER_COMP_ID);
@@ -80,7 +86,10 @@ final class Logon {
             return params.put("grant_type", "client_credentials").put("client_secret", body.text(Tag.PASSWORD));
         }
         String[] signed = body.text(Tag.RAW_DATA).split("\\.", 2);
-        return params.put("grant_type", "client_signature").put("timestamp", signed[0]).put("nonce", signed.length > 1 ? signed[1] : "").put("signature", body.text(Tag.PASSWORD));
+        return params.put("grant_type", "client_signature")
+                .put("timestamp", signed[0])
+                .put("nonce", signed.length > 1 ? signed[1] : "")
+                .put("signature", body.text(Tag.PASSWORD));
     }
 
     private void call(Session caller, String method, ObjectNode params) {
@@ -93,7 +102,15 @@ final class Logon {
 
     /** The Logout for a client that has no session. No sequence number is used up, so a stranger cannot disturb one. */
     String logout(Rejection rejection) {
-        String fields = String.join(String.valueOf(Frames.SOH), "35=5", "34=1", "49=" + header.text(Tag.TARGET_COMP_ID), "52=" + Frames.timestamp(Instant.now()), "56=" + header.text(Tag.SENDER_COMP_ID), "58=" + rejection.getMessage(), "");
+        String fields = String.join(
+                String.valueOf(Frames.SOH),
+                "35=5",
+                "34=1",
+                "49=" + header.text(Tag.TARGET_COMP_ID),
+                "52=" + Frames.timestamp(Instant.now()),
+                "56=" + header.text(Tag.SENDER_COMP_ID),
+                "58=" + rejection.getMessage(),
+                "");
         return Frames.frame(version.beginString(), fields);
     }
 }

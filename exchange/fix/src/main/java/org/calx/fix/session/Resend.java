@@ -1,12 +1,12 @@
 package org.calx.fix.session;
 
-import org.calx.fix.message.Frames;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.time.Instant;
 import java.util.Locale;
-import org.calx.fix.store.MessageLog;
-import java.io.OutputStream;
+import org.calx.fix.message.Frames;
 import org.calx.fix.message.Tag;
+import org.calx.fix.store.MessageLog;
 
 /**
  * The answer to a ResendRequest. The connection's writer streams it from disk at the client's pace, so a long one takes neither
@@ -38,7 +38,17 @@ record Resend(MessageLog log, String beginString, String gapFill) implements Out
     private void skip(int from, int until, OutputStream out) throws IOException {
         if (from < until) {
             String body = "35=4|34=%d|49=%s|52=%s|56=%s|36=%d|123=Y|".replace('|', Frames.SOH);
-            write(String.format(Locale.ROOT, body, from, Frames.value(gapFill, Tag.SENDER_COMP_ID), Frames.value(gapFill, Tag.SENDING_TIME), Frames.value(gapFill, Tag.TARGET_COMP_ID), until), gapFill, out);
+            write(
+                    String.format(
+                            Locale.ROOT,
+                            body,
+                            from,
+                            Frames.value(gapFill, Tag.SENDER_COMP_ID),
+                            Frames.value(gapFill, Tag.SENDING_TIME),
+                            Frames.value(gapFill, Tag.TARGET_COMP_ID),
+                            until),
+                    gapFill,
+                    out);
         }
     }
 

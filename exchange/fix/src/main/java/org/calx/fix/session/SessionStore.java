@@ -1,18 +1,18 @@
 package org.calx.fix.session;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Date;
-import org.calx.fix.message.Frames;
-import java.io.IOException;
-import java.util.function.IntFunction;
 import java.util.List;
-import org.calx.fix.store.MessageLog;
-import quickfix.MessageStore;
-import java.nio.file.Path;
-import org.calx.fix.store.Row;
 import java.util.Set;
+import java.util.function.IntFunction;
+import org.calx.fix.message.Frames;
 import org.calx.fix.message.Tag;
+import org.calx.fix.store.MessageLog;
+import org.calx.fix.store.Row;
+import quickfix.MessageStore;
 
 /** The engine's store for one session. Changes are held in memory until {@link Sessions#commit} writes them with everything else. */
 final class SessionStore implements MessageStore {
@@ -26,6 +26,7 @@ final class SessionStore implements MessageStore {
     private MessageLog log;
     /** Counts the resets. Each has its own folder, so a reset takes effect with the journal's commit. */
     private int generation;
+
     private int nextSender = 1;
     private int nextTarget = 1;
 

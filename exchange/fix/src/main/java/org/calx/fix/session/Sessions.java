@@ -1,27 +1,27 @@
 package org.calx.fix.session;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.nio.file.Files;
-import org.calx.fix.message.FixVersion;
-import java.util.HashMap;
 import java.io.IOException;
-import org.calx.fix.message.Inbound;
-import org.calx.fix.store.Journal;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import org.calx.fix.store.MessageLog;
 import java.util.Objects;
-import java.nio.file.Path;
-import java.util.function.Predicate;
-import org.calx.model.RejectReason;
-import org.calx.fix.message.Rejection;
-import org.calx.fix.store.Row;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.io.UncheckedIOException;
+import org.calx.fix.message.FixVersion;
+import org.calx.fix.message.Inbound;
+import org.calx.fix.message.Rejection;
+import org.calx.fix.store.Journal;
+import org.calx.fix.store.MessageLog;
+import org.calx.fix.store.Row;
+import org.calx.model.RejectReason;
 
 /** All sessions of an acceptor, and the commit that makes their state durable. Used on the gateway's loop. */
 public final class Sessions {
@@ -54,7 +54,8 @@ public final class Sessions {
         journal.forEach(PREFIX, stored::put);
         for (Map.Entry<String, String> entry : stored.entrySet()) {
             Row row = new Row(entry.getValue());
-            SessionName name = new SessionName(row.integer(), FixVersion.valueOf(row.text()), SessionName.Role.valueOf(row.text()), row.text());
+            SessionName name = new SessionName(
+                    row.integer(), FixVersion.valueOf(row.text()), SessionName.Role.valueOf(row.text()), row.text());
             add(Long.parseLong(entry.getKey()), name).store().restore(row);
         }
         deleteOrphans();
@@ -62,9 +63,12 @@ public final class Sessions {
 
     /** A crash can leave the messages of a reset or a session that was not committed, and their folder's name will be used again. */
     private void deleteOrphans() throws IOException {
-        Set<Path> used = byId.values().stream().map(session -> session.store().log().folder()).collect(Collectors.toSet());
+        Set<Path> used = byId.values().stream()
+                .map(session -> session.store().log().folder())
+                .collect(Collectors.toSet());
         try (Stream<Path> folders = Files.list(folder)) {
-            for (Path orphan : folders.filter(each -> Files.isDirectory(each) && !used.contains(each)).toList()) {
+            for (Path orphan : folders.filter(each -> Files.isDirectory(each) && !used.contains(each))
+                    .toList()) {
                 MessageLog log = new MessageLog(orphan);
                 log.recover(0);
                 log.delete();
@@ -94,7 +98,10 @@ public final class Sessions {
 
     /** Connects a session, which is created if need be. @return null if it has a connection already */
     FixSession connect(SessionName name, Connection connection, Inbound logon, int heartbeatSeconds) {
-        FixSession session = of(name.accountId()).stream().filter(each -> each.name().equals(name)).findFirst().orElseGet(() -> create(name));
+        FixSession session = of(name.accountId()).stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseGet(() -> create(name));
         if (session.isConnected()) {
             return null;
         }
@@ -107,9 +114,12 @@ public final class Sessions {
         if (of(name.accountId()).size() >= MAX_PER_ACCOUNT) {
             remove(of(name.accountId()).stream()
                     .filter(each -> !each.isConnected() && !isInUse.test(each))
-                    .filter(each -> name.role() == SessionName.Role.TRADING || each.name().role() != SessionName.Role.TRADING)
+                    .filter(each -> name.role() == SessionName.Role.TRADING
+                            || each.name().role() != SessionName.Role.TRADING)
                     .findFirst()
-                    .orElseThrow(() -> new Rejection(RejectReason.TOO_MANY_SESSIONS, "an account can have " + MAX_PER_ACCOUNT + " FIX sessions")));
+                    .orElseThrow(() -> new Rejection(
+                            RejectReason.TOO_MANY_SESSIONS,
+                            "an account can have " + MAX_PER_ACCOUNT + " FIX sessions")));
         }
         FixSession session = add(++lastId, name);
         journal.put(LAST_ID, Long.toString(lastId));
@@ -154,7 +164,10 @@ public final class Sessions {
             for (FixSession session : changed) {
                 SessionName name = session.name();
                 session.store().log().flush();
-                journal.put(PREFIX + session.id(), Row.of(name.accountId(), name.version(), name.role(), name.compId()) + session.store().state());
+                journal.put(
+                        PREFIX + session.id(),
+                        Row.of(name.accountId(), name.version(), name.role(), name.compId())
+                                + session.store().state());
             }
             journal.commit();
             afterCommit.forEach(Runnable::run);

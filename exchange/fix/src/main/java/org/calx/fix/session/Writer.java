@@ -1,18 +1,19 @@
 package org.calx.fix.session;
 
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.BlockingQueue;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.io.OutputStream;
 import java.net.Socket;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Writes to one client on a thread of its own, so that nobody else waits for a slow reader. Any thread may queue. */
 final class Writer implements Runnable {
     private static final long MAX_QUEUED_BYTES = 16L << 20;
     /** What a connection may always queue, however much the others have. */
     private static final long GUARANTEED_BYTES = 256L << 10;
+
     private static final long MAX_TOTAL_BYTES = Runtime.getRuntime().maxMemory() / 8;
     private static final Output END = new Output.Text("");
 

@@ -1,18 +1,18 @@
 package org.calx.fix.store;
 
-import java.util.function.BiConsumer;
-import java.nio.ByteBuffer;
-import java.util.zip.CRC32C;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.io.IOException;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.nio.file.Path;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.io.UncheckedIOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.zip.CRC32C;
 
 /**
  * A map of Latin-1 strings with atomic commits. Each commit is one checksummed record, appended with one write; the file is
@@ -28,6 +28,7 @@ public final class Journal implements AutoCloseable {
     private final Map<String, String> committed = new LinkedHashMap<>();
     /** A null value is a removal. */
     private Map<String, String> staged = new LinkedHashMap<>();
+
     private FileChannel channel;
     private long sizeBytes;
     private long compactionBytes;
@@ -126,7 +127,8 @@ public final class Journal implements AutoCloseable {
 
     private void compact() throws IOException {
         Path next = file.resolveSibling(file.getFileName() + ".new");
-        FileChannel replacement = FileChannel.open(next, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING);
+        FileChannel replacement = FileChannel.open(
+                next, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING);
         sizeBytes = write(replacement, committed);
         replacement.force(false);
         Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
@@ -140,11 +142,15 @@ public final class Journal implements AutoCloseable {
     private static int write(FileChannel to, Map<String, String> entries) throws IOException {
         int length = 0;
         for (Map.Entry<String, String> entry : entries.entrySet()) {
-            length += 2 * Integer.BYTES + entry.getKey().length() + (entry.getValue() == null ? 0 : entry.getValue().length());
+            length += 2 * Integer.BYTES
+                    + entry.getKey().length()
+                    + (entry.getValue() == null ? 0 : entry.getValue().length());
         }
         ByteBuffer record = ByteBuffer.allocate(HEADER_BYTES + length).position(HEADER_BYTES);
         entries.forEach((key, value) -> putText(putText(record, key), value));
-        record.putInt(0, length).putInt(Integer.BYTES, checksum(record.array(), HEADER_BYTES, length)).flip();
+        record.putInt(0, length)
+                .putInt(Integer.BYTES, checksum(record.array(), HEADER_BYTES, length))
+                .flip();
         while (record.hasRemaining()) {
             to.write(record);
         }
@@ -152,7 +158,9 @@ public final class Journal implements AutoCloseable {
     }
 
     private static ByteBuffer putText(ByteBuffer record, String text) {
-        return text == null ? record.putInt(REMOVED) : record.putInt(text.length()).put(text.getBytes(StandardCharsets.ISO_8859_1));
+        return text == null
+                ? record.putInt(REMOVED)
+                : record.putInt(text.length()).put(text.getBytes(StandardCharsets.ISO_8859_1));
     }
 
     private static int checksum(byte[] bytes, int offset, int length) {

@@ -1,18 +1,18 @@
 package org.calx.fix.store;
 
 import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
-import java.util.concurrent.ConcurrentSkipListSet;
-import java.nio.channels.FileChannel;
 import java.io.FileOutputStream;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.NavigableSet;
 import java.util.Objects;
-import java.io.OutputStream;
-import java.nio.file.Path;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.StandardOpenOption;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
 
 /**
@@ -54,7 +54,10 @@ public final class MessageLog {
             return;
         }
         try (Stream<Path> files = Files.list(folder)) {
-            files.map(file -> file.getFileName().toString()).filter(name -> name.matches("\\d{1,10}")).map(Integer::valueOf).forEach(segments::add);
+            files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.matches("\\d{1,10}"))
+                    .map(Integer::valueOf)
+                    .forEach(segments::add);
         }
         while (!segments.isEmpty() && segments.last() >= nextSequence) {
             Files.delete(segment(segments.pollLast()));
@@ -72,7 +75,10 @@ public final class MessageLog {
         if (unflushed.size() == 0) {
             firstUnflushed = sequence;
         }
-        unflushed.writeBytes(ByteBuffer.allocate(HEADER_BYTES).putInt(sequence).putInt(message.length()).array());
+        unflushed.writeBytes(ByteBuffer.allocate(HEADER_BYTES)
+                .putInt(sequence)
+                .putInt(message.length())
+                .array());
         unflushed.writeBytes(message.getBytes(StandardCharsets.ISO_8859_1));
     }
 
@@ -118,7 +124,9 @@ public final class MessageLog {
                 break;
             }
             if (sequence >= from) {
-                visitor.visit(sequence, new String(bytes.array(), position + HEADER_BYTES, length, StandardCharsets.ISO_8859_1));
+                visitor.visit(
+                        sequence,
+                        new String(bytes.array(), position + HEADER_BYTES, length, StandardCharsets.ISO_8859_1));
             }
             position += HEADER_BYTES + length;
         }
@@ -126,8 +134,8 @@ public final class MessageLog {
     }
 
     public Path folder() {
- return folder;
- }
+        return folder;
+    }
 
     private Path segment(int first) {
         return folder.resolve(Integer.toString(first));

@@ -1,69 +1,68 @@
 package org.calx.acceptance.process;
 
-import org.calx.margin.ScenarioArray;
+import static org.assertj.core.api.Assertions.assertThat;
 
-import org.calx.api.client.AeronExchangeClient;
-import org.calx.model.ApiKey;
-import quickfix.Application;
-import quickfix.ApplicationAdapter;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
-import java.io.ByteArrayInputStream;
-import org.calx.cluster.ClientDriver;
-import org.calx.fix.ClientFiles;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
+import org.calx.api.client.AeronExchangeClient;
+import org.calx.api.client.CommandOutcome;
+import org.calx.api.client.ExchangeClient;
+import org.calx.api.client.OrderRequest;
+import org.calx.api.event.ExchangeEvent;
+import org.calx.cluster.ClientDriver;
+import org.calx.cluster.IdleMode;
+import org.calx.fix.ClientFiles;
+import org.calx.lab.demo.DemoRoster;
 import org.calx.lab.local.ClusterFolder;
 import org.calx.lab.local.ClusterPlan;
-import org.calx.api.client.CommandOutcome;
-import java.util.concurrent.CompletableFuture;
-import quickfix.CompositeLogFactory;
-import java.util.function.Consumer;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.calx.model.Currency;
-import quickfix.DefaultMessageFactory;
-import org.calx.lab.demo.DemoRoster;
-import java.time.Duration;
-import org.calx.api.client.ExchangeClient;
-import org.calx.api.event.ExchangeEvent;
-import quickfix.FileStoreFactory;
-import org.calx.service.supervisor.FreePorts;
-import org.calx.cluster.IdleMode;
-import org.calx.model.InstrumentSpec;
-import java.util.List;
 import org.calx.lab.local.LocalCluster;
-import java.time.LocalDate;
 import org.calx.lab.local.LocalProcess;
-import quickfix.LogFactory;
-import java.util.Map;
+import org.calx.lab.local.Network;
+import org.calx.margin.ScenarioArray;
+import org.calx.model.ApiKey;
+import org.calx.model.Currency;
+import org.calx.model.InstrumentSpec;
 import org.calx.model.MarketPhase;
 import org.calx.model.MarketSpec;
-import quickfix.Message;
-import org.calx.lab.local.Network;
-import java.util.OptionalInt;
-import org.calx.api.client.OrderRequest;
-import java.nio.file.Path;
-import org.calx.testkit.process.Poll;
 import org.calx.model.ProductClass;
 import org.calx.model.ProductParameters;
 import org.calx.model.ProductSpec;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.RejectReason;
 import org.calx.model.SenderRole;
+import org.calx.model.ShortText;
+import org.calx.model.Side;
+import org.calx.model.VenueLimits;
+import org.calx.service.supervisor.FreePorts;
+import org.calx.testkit.process.Poll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import quickfix.Application;
+import quickfix.ApplicationAdapter;
+import quickfix.CompositeLogFactory;
+import quickfix.DefaultMessageFactory;
+import quickfix.FileStoreFactory;
+import quickfix.LogFactory;
+import quickfix.Message;
 import quickfix.Session;
 import quickfix.SessionID;
 import quickfix.SessionSettings;
-import org.calx.model.ShortText;
-import org.calx.model.Side;
 import quickfix.SocketInitiator;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.calx.model.VenueLimits;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Tag;
 
 /** QuickFIX/J's own initiator sends orders while real processes are killed under it. */
 class FixKillTest {
@@ -93,7 +92,10 @@ class FixKillTest {
         run(3, cluster -> {
             killAndRestart(cluster, cluster.leader().orElseThrow().process());
             await("all nodes are back", () -> cluster.isReady() && isAnswered());
-            killAndRestart(cluster, cluster.leader().orElseThrow().process(), cluster.gateways().getFirst().process());
+            killAndRestart(
+                    cluster,
+                    cluster.leader().orElseThrow().process(),
+                    cluster.gateways().getFirst().process());
         });
     }
 
@@ -111,7 +113,9 @@ class FixKillTest {
 
     private void run(int nodes, Consumer<LocalCluster> faults) throws Exception {
         ClusterFolder made = new ClusterFolder(folder);
-        made.createOnce(new ClusterPlan(nodes, 1, 0, false, Duration.ofHours(24), 1, Duration.ofSeconds(3), IdleMode.SPARING), Network.LOOPBACK);
+        made.createOnce(
+                new ClusterPlan(nodes, 1, 0, false, Duration.ofHours(24), 1, Duration.ofSeconds(3), IdleMode.SPARING),
+                Network.LOOPBACK);
         int port = FreePorts.find(1);
         made.setFixPort(OptionalInt.of(port));
         try (LocalCluster cluster = new LocalCluster(made);
@@ -129,7 +133,9 @@ class FixKillTest {
                 faults.accept(cluster);
                 await("every order is answered", this::isAnswered);
                 done(operator.submitOrder(OrderRequest.limit(SELLER, 1, Side.SELL, 250, sent)));
-                await("every order is filled", () -> field("F", 11).size() >= field("0", 11).size());
+                await(
+                        "every order is filled",
+                        () -> field("F", 11).size() >= field("0", 11).size());
                 compareWithTheEventStream();
             } finally {
                 initiator.stop(true);
@@ -142,13 +148,20 @@ class FixKillTest {
 
     private void compareWithTheEventStream() {
         List<String> entered = events.stream()
-                .flatMap(event -> event instanceof ExchangeEvent.OrderAccepted e && e.accountId() == TRADER ? Stream.of(ShortText.text(e.labelHigh(), e.labelLow())) : Stream.empty())
+                .flatMap(event -> event instanceof ExchangeEvent.OrderAccepted e && e.accountId() == TRADER
+                        ? Stream.of(ShortText.text(e.labelHigh(), e.labelLow()))
+                        : Stream.empty())
                 .toList();
-        List<String> trades = events.stream().flatMap(event -> event instanceof ExchangeEvent.Trade e ? Stream.of(Long.toString(e.tradeId())) : Stream.empty()).toList();
+        List<String> trades = events.stream()
+                .flatMap(event ->
+                        event instanceof ExchangeEvent.Trade e ? Stream.of(Long.toString(e.tradeId())) : Stream.empty())
+                .toList();
         assertThat(entered).doesNotHaveDuplicates().hasSizeGreaterThan(BURST);
         assertThat(field("0", 11)).isEqualTo(entered);
         assertThat(field("F", 527)).isEqualTo(trades);
-        assertThat(field("8", 58)).allMatch(text -> text.startsWith("NOT_EXECUTED")).hasSize(sent - entered.size());
+        assertThat(field("8", 58))
+                .allMatch(text -> text.startsWith("NOT_EXECUTED"))
+                .hasSize(sent - entered.size());
         assertThat(field("8", 11)).noneMatch(entered::contains);
     }
 
@@ -157,14 +170,18 @@ class FixKillTest {
     }
 
     private List<String> field(String execType, int tag) {
-        return reports.stream().filter(report -> report.getOptionalString(150).orElse("").equals(execType)).map(report -> report.getOptionalString(tag).orElse("")).toList();
+        return reports.stream()
+                .filter(report -> report.getOptionalString(150).orElse("").equals(execType))
+                .map(report -> report.getOptionalString(tag).orElse(""))
+                .toList();
     }
 
     private void sendOrders() {
         for (int i = 0; i < BURST; i++) {
             Message order = new Message();
             order.getHeader().setString(35, "D");
-            Map.of(11, "o" + ++sent, 55, "H100-31DEC26", 54, "1", 38, "1", 40, "2", 44, "2.50", 60, "20261222-12:00:00").forEach(order::setString);
+            Map.of(11, "o" + ++sent, 55, "H100-31DEC26", 54, "1", 38, "1", 40, "2", 44, "2.50", 60, "20261222-12:00:00")
+                    .forEach(order::setString);
             session.send(order);
         }
     }
@@ -172,14 +189,20 @@ class FixKillTest {
     private SocketInitiator initiator(int port, String secret) throws Exception {
         String printed = ClientFiles.write(folder.resolve("client"), port, "trader-1", secret);
         String first = printed.substring(0, printed.lastIndexOf("[SESSION]"));
-        SessionSettings settings = new SessionSettings(new ByteArrayInputStream(first.getBytes(StandardCharsets.UTF_8)));
+        SessionSettings settings =
+                new SessionSettings(new ByteArrayInputStream(first.getBytes(StandardCharsets.UTF_8)));
         Application application = new ApplicationAdapter() {
             @Override
             public void fromApp(Message message, SessionID id) {
                 reports.add(message);
             }
         };
-        return new SocketInitiator(application, new FileStoreFactory(settings), settings, new CompositeLogFactory(new LogFactory[0]), new DefaultMessageFactory());
+        return new SocketInitiator(
+                application,
+                new FileStoreFactory(settings),
+                settings,
+                new CompositeLogFactory(new LogFactory[0]),
+                new DefaultMessageFactory());
     }
 
     private void openVenue() {
@@ -189,8 +212,10 @@ class FixKillTest {
         }
         done(operator.registerSender(DemoRoster.GATEWAY_SENDER, SenderRole.GATEWAY, 0));
         done(operator.defineMarket(new MarketSpec(1, "COMPUTE", DAY)));
-        done(operator.defineProduct(new ProductSpec(1, "H100", ProductClass.COMPUTE, 1, Currency.USD, 10_000, "GPU-hour")));
-        done(operator.setProductParameters(new ProductParameters(1, 0, 0, 0, 50, 10, 500, 1_000, 0, 10, 10, 3_600_000_000_000L)));
+        done(operator.defineProduct(
+                new ProductSpec(1, "H100", ProductClass.COMPUTE, 1, Currency.USD, 10_000, "GPU-hour")));
+        done(operator.setProductParameters(
+                new ProductParameters(1, 0, 0, 0, 50, 10, 500, 1_000, 0, 10, 10, 3_600_000_000_000L)));
         done(operator.listInstrument(new InstrumentSpec(1, "H100-31DEC26", 1, DAY, DAY + 9, DAY + 9, 730, 2_500_000)));
         done(operator.setRiskArray(1, 1, ScenarioArray.ofFuture(300_000L * 730)));
         done(operator.setMark(1, 2_500_000));
@@ -209,8 +234,10 @@ class FixKillTest {
 
     private void await(String what, BooleanSupplier condition) {
         assertThat(LocalCluster.await(PATIENCE, () -> {
-            Poll.until("the events are read", () -> operator.poll() == 0);
-            return condition.getAsBoolean();
-        })).as(what).isTrue();
+                    Poll.until("the events are read", () -> operator.poll() == 0);
+                    return condition.getAsBoolean();
+                }))
+                .as(what)
+                .isTrue();
     }
 }

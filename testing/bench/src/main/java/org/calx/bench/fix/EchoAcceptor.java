@@ -1,16 +1,16 @@
 package org.calx.bench.fix;
 
+import java.nio.file.Path;
+import java.util.Map;
+import org.calx.service.supervisor.FreePorts;
 import quickfix.ApplicationAdapter;
 import quickfix.CompositeLogFactory;
 import quickfix.ConfigError;
 import quickfix.DefaultMessageFactory;
 import quickfix.FieldNotFound;
 import quickfix.FileStoreFactory;
-import org.calx.service.supervisor.FreePorts;
 import quickfix.LogFactory;
-import java.util.Map;
 import quickfix.Message;
-import java.nio.file.Path;
 import quickfix.Session;
 import quickfix.SessionID;
 import quickfix.SessionSettings;
@@ -25,9 +25,24 @@ public final class EchoAcceptor extends ApplicationAdapter implements AutoClosea
     public EchoAcceptor(Path folder) throws ConfigError {
         SessionID id = new SessionID("FIX.4.4", "CALX", RawClient.NAME);
         SessionSettings settings = new SessionSettings();
-        Map.of("ConnectionType", "acceptor", "SocketAcceptAddress", "127.0.0.1", "SocketAcceptPort", Integer.toString(port), "NonStopSession", "Y", "FileStorePath", folder.toString())
+        Map.of(
+                        "ConnectionType",
+                        "acceptor",
+                        "SocketAcceptAddress",
+                        "127.0.0.1",
+                        "SocketAcceptPort",
+                        Integer.toString(port),
+                        "NonStopSession",
+                        "Y",
+                        "FileStorePath",
+                        folder.toString())
                 .forEach((key, value) -> settings.setString(id, key, value));
-        acceptor = new SocketAcceptor(this, new FileStoreFactory(settings), settings, new CompositeLogFactory(new LogFactory[0]), new DefaultMessageFactory());
+        acceptor = new SocketAcceptor(
+                this,
+                new FileStoreFactory(settings),
+                settings,
+                new CompositeLogFactory(new LogFactory[0]),
+                new DefaultMessageFactory());
         acceptor.start();
     }
 

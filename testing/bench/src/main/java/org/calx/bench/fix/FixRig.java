@@ -1,28 +1,27 @@
 package org.calx.bench.fix;
 
-import org.calx.api.client.AeronExchangeClient;
-import org.calx.model.ApiKey;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
+import org.calx.api.client.AeronExchangeClient;
+import org.calx.api.client.CommandOutcome;
+import org.calx.api.client.ExchangeClient;
+import org.calx.api.client.OrderRequest;
+import org.calx.bench.roundtrip.OrderFlow;
 import org.calx.cluster.ClusterNode;
 import org.calx.cluster.ClusterNodeConfig;
-import org.calx.api.client.CommandOutcome;
-import java.util.concurrent.CompletableFuture;
-import org.calx.api.client.ExchangeClient;
+import org.calx.cluster.IdleMode;
 import org.calx.fix.FixAcceptor;
 import org.calx.fix.FixSettings;
 import org.calx.gateway.GatewayConfig;
 import org.calx.gateway.GatewayServer;
-import org.calx.cluster.IdleMode;
-import java.util.concurrent.locks.LockSupport;
 import org.calx.gateway.auth.MemoryKeyStore;
-import org.calx.api.client.OrderRequest;
-import java.nio.file.Path;
-import org.calx.model.ProtocolVersion;
 import org.calx.gateway.rate.Rate;
+import org.calx.model.ApiKey;
+import org.calx.model.ProtocolVersion;
 import org.calx.model.SenderRole;
 import org.calx.model.Side;
-
-import org.calx.bench.roundtrip.OrderFlow;
 
 /** One node with a gateway that accepts FIX, and a client of the log beside it. */
 public final class FixRig implements AutoCloseable {
@@ -39,7 +38,8 @@ public final class FixRig implements AutoCloseable {
 
     /** Starts everything in a folder. */
     public FixRig(Path folder, IdleMode idle) {
-        node = ClusterNode.start(ClusterNodeConfig.single(folder.resolve("node")).withIdle(idle));
+        node = ClusterNode.start(
+                ClusterNodeConfig.single(folder.resolve("node")).withIdle(idle));
         operator = AeronExchangeClient.connect(node.endpoint(), OrderFlow.OPERATOR, 1, 0);
         OrderFlow flow = new OrderFlow(operator);
         while (flow.unanswered() > 0) {
@@ -54,7 +54,11 @@ public final class FixRig implements AutoCloseable {
         Rate any = new Rate(1_000_000, 1_000_000);
         gatewayClient = AeronExchangeClient.connect(node.endpoint(), GATEWAY, 1, 0);
         acceptor = FixAcceptor.open(FixSettings.local(0, folder.resolve("fix")));
-        gateway = GatewayServer.start(config.withLimits(config.limits().withRates(any, any, any)), gatewayClient, operator.lastEventSequence(), acceptor);
+        gateway = GatewayServer.start(
+                config.withLimits(config.limits().withRates(any, any, any)),
+                gatewayClient,
+                operator.lastEventSequence(),
+                acceptor);
     }
 
     public int port() {
@@ -67,7 +71,8 @@ public final class FixRig implements AutoCloseable {
             Thread.onSpinWait();
         }
         long startNs = System.nanoTime();
-        long orderId = await(operator.submitOrder(OrderRequest.limit(ACCOUNT + 1, 1, Side.BUY, 240, 1))).reference();
+        long orderId = await(operator.submitOrder(OrderRequest.limit(ACCOUNT + 1, 1, Side.BUY, 240, 1)))
+                .reference();
         long latencyNs = System.nanoTime() - startNs;
         await(operator.cancelOrder(ACCOUNT + 1, orderId));
         return latencyNs;
@@ -80,7 +85,8 @@ public final class FixRig implements AutoCloseable {
             }
         }
         if (!command.join().accepted()) {
-            throw new IllegalStateException("a command was rejected: " + command.join().reason());
+            throw new IllegalStateException(
+                    "a command was rejected: " + command.join().reason());
         }
         return command.join();
     }

@@ -1,13 +1,13 @@
 package org.calx.bench.fix;
 
 import java.io.BufferedInputStream;
-import org.calx.fix.message.Frames;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.io.InputStream;
-import java.time.Instant;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import org.calx.fix.message.Frames;
 
 /** A FIX 4.4 client that does as little as possible, so that the acceptor is what gets measured. */
 public final class RawClient implements AutoCloseable {
@@ -36,7 +36,8 @@ public final class RawClient implements AutoCloseable {
     }
 
     private long exchange(String type, String fields, String answerType) throws IOException {
-        String body = "35=" + type + "|34=" + ++sequence + "|49=" + NAME + "|52=" + Frames.timestamp(Instant.now()) + "|56=CALX|" + fields + "|";
+        String body = "35=" + type + "|34=" + ++sequence + "|49=" + NAME + "|52=" + Frames.timestamp(Instant.now())
+                + "|56=CALX|" + fields + "|";
         byte[] bytes = Frames.frame("FIX.4.4", body.replace('|', Frames.SOH)).getBytes(StandardCharsets.ISO_8859_1);
         long startNs = System.nanoTime();
         socket.getOutputStream().write(bytes);
