@@ -1,10 +1,12 @@
 package org.calx.app;
 
+import io.micrometer.core.instrument.Tags;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import org.calx.app.config.NodeSettings;
 import org.calx.app.ops.Metrics;
 import org.calx.app.ops.OpsServer;
@@ -13,6 +15,7 @@ import org.calx.cluster.ClusterNodeConfig;
 import org.calx.cluster.FolderInUseException;
 import org.calx.cluster.MemberStatus;
 import org.calx.cluster.NodeState;
+import org.calx.model.CapacityUse;
 import org.calx.model.ProtocolVersion;
 
 /** One member of a cluster in this process, with its operators' door, until the process is told to end. */
@@ -32,7 +35,7 @@ public final class MemberProcess {
         CompletableFuture<Throwable> end = new CompletableFuture<>();
         Ending ending = Ending.on(() -> end.complete(null));
         try (ClusterNode node = start.apply(settings.node().withOnFailure(end::complete));
-                Metrics metrics = metrics(node);
+                Metrics metrics = withCapacities(metrics(node), node);
                 OpsServer ops =
                         OpsServer.start(settings.ops(), () -> node.status().ready(), () -> status(node))) {
             ops.json("/state", () -> state(node)).page("/metrics", OpsServer.METRICS, metrics::scrape);
@@ -89,6 +92,22 @@ public final class MemberProcess {
         return fields;
     }
 
+    private static Metrics withCapacities(Metrics metrics, ClusterNode node) {
+        for (CapacityUse.Table table : CapacityUse.Table.values()) {
+            Tags tags = Tags.of("table", table.label());
+            metrics.gauge("calx.capacity.used", "Rows in use", tags, () -> capacity(node, table, CapacityUse::used))
+                    .gauge("calx.capacity.limit", "Max rows", tags, () -> capacity(node, table, CapacityUse::limit));
+        }
+        return metrics;
+    }
+
+    private static long capacity(ClusterNode node, CapacityUse.Table table, ToLongFunction<CapacityUse> figure) {
+        return node.capacities().stream()
+                .filter(use -> use.table() == table)
+                .mapToLong(figure)
+                .sum();
+    }
+
     private static Map<String, Object> status(ClusterNode node) {
         MemberStatus status = node.status();
         Map<String, Object> fields = new LinkedHashMap<>();
@@ -102,6 +121,12 @@ public final class MemberProcess {
         fields.put("lastEventSequence", status.lastEventSequence());
         fields.put("snapshots", status.snapshots());
         fields.put("diskFreeBytes", node.diskFreeBytes());
+        fields.put(
+                "nearlyFull",
+                node.capacities().stream()
+                        .filter(CapacityUse::isNearlyFull)
+                        .map(CapacityUse::text)
+                        .toList());
         fields.put("newestProtocolVersion", ProtocolVersion.newest().number());
         return fields;
     }

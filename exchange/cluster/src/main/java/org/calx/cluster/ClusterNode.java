@@ -26,6 +26,7 @@ import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.status.CountersReader;
 import org.calx.api.client.AeronEndpoint;
+import org.calx.model.CapacityUse;
 
 /**
  * A member of the exchange's cluster in this process: media driver, archive, consensus module and service. By default the
@@ -186,6 +187,11 @@ public final class ClusterNode implements AutoCloseable {
 
     private boolean orderSnapshot() {
         return ClusterControl.ToggleState.SNAPSHOT.toggle(consensus.context().controlToggleCounter());
+    }
+
+    /** How full the exchange's tables were a few seconds ago; empty before the venue opens. */
+    public List<CapacityUse> capacities() {
+        return exchange == null ? List.of() : exchange.capacities();
     }
 
     /** What may still be written to the disk that the node records on, bytes; the node says so early when it gets little. */

@@ -9,18 +9,21 @@ import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.logbuffer.Header;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.AgentTerminationException;
+import org.calx.model.CapacityUse;
 
 /**
  * The exchange as a service of Aeron Cluster: its log, its snapshots and its threads around {@link ReplicatedExchange}.
  * Whatever is thrown below it stops the member.
  */
 final class ExchangeService implements ClusteredService {
+    private static final System.Logger LOGGER = System.getLogger(ClusterNode.class.getName());
     private static final long TIMER_ID = 1;
     private static final long NOT_SCHEDULED = Long.MAX_VALUE;
 
@@ -30,6 +33,7 @@ final class ExchangeService implements ClusteredService {
     private final AtomicReference<CompletableFuture<NodeState>> inspection = new AtomicReference<>();
 
     private final Runnable check;
+    private final CapacityWatch capacity;
 
     private Cluster cluster;
     private boolean withinCommand;
@@ -43,6 +47,7 @@ final class ExchangeService implements ClusteredService {
         this.check = output::check;
         this.onFailure = onFailure;
         this.exchange = new ReplicatedExchange(output);
+        capacity = new CapacityWatch(exchange::capacities, text -> LOGGER.log(System.Logger.Level.WARNING, text));
     }
 
     /** The state between two commands, as soon as the service's thread comes to it. */
@@ -50,6 +55,11 @@ final class ExchangeService implements ClusteredService {
         CompletableFuture<NodeState> mine = new CompletableFuture<>();
         CompletableFuture<NodeState> asked = inspection.compareAndExchange(null, mine);
         return asked == null ? mine : asked;
+    }
+
+    /** How full the tables were a few seconds ago; may be asked from any thread. */
+    List<CapacityUse> capacities() {
+        return capacity.latest();
     }
 
     /** Number of the last event, a moment ago; may be asked from any thread. */
@@ -106,6 +116,9 @@ final class ExchangeService implements ClusteredService {
         guard(check);
         lastEventSequence = exchange.lastEventSequence();
         logPosition = cluster.logPosition();
+        if (!withinCommand) {
+            capacity.poll(nowNs);
+        }
         if (withinCommand || inspection.get() == null) {
             return 0;
         }

@@ -1,5 +1,6 @@
 package org.calx.cluster;
 
+import java.util.List;
 import org.agrona.DirectBuffer;
 import org.calx.api.wire.EventDecoder;
 import org.calx.core.engine.DefaultDrill;
@@ -8,6 +9,7 @@ import org.calx.core.engine.MarginVisitor;
 import org.calx.core.margin.Backlog;
 import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
+import org.calx.model.CapacityUse;
 import org.calx.model.ParameterSet;
 import org.calx.model.RejectReason;
 
@@ -110,6 +112,11 @@ public final class ReplicatedExchange {
     /** Checks every invariant of the whole state. @throws IllegalStateException if one is broken */
     public long audit() {
         return exchange.audit();
+    }
+
+    /** How full each table is; empty before the venue opens. */
+    public List<CapacityUse> capacities() {
+        return exchange.capacities();
     }
 
     /** What an operator is told of it. */

@@ -53,4 +53,16 @@ public record VenueLimits(
     private static boolean isBetween(int min, int value, int max) {
         return min <= value && value <= max;
     }
+
+    /** What a venue opens with that is to be raised to these limits. */
+    public VenueLimits atOpening() {
+        return new VenueLimits(
+                Math.min(maxAccounts, MAX_OPENING_ACCOUNTS),
+                maxInstruments,
+                maxOrders,
+                maxOrdersPerAccount,
+                maxFillsPerCommand,
+                commandWindow,
+                clientOrderIdWindow);
+    }
 }

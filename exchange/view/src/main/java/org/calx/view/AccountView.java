@@ -38,10 +38,10 @@ public final class AccountView {
     final QuoteWindows quoteWindows = new QuoteWindows();
 
     private final Map<Long, OrderView> open = new LinkedHashMap<>();
-    private final ArrayDeque<OrderView> closed = new ArrayDeque<>();
-    private final ArrayDeque<UserTrade> trades = new ArrayDeque<>();
-    private final ArrayDeque<Transaction> transactions = new ArrayDeque<>();
-    private final ArrayDeque<Transaction> settlements = new ArrayDeque<>();
+    private final ArrayDeque<OrderView> closed = new ArrayDeque<>(0);
+    private final ArrayDeque<UserTrade> trades = new ArrayDeque<>(0);
+    private final ArrayDeque<Transaction> transactions = new ArrayDeque<>(0);
+    private final ArrayDeque<Transaction> settlements = new ArrayDeque<>(0);
     private final Map<Integer, Transaction> fundings = new TreeMap<>();
     private final Map<Integer, PositionView> positions = new TreeMap<>();
     private final long[] balanceMicros = new long[Currency.count()];
@@ -53,7 +53,7 @@ public final class AccountView {
     private final Map<Integer, Integer> feeTiers = new TreeMap<>();
     private KillSwitchView killSwitch = KillSwitchView.LIFTED;
     private AccountStatus status = AccountStatus.ACTIVE;
-    private final ArrayDeque<long[]> massCancels = new ArrayDeque<>();
+    private final ArrayDeque<long[]> massCancels = new ArrayDeque<>(0);
     private final TreeMap<Long, List<ExchangeEvent.QuoteAnswered>> massQuotes = new TreeMap<>();
     private final OrderTraffic traffic = new OrderTraffic();
     private final CollateralView collateral = new CollateralView();

@@ -17,7 +17,6 @@ import org.calx.model.OperatorCommand;
 import org.calx.model.PrivilegeSet;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.SenderRole;
-import org.calx.model.VenueLimits;
 import org.calx.operations.calendar.MarketCalendar;
 import org.calx.operations.day.VenueTime;
 import org.calx.view.AccountView;
@@ -49,27 +48,13 @@ public final class VenueChanges {
      */
     public static List<VenueChange> between(VenueFolder folder, VenueDefinition wanted, VenueMirror venue) {
         VenueChanges plan = new VenueChanges(folder, wanted, venue);
-        plan.checkCapacity();
+        CapacityChange.between(folder, wanted.limits(), venue).ifPresent(plan.changes::add);
         VenueSender.of(wanted.deployment()).forEach(plan::sender);
         plan.marginCallTime();
         plan.products(plan.markets());
         wanted.maker().ifPresent(plan::maker);
         wanted.services().forEach(plan::service);
         return List.copyOf(plan.changes);
-    }
-
-    private void checkCapacity() {
-        VenueLimits limits = venue.venue().limits();
-        if (!limits.equals(wanted.limits())) {
-            throw new UserError(
-                    ExitCode.CONFLICT,
-                    "%s: capacity is fixed once the venue is open; set accounts = %d, instruments = %d and orders = %d"
-                            .formatted(
-                                    folder.config(),
-                                    limits.maxAccounts(),
-                                    limits.maxInstruments(),
-                                    limits.maxOrders()));
-        }
     }
 
     /** A sender that exists is left alone: its key may have been rotated or revoked on purpose. */

@@ -11,7 +11,7 @@ import org.calx.operations.calendar.VenueCalendar;
 /**
  * What {@code venue.conf} says.
  *
- * @param limits fixed when the venue opens
+ * @param limits they can be raised, but never lowered
  * @param start the venue's time when it opens, for a rehearsal on past prices; empty for real time
  * @param calendarText the {@code markets} section as a calendar file for the day runner
  * @param marginCallTime how long an account has to meet a margin call

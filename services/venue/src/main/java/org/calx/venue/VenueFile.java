@@ -40,8 +40,6 @@ public final class VenueFile {
     private static final Set<String> GATEWAY_KEYS =
             Set.of("notice", "notice-zh", "attributions", "web-sockets", "history", "maker-pages");
     private static final String LOOPBACK = "localhost|127(\\.\\d+){3}";
-    private static final int MAX_IDS = 65_536;
-    private static final int MAX_ORDERS = 1 << 24;
     private static final int MICRO_DIGITS = 6;
     private static final long MAX_CAPITAL_MICROS = 10_000_000_000L * Currency.MICROS;
     private static final Duration MAX_WAIT = Duration.ofDays(7);
@@ -98,9 +96,9 @@ public final class VenueFile {
         allow("capacity", "accounts", "instruments", "orders");
         VenueLimits defaults = VenueLimits.defaults();
         return new VenueLimits(
-                file.whole("capacity.accounts", 1, MAX_IDS, defaults.maxAccounts()),
-                file.whole("capacity.instruments", 1, MAX_IDS, defaults.maxInstruments()),
-                file.whole("capacity.orders", 1, MAX_ORDERS, defaults.maxOrders()),
+                file.whole("capacity.accounts", 1, VenueLimits.MAX_ACCOUNTS, defaults.maxAccounts()),
+                file.whole("capacity.instruments", 1, VenueLimits.MAX_INSTRUMENTS, defaults.maxInstruments()),
+                file.whole("capacity.orders", 1, VenueLimits.MAX_ORDERS, defaults.maxOrders()),
                 defaults.maxOrdersPerAccount(),
                 defaults.maxFillsPerCommand(),
                 defaults.commandWindow(),

@@ -64,6 +64,9 @@ public record VenueHealth(
                 problems.add("overdue: " + market.path("market").asString() + " " + step(market.path("next")));
             }
         }
+        if (status.path("leads").asBoolean(false)) {
+            status.path("nearlyFull").forEach(table -> problems.add("nearly full: " + table.asString()));
+        }
         for (JsonNode blocked : status.path("blocked")) {
             problems.add("blocked: " + blocked.path("step").asString() + ": "
                     + blocked.path("reason").asString());

@@ -137,10 +137,24 @@ class VenueUpdateTest {
         assertThatThrownBy(() -> venue.update().apply()).hasMessageContaining("account 1000 belongs to alice");
     }
 
+    @Test
+    void capacityRisesOnARunningVenue() throws IOException {
+        venue.edit("accounts = 16384", "accounts = 100000");
+
+        assertThat(venue.update().apply().applied()).containsExactly("~ capacity: accounts: 16384 -> 100000");
+
+        OperatorClient operator = venue.connect(VenueSender.OPERATOR);
+        assertThat(operator.outcome(operator.client().openAccount(100_000, "last"))
+                        .accepted())
+                .isTrue();
+        assertThat(venue.update().differences()).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             tick = 0.01              | tick = 0.02            | tick: 0.01 -> 0.02
-            accounts = 16384         | accounts = 20000       | capacity is fixed
+            accounts = 16384         | accounts = 16000       | capacity cannot be lowered
+            accounts = 16384         | accounts = 1000000     | needs runtime.heap
             maker = 0.75             | maker = -2             | fees.maker must be a number from -1.5 to
             taker = 1.50             | taker = cheap          | fees.taker must be a number
             settlement = 0.40        | setlement = 0.40       | fees.setlement is not a key

@@ -15,6 +15,7 @@ import picocli.CommandLine.Command;
             RoundtripBench.class,
             FailoverBench.class,
             SnapshotBench.class,
+            AccountsBench.class,
             RecoveryBench.class,
             MarginBench.class,
             SettlementBench.class,

@@ -1,5 +1,6 @@
 package org.calx.core.engine;
 
+import java.util.List;
 import org.calx.core.event.ExchangeEvents;
 import org.calx.core.liveness.Periods;
 import org.calx.core.margin.Backlog;
@@ -10,6 +11,7 @@ import org.calx.core.snapshot.StateDigest;
 import org.calx.core.trading.Amendments;
 import org.calx.core.trading.OrderEntry;
 import org.calx.core.trading.QuoteEntry;
+import org.calx.model.CapacityUse;
 import org.calx.model.OperatorCommand;
 import org.calx.model.ParameterSet;
 import org.calx.model.Privilege;
@@ -110,8 +112,6 @@ public final class Exchange {
         return accountDesk;
     }
 
-    // Whether clients are there
-
     /**
      * Begins a session: orders entered in it are cancelled when its client is gone.
      *
@@ -163,8 +163,6 @@ public final class Exchange {
             finish(liveness.setDefault(accountId, enabled, graceNs));
         }
     }
-
-    // The log's own
 
     /** Log time at which {@link #onTimer} is wanted next, {@link Long#MAX_VALUE} for never. */
     public long nextTimerNs() {
@@ -222,8 +220,6 @@ public final class Exchange {
         accountDesk.open(venue, liveness, desk.auctions());
     }
 
-    // Those who run the venue
-
     /**
      * Carries out what an operator orders; what needs two people waits until another operator orders the same, and the
      * result's reference is then minus the number of the proposal.
@@ -241,6 +237,7 @@ public final class Exchange {
             int oldMaxInstruments = venue.limits.maxInstruments();
             MemorySnapshot snapshot = new MemorySnapshot();
             writeTo(snapshot);
+            open(Growth.PLACEHOLDER);
             venue = null;
             readFrom(snapshot);
             venue.trading.renumberTriggers(oldMaxInstruments);
@@ -348,6 +345,11 @@ public final class Exchange {
     /** The version of its protocol that the venue is at. */
     public ProtocolVersion protocolVersion() {
         return venue == null ? ProtocolVersion.FIRST : venue.protocol.version();
+    }
+
+    /** How full each table is; empty before the venue opens. */
+    public List<CapacityUse> capacities() {
+        return Capacities.of(venue);
     }
 
     /** The least number after which a sender still needs all events, {@link Long#MAX_VALUE} if none needs any. */

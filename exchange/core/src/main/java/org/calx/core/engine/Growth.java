@@ -9,6 +9,9 @@ import org.calx.model.VenueLimits;
  * tables (ADR 0047).
  */
 final class Growth {
+    /** A venue of this size replaces the old one for a moment, so that the heap never holds the old and the new tables together. */
+    static final VenueLimits PLACEHOLDER = new VenueLimits(1, 1, 1, 1, 1, 2, 2);
+
     private final Venue venue;
     private VenueLimits pending;
 

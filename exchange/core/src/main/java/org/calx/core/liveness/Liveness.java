@@ -2,17 +2,20 @@ package org.calx.core.liveness;
 
 import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
+import org.calx.model.VenueLimits;
 
 /** Everything that is known of whether clients are there, and the deadlines of all of it. */
 public final class Liveness {
     private final Deadlines deadlines = new Deadlines();
-    private final Sessions sessions = new Sessions(deadlines);
+    private final Sessions sessions;
     private final Countdowns countdowns;
     private final Defaults defaults;
     private final Cancellations cancellations = new Cancellations();
 
     /** Nothing is known of accounts up to this id. */
     public Liveness(int maxAccounts) {
+        sessions = new Sessions(
+                deadlines, maxAccounts > VenueLimits.MAX_OPENING_ACCOUNTS ? maxAccounts : Sessions.CAPACITY);
         countdowns = new Countdowns(maxAccounts, deadlines);
         defaults = new Defaults(maxAccounts);
     }

@@ -14,7 +14,7 @@ import org.calx.model.SessionState;
  * orders can follow the opening without waiting for its answer.
  */
 public final class Sessions {
-    /** Most sessions at any time. */
+    /** Max sessions at any time; a venue that was raised beyond the accounts of an opening has one for each account. */
     public static final int CAPACITY = 16_384;
 
     /** Bits of the number that a sender gives a session, from 1. */
@@ -26,10 +26,16 @@ public final class Sessions {
     private final TreeMap<Long, ClientSession> byId = new TreeMap<>();
     private final Long2ObjectHashMap<ClientSession> byNumber = new Long2ObjectHashMap<>();
     private final TreeMap<Long, Link> links = new TreeMap<>();
+    private final int capacity;
     private long lastId;
 
     public Sessions(Deadlines deadlines) {
+        this(deadlines, CAPACITY);
+    }
+
+    Sessions(Deadlines deadlines, int capacity) {
         this.deadlines = deadlines;
+        this.capacity = capacity;
     }
 
     /** Why a sender cannot hold a session under this number, or {@link RejectReason#NONE}. */
@@ -42,7 +48,17 @@ public final class Sessions {
 
     /** Whether no more can be opened. */
     public boolean isFull() {
-        return byId.size() >= CAPACITY;
+        return size() >= capacity;
+    }
+
+    /** How many are open. */
+    public int size() {
+        return byId.size();
+    }
+
+    /** How many can be. */
+    public int capacity() {
+        return capacity;
     }
 
     /** Opens a session; there must be room, and {@link #checkNumber} must let it pass. */

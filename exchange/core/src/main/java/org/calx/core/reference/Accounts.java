@@ -12,6 +12,7 @@ public final class Accounts {
     private final AccountRisk[] risks;
     private final boolean[] ownRisk;
     private int highestId;
+    private int count;
 
     /** An empty table for ids 1 to {@code maxAccounts}. */
     public Accounts(int maxAccounts) {
@@ -35,6 +36,7 @@ public final class Accounts {
     /** Adds a checked account. */
     public void open(int accountId, String name) {
         names[accountId] = name;
+        count++;
         highestId = Math.max(highestId, accountId);
     }
 
@@ -72,6 +74,11 @@ public final class Accounts {
         return risks[accountId];
     }
 
+    /** How many accounts were opened. */
+    public int count() {
+        return count;
+    }
+
     /** The highest id in use, 0 for none. */
     public int highestId() {
         return highestId;
@@ -94,6 +101,7 @@ public final class Accounts {
         for (int id = 1; id <= highestId; id++) {
             String name = reader.readText();
             names[id] = name.isEmpty() ? null : name;
+            count += name.isEmpty() ? 0 : 1;
             setRisk(RiskRows.readRisk(reader, id));
         }
     }

@@ -54,7 +54,7 @@ public final class ApiKeys {
         if (find(key.keyId()) != null) {
             return RejectReason.ALREADY_DEFINED;
         }
-        if (keys.size() - termsByRow.size() >= capacity) {
+        if (registered() >= capacity) {
             return RejectReason.CAPACITY_REACHED;
         }
         return accounts.exists(key.accountId()) ? RejectReason.NONE : RejectReason.UNKNOWN_ACCOUNT;
@@ -117,6 +117,16 @@ public final class ApiKeys {
                 .map(keys::get)
                 .filter(key -> !key.isRevoked())
                 .toList();
+    }
+
+    /** How many keys were added by {@code RegisterApiKey}, revoked ones included. */
+    public int registered() {
+        return keys.size() - termsByRow.size();
+    }
+
+    /** The max of {@link #registered}. */
+    public int capacity() {
+        return capacity;
     }
 
     /** How many rows there are. */

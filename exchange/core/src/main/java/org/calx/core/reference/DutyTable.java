@@ -58,6 +58,11 @@ public final class DutyTable {
         }
     }
 
+    /** How many duties there are. */
+    public int size() {
+        return duties.size();
+    }
+
     /** An account's duties, by product. */
     public Collection<MakerDuty> of(int accountId) {
         return duties.isEmpty()

@@ -330,7 +330,7 @@ public final class QuoteGroups extends RareAttribute {
     public void writeTo(SnapshotWriter writer, ProtocolVersion version) {
         writer.section("quoteGroups");
         for (int accountId = 1; accountId < groups.length; accountId++) {
-            for (int number = 1; number <= MAX_GROUPS; number++) {
+            for (int number = 1; groups[accountId] != null && number <= MAX_GROUPS; number++) {
                 QuoteGroup group = find(accountId, number);
                 if (group != null) {
                     group.writeTo(writer, version);

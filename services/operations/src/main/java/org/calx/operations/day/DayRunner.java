@@ -101,7 +101,7 @@ public final class DayRunner {
                 atGates.put(market, new AtGate(due.getFirst(), tried(gated.gate(), market)));
             }
             if (atGates.containsKey(market)) {
-                due = passed(market, nanoTime);
+                due = passed(market, now, nanoTime);
             }
             // New instruments are numbered after those that the venue tells, so one market lists at a time.
             if (!isListing(due) || sent.stream().noneMatch(each -> isListing(List.of(each.step())))) {
@@ -131,8 +131,8 @@ public final class DayRunner {
         return CompletableFuture.completedFuture(client).thenCompose(sender -> gate.pass(market, sender));
     }
 
-    /** The step at the market's gate, once it has passed. */
-    private List<DayStep> passed(MarketView market, long nanoTime) {
+    /** The step at the market's gate, once it has passed; if it is held, the steps that do not wait for it. */
+    private List<DayStep> passed(MarketView market, Instant now, long nanoTime) {
         if (!atGates.get(market).passed().isDone()) {
             return List.of();
         }
@@ -145,7 +145,9 @@ public final class DayRunner {
         if (putOff(tried.step(), why, 0, nanoTime)) {
             listener.onHeld(tried.step(), why);
         }
-        return List.of();
+        return due(plan.next(market, now), now, nanoTime).stream()
+                .takeWhile(step -> !(step.command() instanceof DayStep.Gated))
+                .toList();
     }
 
     private static boolean isListing(List<DayStep> steps) {

@@ -52,7 +52,7 @@ public final class OperatorClient {
     public static OperatorClient open(ExchangeClient client, VenueMirror venue, VenueLimits limits) {
         client.addReader(venue);
         OperatorClient operator = new OperatorClient(client, venue);
-        operator.outcome(client.openVenue(limits));
+        operator.outcome(client.openVenue(limits.atOpening()));
         operator.readState();
         return operator;
     }

@@ -17,6 +17,7 @@ import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.SequencedClient;
 import org.calx.model.PerpetualTerms;
 import org.calx.model.RejectReason;
+import org.calx.model.VenueLimits;
 import org.calx.operations.calendar.MarketCalendar;
 import org.calx.operations.calendar.MonthsAhead;
 import org.calx.operations.calendar.OptionStrikes;
@@ -107,6 +108,10 @@ final class RunVenue extends ClockedVenue {
     /** A founded venue; nobody runs it yet. */
     RunVenue(Instant now, LocalDate firstDate) {
         super(now, firstDate);
+    }
+
+    RunVenue(Instant now, LocalDate firstDate, VenueLimits limits) {
+        super(now, firstDate, limits);
     }
 
     private static TradingHours hours(String opens, String settlement, String closes) {

@@ -36,8 +36,14 @@ public final class Metrics implements AutoCloseable {
 
     /** Something that goes up and down. */
     public Metrics gauge(String name, String meaning, LongSupplier value) {
+        return gauge(name, meaning, Tags.empty(), value);
+    }
+
+    /** The same for one of several by that name, told apart by tags. */
+    public Metrics gauge(String name, String meaning, Tags tags, LongSupplier value) {
         Gauge.builder(name, value, LongSupplier::getAsLong)
                 .description(meaning)
+                .tags(tags)
                 .strongReference(true)
                 .register(registry);
         return this;

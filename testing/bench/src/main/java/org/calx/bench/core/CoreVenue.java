@@ -137,6 +137,11 @@ public final class CoreVenue {
         exchange.setRiskArray(operator(), id, 1, losses);
     }
 
+    void mark(int instrumentId, long markMicros) {
+        exchange.setMark(operator(), instrumentId, markMicros);
+        events.requireAccepted();
+    }
+
     private CommandHeader operator() {
         nowNs += NANOS_PER_COMMAND;
         return header.set(OPERATOR, 1, ++operatorSequence, nowNs);

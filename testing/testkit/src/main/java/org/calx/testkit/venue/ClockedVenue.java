@@ -42,11 +42,16 @@ public class ClockedVenue {
     private boolean imageRuns;
 
     /** An opened venue with no instruments listed. */
-    @SuppressWarnings("this-escape") // the clock and the reader use only fields of this class
     public ClockedVenue(Instant now, LocalDate firstDate) {
+        this(now, firstDate, VenueLimits.defaults());
+    }
+
+    /** The same with other capacities. */
+    @SuppressWarnings("this-escape") // the clock and the reader use only fields of this class
+    public ClockedVenue(Instant now, LocalDate firstDate, VenueLimits limits) {
         nowNs = now.getEpochSecond() * 1_000_000_000L;
         operator.addReader((sequence, timestampNs, last, event) -> note(Instant.EPOCH.plusNanos(timestampNs), event));
-        done(operator.openVenue(VenueLimits.defaults()));
+        done(operator.openVenue(limits));
         for (int next = 2; next <= ProtocolVersion.newest().number(); next++) {
             done(operator.setProtocolVersion(next));
         }
