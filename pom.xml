@@ -66,6 +66,7 @@
     <config.version>1.4.9</config.version>
     <xz.version>1.10</xz.version>
     <hardwood.version>1.0.1.Final</hardwood.version>
+    <snakeyaml.version>2.10</snakeyaml.version>
     <snappy.version>1.1.10.8</snappy.version>
     <zstd.version>1.5.7-9</zstd.version>
     <hipparchus.version>4.0.3</hipparchus.version>
@@ -146,6 +147,7 @@
       <dependency><groupId>org.quickfixj</groupId><artifactId>quickfixj-core</artifactId><version>${quickfixj.version}</version></dependency>
       <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>${protobuf.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
+      <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>${snakeyaml.version}</version></dependency>
       <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId><version>${config.version}</version></dependency>
       <dependency><groupId>org.tukaani</groupId><artifactId>xz</artifactId><version>${xz.version}</version></dependency>
       <dependency><groupId>dev.hardwood</groupId><artifactId>hardwood-core</artifactId><version>${hardwood.version}</version></dependency>

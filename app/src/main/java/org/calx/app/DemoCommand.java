@@ -1,6 +1,8 @@
 package org.calx.app;
 
 import java.io.IOException;
+import java.math.BigDecimal;
+import org.calx.provider.agent.Provider;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -20,6 +22,7 @@ import org.calx.index.ReferencePrices;
 import org.calx.lab.demo.DemoConfig;
 import org.calx.lab.demo.DemoGuests;
 import org.calx.lab.demo.KeyFile;
+import org.calx.lab.grid.GridDemo;
 import org.calx.lab.run.DemoRun;
 import org.calx.lab.run.DemoService;
 import org.calx.lab.run.DemoSettings;
@@ -33,6 +36,7 @@ import picocli.CommandLine.Spec;
 @Command(name = "demo", description = "Run the exchange, a demo market and the web page.")
 final class DemoCommand implements Callable<Integer> {
     static final int DEFAULT_PORT = 8080;
+    private static final BigDecimal LOCAL_CORE_PRICE = new BigDecimal("0.04");
     private static final int MAX_PORT = 65_535;
 
     @Option(
@@ -89,6 +93,9 @@ final class DemoCommand implements Callable<Integer> {
             description = "Accept FIX on this local port, and print a client configuration; 0 picks a free port.")
     private Integer fixPort;
 
+    @Option(names = "--provider", paramLabel = "local", description = "Also offer this machine's cores in the compute market, so that jobs really run.")
+    private String provider;
+
     @Spec
     private CommandSpec spec;
 
@@ -116,6 +123,7 @@ final class DemoCommand implements Callable<Integer> {
 
     private List<DemoService> services() {
         List<DemoService> services = new ArrayList<>();
+        services.add(new GridDemo(Optional.ofNullable(provider).map(_ -> (url, token, folder) -> Provider.startLocal(url, token, folder, LOCAL_CORE_PRICE))));
         return services;
     }
 
@@ -166,6 +174,9 @@ final class DemoCommand implements Callable<Integer> {
         }
         if (nodes != 1 && nodes != 3 && nodes != 5) {
             throw wrong("--nodes must be 1, 3 or 5, not " + nodes);
+        }
+        if (provider != null && (!"local".equals(provider) || nodes != 1)) {
+            throw wrong("--provider must be local, and needs --nodes 1");
         }
         if (prices != null && !Files.isRegularFile(prices)) {
             throw new UserError(ExitCode.NOT_FOUND, "--prices: there is no file " + prices);

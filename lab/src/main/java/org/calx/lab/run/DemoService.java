@@ -19,7 +19,12 @@ public interface DemoService {
         return "";
     }
 
-    /** Accounts that the demo opens and funds for it. Each gets a key with the read and trade scopes, named like the account. */
+    /** Files that its configuration names, as texts by name. They are written to its folder at each start. */
+    default Map<String, String> files() {
+        return Map.of();
+    }
+
+    /** Accounts that the demo opens and funds for it. Each gets a key with the read, trade and provider scopes, named like the account. */
     default List<DemoParticipant> participants() {
         return List.of();
     }

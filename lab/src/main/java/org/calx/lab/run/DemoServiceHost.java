@@ -55,6 +55,9 @@ final class DemoServiceHost implements AutoCloseable {
             Files.createDirectories(folder);
             key = SigningKey.open(folder.resolve("key.pem"));
             Files.writeString(configPath(), service.config());
+            for (Map.Entry<String, String> file : service.files().entrySet()) {
+                Files.writeString(folder.resolve(file.getKey()), file.getValue());
+            }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write to " + folder, e);
         }

@@ -46,7 +46,7 @@ final class Examples {
             END_S,
             PRICE,
             TOTAL,
-            BigDecimal.ZERO,
+            BigDecimal.ZERO, new BigDecimal("48.00"),
             0,
             Optional.empty(),
             Optional.empty(),

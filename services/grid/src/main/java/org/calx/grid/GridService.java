@@ -152,7 +152,7 @@ final class GridService implements Service {
                 lease.endS,
                 Amounts.decimal(lease.priceMicros()),
                 Amounts.decimal(lease.heldMicros),
-                Amounts.decimal(lease.billedMicros),
+                Amounts.decimal(lease.billedMicros), Amounts.decimal(leases.releaseFeeMicros(lease)),
                 lease.usedUnitS(lease.startS, lease.endS),
                 Optional.of(joules / Amounts.HOUR_S).filter(_ -> !lease.energyJ.isEmpty()),
                 carbon.emissionsG(lease),

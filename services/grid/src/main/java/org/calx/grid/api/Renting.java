@@ -213,6 +213,7 @@ public final class Renting {
             @Field("The price of its latest hours.") BigDecimal price,
             @Field("What the exchange holds for it.") BigDecimal held,
             @Field("What has been billed, less credits.") BigDecimal billed,
+@Field("What releasing it now would cost.") BigDecimal releaseFee,
 
             @Field(value = "GPU-seconds or core-seconds that the provider has reported.", unit = "seconds")
             long usedS,
@@ -240,6 +241,25 @@ public final class Renting {
             Optional<Long> deliveryId,
 
             @Field("Its latest events, oldest first.") List<Note> notes) {}
+
+    /** What can happen to a lease in public. */
+    public enum ActivityKind {
+        STARTED,
+        PREEMPTED,
+        /** A node failed, and a spare took its place. */
+        REPLACED,
+        /** A node failed, and the lease moved to this cluster. */
+        BOUGHT_IN
+    }
+
+    /** Something that happened to somebody's lease. */
+    public record Activity(
+            @Field(value = "When.", unit = "seconds") long timeS,
+            @Field("What.") ActivityKind kind,
+            @Field("The model.") String model,
+            @Field("The lease's GPUs or cores.") int gpus,
+            @Field("The cluster's name.") String provider,
+            @Field("Whether the machines are simulated.") boolean simulated) {}
 
     /** Asks for a page of a list, newest first. */
     public record Paging(

@@ -1,27 +1,20 @@
 package org.calx.grid.green;
 
-import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Locale;
+import org.calx.grid.state.Amounts;
+import org.calx.fleet.carbon.GridCarbon;
+import org.calx.grid.state.Lease;
 import java.util.Map;
 import java.util.Optional;
+import java.nio.file.Path;
 import java.util.TreeMap;
-import org.calx.app.CsvTable;
 import org.calx.app.UserError;
-import org.calx.grid.state.Amounts;
-import org.calx.grid.state.Lease;
 
-/** The hourly carbon intensity of regions, from the operator's file. */
+/** The carbon intensity of regions, from the operator's file. Hours that the file lacks are forecast from its last week. */
 public final class Carbon {
     private static final System.Logger LOG = System.getLogger(Carbon.class.getName());
-    private static final double JOULES_PER_KWH = 3_600_000;
-    private static final int DAY_HOURS = 24;
-    private static final int FORECAST_DAYS = 7;
-    private static final List<String> COLUMNS = List.of("zone", "hour_utc", "g_co2_per_kwh_lifecycle");
 
     private final Optional<Path> file;
-    private Map<String, Map<Long, Double>> grams = Map.of();
+    private Map<String, GridCarbon> regions = Map.of();
     private long modifiedMs;
 
     /** Reads the file, if there is one. @throws UserError if it is wrong */
@@ -41,46 +34,25 @@ public final class Carbon {
 
     private void read(Path path) {
         modifiedMs = path.toFile().lastModified();
-        CsvTable table = CsvTable.read(path);
-        table.requireColumns(COLUMNS);
-        Map<String, Map<Long, Double>> read = new HashMap<>();
-        for (int row = 0; row < table.size(); row++) {
-            read.computeIfAbsent(table.text(row, "zone").toUpperCase(Locale.ROOT), _ -> new HashMap<>())
-                    .put(Hours.startS(table, row) / Amounts.HOUR_S, table.notNegative(row, COLUMNS.getLast()));
-        }
-        grams = read;
+        Map<String, GridCarbon> read = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        read.putAll(GridCarbon.read(path));
+        regions = read;
     }
 
-    /** The mean in g/kWh over the hours of an interval, if all are known. A missing hour takes the same hour of the latest of seven days before. */
+    /** The mean in g/kWh over an interval, if the region is known. */
     public Optional<Double> meanIntensity(String region, long fromS, long toS) {
-        Map<Long, Double> hours = grams.getOrDefault(region, Map.of());
-        double sum = 0;
-        int count = 0;
-        for (long hour = fromS / Amounts.HOUR_S; hour * Amounts.HOUR_S < toS; hour++, count++) {
-            Double value = null;
-            for (int days = 0; value == null && days <= FORECAST_DAYS; days++) {
-                value = hours.get(hour - days * DAY_HOURS);
-            }
-            if (value == null) {
-                return Optional.empty();
-            }
-            sum += value;
-        }
-        return Optional.of(sum / Math.max(1, count));
+        long joulesPerKwh = 1_000 * Amounts.HOUR_S;
+        return Optional.ofNullable(regions.get(region)).map(grid -> grid.emissionsGrams(fromS, toS, joulesPerKwh, 1));
     }
 
-    /** The emissions of a lease's reported energy, if each of its hours is in the file. */
+    /** The emissions of a lease's reported energy, without the building's overhead, if its regions are known. */
     public Optional<Long> emissionsG(Lease lease) {
-        double sum = 0;
-        for (Map.Entry<String, TreeMap<Long, Long>> region : lease.energyJ.entrySet()) {
-            for (Map.Entry<Long, Long> hour : region.getValue().entrySet()) {
-                Double intensity = grams.getOrDefault(region.getKey(), Map.of()).get(hour.getKey());
-                if (intensity == null) {
-                    return Optional.empty();
-                }
-                sum += hour.getValue() / JOULES_PER_KWH * intensity;
-            }
+        if (lease.energyJ.isEmpty() || !lease.energyJ.keySet().stream().allMatch(regions::containsKey)) {
+            return Optional.empty();
         }
-        return lease.energyJ.isEmpty() ? Optional.empty() : Optional.of(Math.round(sum));
+        return Optional.of(Math.round(lease.energyJ.entrySet().stream()
+                .flatMapToDouble(region -> region.getValue().entrySet().stream().mapToDouble(hour -> regions.get(region.getKey())
+                        .emissionsGrams(hour.getKey() * Amounts.HOUR_S, (hour.getKey() + 1) * Amounts.HOUR_S, hour.getValue(), 1)))
+                .sum()));
     }
 }

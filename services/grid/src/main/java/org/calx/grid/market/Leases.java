@@ -1,5 +1,8 @@
 package org.calx.grid.market;
 
+import org.calx.grid.api.Renting.ActivityKind;
+import org.calx.grid.api.Renting.Quote;
+
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
@@ -137,8 +140,22 @@ public final class Leases {
         if (request.endS() == lease.endS || request.endS() == lease.pendingEndS && lease.pendingEndS > 0) {
             return;
         }
+        Match added = extension(lease, request);
+        bills.checkBudget(lease.accountId, added.totalMicros());
+        hold(lease, added.totalMicros());
+        lease.pendingEndS = request.endS();
+        lease.pricesMicros.put(lease.endS, added.priceMicros());
+        added.placements().forEach(placement -> placement.toS = request.endS());
+    }
+
+    /** What {@link #extend} would cost. */
+    public Quote quoteExtension(Lease lease, Extend request) {
+        return extension(lease, request).quote();
+    }
+
+    private Match extension(Lease lease, Extend request) {
         requireLive(lease);
-        if (request.endS() < lease.endS || request.endS() > grid.nowS() + 2 * Want.MAX_AHEAD_S) {
+        if (request.endS() <= lease.endS || request.endS() > grid.nowS() + 2 * Want.MAX_AHEAD_S) {
             throw ApiException.invalid(
                     "end_s",
                     "must be after the lease's end, " + Instant.ofEpochSecond(lease.endS) + ", and within two years");
@@ -148,7 +165,8 @@ public final class Leases {
         if (lease.origin == Lease.Origin.DELIVERY
                 || lease.resale != null
                 || lease.pendingEndS > 0
-                || placements.getFirst().costMicros != null) {
+                || placements.isEmpty()
+|| placements.getFirst().costMicros != null) {
             throw GridErrors.WRONG_STATE.because(
                     "a lease that is delivered, resold, bought in or being extended cannot be extended");
         }
@@ -167,6 +185,7 @@ public final class Leases {
             throw GridErrors.NO_CAPACITY.because("the price is now " + Amounts.decimal(priceMicros));
         }
         long micros = Amounts.valueMicros(priceMicros, lease.units, request.endS() - lease.endS);
+        // The limit on the value holds for the whole lease.
         Amounts.valueMicros(
                 Math.max(priceMicros, Collections.max(lease.pricesMicros.values())),
                 lease.units,
@@ -174,14 +193,10 @@ public final class Leases {
         if (lease.tier == Tier.GUARANTEED && !matcher.hasBond(lease.seller, Matcher.coverMicros(micros))) {
             throw GridErrors.NO_CAPACITY.because("the seller's bond does not cover the added time");
         }
-        bills.checkBudget(lease.accountId, micros);
-        hold(lease, micros);
-        lease.pendingEndS = request.endS();
-        lease.pricesMicros.put(lease.endS, priceMicros);
-        placements.forEach(placement -> placement.toS = request.endS());
+        return new Match(Want.rest(lease, 0).during(lease.endS, request.endS()), cluster, placements, priceMicros, null);
     }
 
-    /** Gives the machines back. Reserved time that is given up costs the release fee; spot and the time of a job's lease do not. */
+    /** Gives the machines back. */
     public void release(Lease lease) {
         if (lease.isOver()) {
             return;
@@ -190,16 +205,17 @@ public final class Leases {
         if (lease.origin == Lease.Origin.DELIVERY || lease.origin == Lease.Origin.RESALE) {
             throw GridErrors.WRONG_STATE.because("the hours of a forward, and resold hours, cannot be released");
         }
-        long fromS = Math.clamp(grid.nowS(), lease.startS, lease.endS);
-        boolean broken = lease.current(grid.nowS()).stream().anyMatch(placement -> placement.node.isDown());
-        if (lease.tier != Tier.SPOT && lease.origin != Lease.Origin.JOB && !broken) {
-            settlement.payFee(
-                    lease,
-                    lease.valueMicros(fromS, lease.endS) * grid.settings.releaseFeePercent() / 100,
-                    fromS,
-                    lease.endS);
-        }
+        settlement.payFee(lease, releaseFeeMicros(lease), Math.clamp(grid.nowS(), lease.startS, lease.endS), lease.endS);
         end(lease, "released");
+    }
+
+    /** What {@link #release} costs now. Spot, a job's own lease and a lease with a failed node are given up for free. */
+    public long releaseFeeMicros(Lease lease) {
+        boolean free = !lease.isLive()
+                || lease.tier == Tier.SPOT
+                || lease.origin != Lease.Origin.RENT && lease.origin != Lease.Origin.BID
+                || lease.current(grid.nowS()).stream().anyMatch(placement -> placement.node.isDown());
+        return free ? 0 : lease.valueMicros(Math.max(grid.nowS(), lease.startS), lease.endS) * grid.settings.releaseFeePercent() / 100;
     }
 
     static void requireLive(Lease lease) {
@@ -246,6 +262,7 @@ public final class Leases {
             for (Lease other : spot) {
                 if (node.bookedUnits(nowS, false) > node.spec.units() && other.isLive()) {
                     end(other, "preempted");
+ grid.announce(other, ActivityKind.PREEMPTED);
                 }
             }
         }

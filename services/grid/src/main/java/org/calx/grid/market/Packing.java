@@ -11,18 +11,14 @@ import org.calx.grid.state.Placement;
 
 /** Chooses nodes within one cluster. */
 final class Packing {
-    /** Nodes without spot leases first, then the tightest fit, then the node that failed longest ago. */
+    /** Nodes without spot leases first, then the tightest fit, then the lowest risk of failure. */
     private static final Comparator<Room> BEST_FIT =
-            Comparator.comparing(Room::preempts).thenComparingInt(Room::units).thenComparingLong(Room::lastFailureS);
+            Comparator.comparing(Room::preempts).thenComparingInt(Room::units).thenComparingDouble(Room::risk);
 
     /** The free units of a node. @param preempts whether using all of them would preempt spot leases */
-    record Room(Node node, int units, boolean preempts) {
+    record Room(Node node, int units, boolean preempts, double risk) {
         boolean isWhole() {
             return units == node.spec.units();
-        }
-
-        long lastFailureS() {
-            return node.outages.isEmpty() ? 0 : node.outages.getLast().fromS();
         }
     }
 
@@ -38,7 +34,7 @@ final class Packing {
                 rooms.add(new Room(
                         node,
                         units,
-                        firm && node.freeUnits(want.fromS(), want.toS(), false) < Math.min(units, want.units())));
+                        firm && node.freeUnits(want.fromS(), want.toS(), false) < Math.min(units, want.units()), node.twin.failureRisk(nowS)));
             }
         }
         rooms.sort(BEST_FIT);

@@ -1,5 +1,7 @@
 package org.calx.grid.market;
 
+import org.calx.fleet.health.Reading;
+
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -196,6 +198,7 @@ public final class Registry {
             }
             node.seenS = nowS;
             node.health = report;
+            node.twin.observe(new Reading(nowS, report.temperatureC(), report.powerW(), report.utilisationPercent(), report.memoryPercent(), report.energyJ()));
             if (node.silent || node.state != report.state()) {
                 changed.add(node);
             }
@@ -214,8 +217,10 @@ public final class Registry {
         grid.changed(node).silent = silent;
         if (state == NodeState.FAILED && node.state != NodeState.FAILED) {
             node.outages.add(new Node.Outage(grid.nowS(), Long.MAX_VALUE));
+            node.twin.fail();
         } else if (state != NodeState.FAILED && node.state == NodeState.FAILED) {
             node.outages.add(new Node.Outage(node.outages.removeLast().fromS(), grid.nowS()));
+            node.twin.repair(grid.nowS());
         }
         if (node.outages.size() > MAX_OUTAGES) {
             node.outages.removeFirst();

@@ -1,5 +1,9 @@
 package org.calx.grid.state;
 
+import org.calx.grid.api.Renting.Activity;
+import org.calx.grid.api.Renting.ActivityKind;
+import java.util.ArrayList;
+
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -17,6 +21,8 @@ import org.calx.service.store.Transaction;
 
 /** The service's whole state, and the transactions that change it. */
 public final class Grid {
+    private static final int MAX_ACTIVITY = 30;
+
     public final ServiceRuntime runtime;
     public final Settings settings;
     public final Table<Account> accounts = new Table<>(this, "account", Account.class);
@@ -34,6 +40,9 @@ public final class Grid {
 
     /** Clusters by the digest of their secret. */
     public final Map<String, Cluster> agents = new HashMap<>();
+
+    /** The latest public events, newest first. They are not stored. */
+    public final List<Activity> activity = new ArrayList<>();
 
     private final List<Table<?>> tables = List.of(accounts, clusters, nodes, leases, jobs, auctions);
     private final Set<Document> changed = new LinkedHashSet<>();
@@ -118,6 +127,9 @@ public final class Grid {
         node.cluster.pool(node.spec.model()).nodes.add(node);
         node.spec.uuids().forEach(uuid -> gpus.put(uuid.toLowerCase(Locale.ROOT), node));
         node.seenS = nowS;
+        if (node.twin == null) {
+            node.restoreTwin();
+        }
     }
 
     /** Unlinks a node from its cluster. */
@@ -161,6 +173,18 @@ public final class Grid {
     /** A cluster, even one that has left. */
     public Cluster cluster(long id) {
         return clusters.find(id).orElseThrow();
+    }
+
+    /** Adds to the public events, if the transaction commits. */
+    public void announce(Lease lease, ActivityKind kind) {
+        Cluster cluster = clusters.get(lease.clusterId);
+        Activity event = new Activity(nowS, kind, lease.model, lease.units, cluster.name, cluster.simulated);
+        sql().afterCommit(() -> {
+            activity.addFirst(event);
+            if (activity.size() > MAX_ACTIVITY) {
+                activity.removeLast();
+            }
+        });
     }
 
     /** Ends a job that is not over. */

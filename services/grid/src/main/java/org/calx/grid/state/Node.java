@@ -1,5 +1,7 @@
 package org.calx.grid.state;
 
+import org.calx.fleet.health.NodeTwin;
+
 import java.util.ArrayList;
 import java.util.List;
 import org.calx.grid.api.Renting.Tier;
@@ -29,11 +31,23 @@ public final class Node extends Document {
     /** The last report; null before the first. */
     public transient NodeHealth health;
 
+    /** Its health model, rebuilt from {@link #outages} at a restart. */
+    public transient NodeTwin twin;
+
     /** Placements that are not over. */
     public final transient List<Placement> bookings = new ArrayList<>();
 
     /** Time in which a node did not work. */
     public record Outage(long fromS, long toS) {}
+
+    /** Rebuilds the twin from the stored outages. */
+    void restoreTwin() {
+        twin = new NodeTwin();
+        outages.stream().filter(outage -> outage.toS() != Long.MAX_VALUE).forEach(outage -> twin.repair(outage.toS()));
+        if (state == NodeState.FAILED) {
+            twin.fail();
+        }
+    }
 
     /** Whether its leases should move. */
     public boolean isDown() {
@@ -43,7 +57,7 @@ public final class Node extends Document {
     /** Whether it may get a new lease of this grade. */
     public boolean isSellable(GradeClass minGrade, long nowS) {
         return !isDown()
-                && state != NodeState.DRAINING
+                && state != NodeState.DRAINING && twin.state(nowS) != NodeTwin.State.DEGRADED
                 && spec.grade().expiresS() > nowS
                 && spec.grade().gradeClass().compareTo(minGrade) <= 0;
     }

@@ -1,0 +1,272 @@
+package org.calx.app.compute;
+
+import java.util.Arrays;
+import java.math.BigDecimal;
+import picocli.CommandLine.Command;
+import org.calx.grid.api.Renting.Demand;
+import org.calx.grid.api.Billing.Dispute;
+import org.calx.app.ExitCode;
+import org.calx.grid.protocol.Enrolment.GradeClass;
+import org.calx.grid.cli.JobFile;
+import java.util.Locale;
+import org.calx.grid.api.Green.MatchEnergy;
+import picocli.CommandLine.Option;
+import java.util.Optional;
+import picocli.CommandLine.Parameters;
+import java.nio.file.Path;
+import org.calx.grid.api.Renting.Replace;
+import org.calx.grid.api.Renting.Resell;
+import org.calx.grid.api.Billing.SetBudget;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.app.UserError;
+
+/** The commands with which buyers rent machines and run jobs. */
+final class BuyerCommands {
+    private BuyerCommands() {}
+
+    @Command(name = "prices", description = "List what is offered: model, grade, region, price and carbon.")
+    static final class PricesCommand extends GridCall {
+        @Option(names = "--model", paramLabel = "MODEL", description = "Only this model.")
+        private String model;
+
+        @Override
+        void run() {
+            buyer().prices(Optional.ofNullable(model));
+        }
+    }
+
+    @Command(name = "rent", description = "Show the total of the cheapest match, ask, and reserve it.")
+    static final class RentCommand extends GridCall.Asking {
+        @Option(names = "--model", required = true, paramLabel = "MODEL", description = "A GPU model such as H100, or CPU.")
+        private String model;
+
+        @Option(names = {"--gpus", "--cores"}, required = true, paramLabel = "N", description = "GPUs, or cores of the model CPU.")
+        private int gpus;
+
+        @Option(names = "--hours", required = true, paramLabel = "HOURS", description = "Duration, such as 12 or 0.5.")
+        private BigDecimal hours;
+
+        @Option(names = "--max-price", paramLabel = "PRICE", description = "Highest price of a GPU-hour or core-hour.")
+        private BigDecimal maxPrice;
+
+        @Option(names = "--tier", paramLabel = "TIER", description = "spot, standard or guaranteed (default: standard).")
+        private String tier = "standard";
+
+        @Option(names = "--start", paramLabel = "TIME", description = "Start, such as 2027-01-15T13:00Z (default: now).")
+        private String start;
+
+        @Option(names = "--grade", paramLabel = "GRADE", description = "Lowest grade: A, B or C (default: C).")
+        private String grade = "C";
+
+        @Option(names = "--region", paramLabel = "REGION", description = "Only this region.")
+        private String region;
+
+        @Option(names = "--flexible-hours", paramLabel = "N", description = "Start up to this much later, in the cleanest hours.")
+        private int flexibleHours;
+
+        @Override
+        void run() {
+            buyer().rent(new Demand(model, gpus, hours, Optional.ofNullable(maxPrice), oneOf("--tier", Tier.values(), tier),
+                    Optional.ofNullable(start).map(time -> seconds("--start", time)), oneOf("--grade", GradeClass.values(), grade), Optional.ofNullable(region), flexibleHours));
+        }
+
+        private static <E extends Enum<E>> E oneOf(String option, E[] values, String text) {
+            return Arrays.stream(values).filter(value -> value.name().equalsIgnoreCase(text)).findFirst()
+                    .orElseThrow(() -> new UserError(ExitCode.USAGE, option + " must be one of " + Arrays.toString(values).toLowerCase(Locale.ROOT) + ", not " + text));
+        }
+    }
+
+    @Command(name = "run", description = "Run a job file, stream its output, and exit with its exit code.")
+    static final class RunJobCommand extends GridCall.Asking {
+        @Parameters(paramLabel = "FILE", description = "The job in YAML: resources, folder, setup, command.")
+        private Path file;
+
+        @Option(names = "--lease", paramLabel = "LEASE", description = "Run on this lease instead of renting the file's resources.")
+        private Long lease;
+
+        @Option(names = "--detach", description = "Return once the job is submitted.")
+        private boolean detach;
+
+        @Override
+        void run() {
+            exitCode = buyer().run(JobFile.read(file), Optional.ofNullable(lease), detach);
+        }
+    }
+
+    @Command(name = "list", description = "List your latest 1,000 leases and jobs, or show one lease with its history.")
+    static final class ListLeasesCommand extends GridCall {
+        @Parameters(paramLabel = "LEASE", arity = "0..1", description = "A lease's number.")
+        private Long lease;
+
+        @Override
+        void run() {
+            buyer().list(Optional.ofNullable(lease));
+        }
+    }
+
+    @Command(name = "logs", description = "Print a job's output.")
+    static final class LogsCommand extends GridCall {
+        @Parameters(paramLabel = "JOB", description = "The job's number.")
+        private long job;
+
+        @Option(names = {"--follow", "-f"}, description = "Stream until the job ends, and exit with its exit code.")
+        private boolean follow;
+
+        @Override
+        void run() {
+            exitCode = buyer().logs(job, follow);
+        }
+    }
+
+    @Command(name = "cancel", description = "Cancel a job.")
+    static final class CancelCommand extends GridCall {
+        @Parameters(paramLabel = "JOB", description = "The job's number.")
+        private long job;
+
+        @Override
+        void run() {
+            buyer().cancel(job);
+        }
+    }
+
+    @Command(name = "extend", description = "Add hours to a lease on the same nodes, at today's price.")
+    static final class ExtendCommand extends GridCall.Asking {
+        @Parameters(paramLabel = "LEASE", description = "The lease's number.")
+        private long lease;
+
+        @Option(names = "--hours", required = true, paramLabel = "HOURS", description = "Hours to add.")
+        private BigDecimal hours;
+
+        @Option(names = "--max-price", paramLabel = "PRICE", description = "Highest price of the added hours.")
+        private BigDecimal maxPrice;
+
+        @Override
+        void run() {
+            if (hours.signum() <= 0) {
+                throw new UserError(ExitCode.USAGE, "--hours must be above 0");
+            }
+            buyer().extend(lease, hours, Optional.ofNullable(maxPrice));
+        }
+    }
+
+    @Command(name = "release", description = "End a lease and its jobs. Asks first if that costs a fee.")
+    static final class ReleaseCommand extends GridCall.Asking {
+        @Parameters(paramLabel = "LEASE", description = "The lease's number.")
+        private long lease;
+
+        @Override
+        void run() {
+            buyer().release(lease);
+        }
+    }
+
+    @Command(name = "replace", description = "Swap a lease's nodes for others of the same cluster. Its jobs start again.")
+    static final class ReplaceCommand extends GridCall {
+        @Parameters(paramLabel = "LEASE", description = "The lease's number.")
+        private long lease;
+
+        @Option(names = "--node", paramLabel = "NAME", description = "Only this node.")
+        private String node;
+
+        @Override
+        void run() {
+            buyer().replace(new Replace(lease, Optional.ofNullable(node)));
+        }
+    }
+
+    @Command(name = "resell", description = "Offer a lease's remaining time to other buyers.")
+    static final class ResellCommand extends GridCall {
+        @Parameters(paramLabel = "LEASE", description = "The lease's number.")
+        private long lease;
+
+        @Option(names = "--price", paramLabel = "PRICE", description = "Asking price; without it, the offer is withdrawn.")
+        private BigDecimal price;
+
+        @Option(names = "--from", paramLabel = "TIME", description = "From when it is offered (default: now).")
+        private String from;
+
+        @Override
+        void run() {
+            buyer().act("resell", new Resell(lease, Optional.ofNullable(price), Optional.ofNullable(from).map(time -> seconds("--from", time))));
+        }
+    }
+
+    @Command(name = "dispute", description = "Dispute reported usage that is not yet paid.")
+    static final class DisputeCommand extends GridCall {
+        @Parameters(paramLabel = "LEASE", description = "The lease's number.")
+        private long lease;
+
+        @Option(names = "--from", required = true, paramLabel = "TIME", description = "Start of the time that was not delivered.")
+        private String from;
+
+        @Option(names = "--to", required = true, paramLabel = "TIME", description = "Its end.")
+        private String to;
+
+        @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "What went wrong.")
+        private String reason;
+
+        @Override
+        void run() {
+            buyer().act("dispute", new Dispute(lease, seconds("--from", from), seconds("--to", to), reason));
+        }
+    }
+
+    @Command(name = "budget", description = "Show or set your monthly budget.")
+    static final class BudgetCommand extends GridCall {
+        @Parameters(paramLabel = "AMOUNT", arity = "0..1", description = "The new budget.")
+        private BigDecimal amount;
+
+        @Option(names = "--none", description = "Remove the budget.")
+        private boolean none;
+
+        @Override
+        void run() {
+            if (none && amount != null) {
+                throw new UserError(ExitCode.USAGE, "give an amount or --none, not both");
+            }
+            buyer().budget(Optional.of(new SetBudget(Optional.ofNullable(amount))).filter(_ -> none || amount != null));
+        }
+    }
+
+    @Command(name = "bill", description = "Print a month's bill as CSV in the FOCUS 1.2 format.")
+    static final class BillCommand extends GridCall {
+        @Option(names = "--month", paramLabel = "MONTH", description = "A UTC month such as 2027-01 (default: this month).")
+        private String month;
+
+        @Override
+        void run() {
+            buyer().bill(Optional.ofNullable(month));
+        }
+    }
+
+    @Command(name = "bid", description = "Bid in an auction of future capacity.")
+    static final class BidCommand extends GridCall.Asking {
+        @Parameters(paramLabel = "AUCTION", description = "The auction's number.")
+        private long auction;
+
+        @Option(names = "--nodes", required = true, paramLabel = "N", description = "Nodes wanted.")
+        private int nodes;
+
+        @Option(names = "--max-price", required = true, paramLabel = "PRICE", description = "Highest price of a GPU-hour.")
+        private BigDecimal price;
+
+        @Override
+        void run() {
+            buyer().bid(auction, nodes, price);
+        }
+    }
+
+    @Command(name = "green", description = "Retire hourly certificates against a lease's energy.")
+    static final class GreenCommand extends GridCall {
+        @Parameters(paramLabel = "LEASE", description = "The lease's number.")
+        private long lease;
+
+        @Option(names = "--max-price", paramLabel = "PRICE", description = "Buy missing certificates up to this price of a MWh.")
+        private BigDecimal maxPrice;
+
+        @Override
+        void run() {
+            buyer().green(new MatchEnergy(lease, Optional.ofNullable(maxPrice)));
+        }
+    }
+}

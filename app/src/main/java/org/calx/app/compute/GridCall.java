@@ -1,0 +1,100 @@
+package org.calx.app.compute;
+
+import org.calx.grid.cli.Buyer;
+import java.util.concurrent.Callable;
+import java.time.DateTimeException;
+import org.calx.app.ExitCode;
+import org.calx.grid.client.HttpRpc;
+import java.util.Locale;
+import java.util.concurrent.locks.LockSupport;
+import picocli.CommandLine.Option;
+import org.calx.grid.client.Rpc;
+import org.calx.grid.client.RpcException;
+import org.calx.grid.cli.Seller;
+import org.calx.grid.cli.Terminal;
+import org.calx.table.TimeForm;
+import java.util.concurrent.TimeUnit;
+import org.calx.app.UserError;
+
+/** A command that calls a venue's compute market. The API key comes from the environment, which other users cannot read. */
+abstract class GridCall implements Callable<Integer> {
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final Runnable PAUSE = () -> LockSupport.parkNanos(POLL_NS);
+
+    @Option(names = "--url", paramLabel = "URL", description = "The venue's gateway (default: $CALX_URL, or http://127.0.0.1:8080).")
+    private String url;
+
+    @Option(names = "--json", description = "Print the result as JSON.")
+    private boolean json;
+
+    /** The command's exit code. */
+    int exitCode = ExitCode.OK;
+
+    private Rpc rpc;
+
+    /** Does the work, through {@link #buyer} or {@link #seller}. */
+    abstract void run();
+
+    /** Whether questions are answered in advance. */
+    boolean isConfirmed() {
+        return false;
+    }
+
+    @Override
+    public Integer call() {
+        String venue = url != null ? url : System.getenv().getOrDefault("CALX_URL", "http://127.0.0.1:8080");
+        String clientId = System.getenv("CLIENT_ID");
+        try (HttpRpc http = new HttpRpc(venue, clientId, System.getenv("CLIENT_SECRET"))) {
+            rpc = (method, params) -> {
+                if (clientId == null && method.startsWith("private/")) {
+                    throw new UserError(ExitCode.USAGE, "set CLIENT_ID and CLIENT_SECRET to your API key");
+                }
+                return http.call(method, params);
+            };
+            run();
+            return exitCode;
+        } catch (RpcException e) {
+            if (e.error().toLowerCase(Locale.ROOT).matches("method.not.found")) {
+                throw new UserError(ExitCode.UNAVAILABLE, "the venue at " + venue + " has no compute market, or it has not started yet", e);
+            }
+            int code = switch (e.error()) {
+                case "invalid_params" -> ExitCode.USAGE;
+                case "not_found" -> ExitCode.NOT_FOUND;
+                default -> e.isTransient() ? ExitCode.UNAVAILABLE : ExitCode.FAILED;
+            };
+            throw new UserError(code, e.getMessage(), e);
+        }
+    }
+
+    Buyer buyer() {
+        return new Buyer(rpc, PAUSE, terminal());
+    }
+
+    Seller seller() {
+        return new Seller(rpc, PAUSE, terminal());
+    }
+
+    private Terminal terminal() {
+        return new Terminal(System.out, System.err, System.in, json, isConfirmed());
+    }
+
+    /** A time from the command line, in seconds since 1970-01-01; UTC unless it has an offset. */
+    static long seconds(String option, String time) {
+        try {
+            return TimeForm.instant(time).getEpochSecond();
+        } catch (IllegalArgumentException | DateTimeException e) {
+            throw new UserError(ExitCode.USAGE, option + " must be a time such as 2027-01-15T13:00Z, not " + time, e);
+        }
+    }
+
+    /** A command that shows a cost and asks before it goes on. */
+    abstract static class Asking extends GridCall {
+        @Option(names = {"--yes", "-y"}, description = "Do not ask.")
+        private boolean yes;
+
+        @Override
+        boolean isConfirmed() {
+            return yes;
+        }
+    }
+}

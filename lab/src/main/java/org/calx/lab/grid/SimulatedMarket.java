@@ -1,0 +1,150 @@
+package org.calx.lab.grid;
+
+import org.calx.grid.client.AgentClient;
+import java.math.BigDecimal;
+import org.calx.grid.client.BuyerClient;
+import org.agrona.CloseHelper;
+import org.calx.grid.api.Renting.Demand;
+import org.calx.grid.state.Digests;
+import org.calx.grid.api.Selling.Fleet;
+import org.calx.grid.protocol.Enrolment.GradeClass;
+import java.util.HashMap;
+import org.calx.grid.client.HttpRpc;
+import org.calx.grid.api.Selling.JoinToken;
+import org.calx.grid.api.Renting.LeaseView;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.Map;
+import org.calx.service.method.NoParams;
+import org.calx.grid.protocol.Health.NodeState;
+import java.util.Optional;
+import org.calx.grid.protocol.Enrolment.Price;
+import java.math.RoundingMode;
+import org.calx.grid.client.RpcException;
+import org.calx.grid.api.Selling.SetBond;
+import org.calx.grid.client.SimulatedCluster;
+import java.util.function.Supplier;
+import org.calx.grid.api.Renting.Tier;
+import java.util.concurrent.TimeUnit;
+import org.calx.app.UserError;
+
+/** Three simulated providers and a buyer, who use the public API alone. Every two minutes the buyer rents, and one of its nodes fails. */
+final class SimulatedMarket implements AutoCloseable {
+    static final List<Site> SITES = List.of(
+            new Site("fjord", "NO", 11, 30, GradeClass.A, "2.65"),
+            new Site("rhine", "DE", 11, 380, GradeClass.A, "2.50"),
+            new Site("prairie", "US-TEX", 18, 400, GradeClass.B, "2.30"));
+
+    private static final long TICK_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final int TICKS_PER_ROUND = 60;
+    private static final int FAILURE_TICK = 5;
+    private static final int REPAIR_TICK = 35;
+    private static final BigDecimal ROUND_HOURS = new BigDecimal("0.03");
+    private static final BigDecimal BOND = BigDecimal.valueOf(100_000);
+
+    private final String url;
+    private final Map<String, String> secrets;
+    private final Map<String, HttpRpc> connections = new HashMap<>();
+    private final Map<String, SimulatedCluster> clusters = new LinkedHashMap<>();
+    private Thread thread;
+    private volatile boolean stopping;
+    private AutoCloseable local;
+    private LeaseView lease;
+
+    /** @param meanCarbon g/kWh, made up */
+    record Site(String name, String region, int noonUtc, int meanCarbon, GradeClass grade, String h100Price) {}
+
+    SimulatedMarket(String url, Map<String, String> secrets) {
+        this.url = url;
+        this.secrets = secrets;
+    }
+
+    void start(Optional<Supplier<AutoCloseable>> localProvider) {
+        thread = Thread.ofPlatform().name("calx-grid-demo").daemon().start(() -> run(localProvider));
+    }
+
+    BuyerClient client(String participant) {
+        return new BuyerClient(rpc(participant), () -> {
+            LockSupport.parkNanos(TICK_NS / 10);
+            if (stopping) {
+                throw new RpcException("stopped", "the demo is ending");
+            }
+        });
+    }
+
+    private HttpRpc rpc(String participant) {
+        return connections.computeIfAbsent(participant, _ -> new HttpRpc(url, participant, secrets.get(participant)));
+    }
+
+    private void run(Optional<Supplier<AutoCloseable>> localProvider) {
+        for (int tick = 0; !stopping; LockSupport.parkNanos(TICK_NS)) {
+            try {
+                while (clusters.size() < SITES.size()) {
+                    join(SITES.get(clusters.size()), GridDemo.PROVIDERS.get(clusters.size()));
+                }
+                if (local == null) {
+                    local = localProvider.map(SimulatedMarket::startLocal).orElse(() -> {});
+                }
+                clusters.values().forEach(SimulatedCluster::tick);
+                play(tick++ % TICKS_PER_ROUND);
+            } catch (RpcException e) {
+                // The gateway has yet to see the service, or visitors have rented everything. The next tick goes on.
+            }
+        }
+    }
+
+    private static AutoCloseable startLocal(Supplier<AutoCloseable> provider) {
+        try {
+            return provider.get();
+        } catch (UserError e) {
+            System.err.println("calx: --provider local: " + e.getMessage());
+            return () -> {};
+        }
+    }
+
+    private void join(Site site, String provider) {
+        SimulatedCluster cluster = new SimulatedCluster(new AgentClient(rpc(provider)), Digests.hex(secrets.get(provider)));
+        BuyerClient account = client(provider);
+        Fleet fleet = account.call("get_fleet", new NoParams(), Fleet.class);
+        cluster.join(fleet.clusters().isEmpty() ? account.call("create_join_token", new NoParams(), JoinToken.class).token() : "", site.name(), site.region());
+        BigDecimal price = new BigDecimal(site.h100Price());
+        cluster.offer(8, site.grade(), new BigDecimal(site.grade() == GradeClass.A ? "0.99" : "0.91"),
+                new Price("H100", price, false, Optional.of(price.divide(BigDecimal.TWO, 2, RoundingMode.UP)), 1));
+        if (site.grade() == GradeClass.A) {
+            cluster.offer(2, site.grade(), new BigDecimal("2.10"), new Price("B200", price.multiply(BigDecimal.TWO), true, Optional.empty(), 0));
+            account.allow(BOND);
+            account.call("set_bond", new SetBond(BOND), Fleet.class);
+        }
+        cluster.tick();
+        clusters.put(site.name(), cluster);
+    }
+
+    private void play(int tick) {
+        if (tick == 0) {
+            lease = null;
+            rent(Demand.of("H100", 8, ROUND_HOURS, Tier.SPOT));
+            lease = rent(Demand.of("H100", 16, ROUND_HOURS, Tier.GUARANTEED));
+        } else if (lease != null && !lease.nodes().isEmpty() && (tick == FAILURE_TICK || tick == REPAIR_TICK)) {
+            clusters.get(lease.provider()).set(lease.nodes().getFirst().node(), tick == FAILURE_TICK ? NodeState.FAILED : NodeState.HEALTHY);
+        }
+    }
+
+    private LeaseView rent(Demand demand) {
+        BuyerClient buyer = client(GridDemo.BUYER);
+        return buyer.rent(demand, buyer.quote(demand));
+    }
+
+    @Override
+    public void close() {
+        stopping = true;
+        thread.interrupt();
+        try {
+            thread.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        CloseHelper.quietClose(local);
+        connections.values().forEach(HttpRpc::close);
+    }
+}

@@ -1,0 +1,2 @@
+/** The demo's compute market. */
+package org.calx.lab.grid;

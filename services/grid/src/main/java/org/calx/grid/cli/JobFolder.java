@@ -1,0 +1,67 @@
+package org.calx.grid.cli;
+
+import java.util.ArrayList;
+import java.io.ByteArrayOutputStream;
+import org.calx.app.ExitCode;
+import java.io.File;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.nio.file.LinkOption;
+import java.util.List;
+import java.time.LocalDate;
+import java.nio.file.Path;
+import org.calx.grid.api.Running;
+import java.util.stream.Stream;
+import org.calx.app.UserError;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+
+/** Packs a job's working folder. The same files give the same bytes, so an unchanged folder is not uploaded again. */
+final class JobFolder {
+    private static final int MAX_FILES = 10_000;
+    private static final long MAX_UNPACKED_BYTES = 256 << 20;
+
+    private JobFolder() {}
+
+    /** The regular files as a zip archive. Links, and names that start with a dot, such as {@code .git} and {@code .env}, stay behind. */
+    static byte[] zip(Path folder) {
+        if (!Files.isDirectory(folder)) {
+            throw new UserError(ExitCode.NOT_FOUND, "folder: there is no folder " + folder);
+        }
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+            List<Path> files = new ArrayList<>();
+            collect(folder, files);
+            require(files.stream().mapToLong(file -> file.toFile().length()).sum() <= MAX_UNPACKED_BYTES, "256 MiB");
+            for (Path file : files) {
+                ZipEntry entry = new ZipEntry(folder.relativize(file).toString().replace(File.separatorChar, '/'));
+                entry.setTimeLocal(LocalDate.of(2000, 1, 1).atStartOfDay());
+                zip.putNextEntry(entry);
+                Files.copy(file, zip);
+                require(bytes.size() <= Running.MAX_FOLDER_BYTES, "32 MiB zipped");
+            }
+        } catch (IOException e) {
+            throw new UserError(ExitCode.FAILED, "folder: cannot read " + e.getMessage(), e);
+        }
+        return bytes.toByteArray();
+    }
+
+    private static void collect(Path folder, List<Path> files) throws IOException {
+        try (Stream<Path> entries = Files.list(folder)) {
+            for (Path entry : entries.filter(path -> !path.getFileName().toString().startsWith(".")).sorted().toList()) {
+                if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+                    collect(entry, files);
+                } else if (Files.isRegularFile(entry, LinkOption.NOFOLLOW_LINKS)) {
+                    files.add(entry);
+                    require(files.size() <= MAX_FILES, MAX_FILES + " files");
+                }
+            }
+        }
+    }
+
+    private static void require(boolean fits, String limit) {
+        if (!fits) {
+            throw new UserError(ExitCode.USAGE, "folder: a job's folder has at most " + limit);
+        }
+    }
+}

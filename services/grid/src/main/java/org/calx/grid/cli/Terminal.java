@@ -1,0 +1,86 @@
+package org.calx.grid.cli;
+
+import org.calx.service.method.ApiJson;
+import java.util.ArrayList;
+import java.math.BigDecimal;
+import java.io.BufferedReader;
+import java.time.temporal.ChronoUnit;
+import java.util.stream.Collectors;
+import org.calx.app.ExitCode;
+import java.util.function.Function;
+import org.calx.grid.protocol.Enrolment.GradeClass;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.time.Instant;
+import java.util.stream.IntStream;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.function.Supplier;
+import org.calx.grid.state.Texts;
+import java.io.UncheckedIOException;
+import org.calx.app.UserError;
+
+/**
+ * Where a command prints and asks. With {@code json}, results are printed as the API returns them and everything else goes to {@code err}.
+ *
+ * @param yes whether questions are answered in advance
+ */
+public record Terminal(PrintStream out, PrintStream err, InputStream in, boolean json, boolean yes) {
+
+    /** Prints a result, as text or as JSON. */
+    public void result(Object value, Supplier<String> text) {
+        out.println(json ? ApiJson.MAPPER.writeValueAsString(value) : text.get());
+    }
+
+    /** Shows what is about to happen, and asks. @throws UserError unless the answer is yes */
+    void confirm(String what, String question) {
+        err.println(what);
+        if (yes) {
+            return;
+        }
+        err.print(question + " [y/N] ");
+        err.flush();
+        try {
+            String answer = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8)).readLine();
+            if (answer == null || !answer.strip().matches("(?i)y|yes")) {
+                throw new UserError(ExitCode.FAILED, "nothing was done" + (answer == null ? "; pass --yes to go on without a question" : ""));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Rows in aligned columns. An empty optional is a dash. @param header the columns' names, separated by commas */
+    static <T> String table(String header, List<T> items, Function<T, List<Object>> cells) {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of(header.split(",")));
+        items.forEach(item -> rows.add(cells.apply(item).stream().map(Terminal::text).toList()));
+        int[] widths = IntStream.range(0, rows.getFirst().size()).map(column -> rows.stream().mapToInt(row -> row.get(column).length()).max().orElse(1)).toArray();
+        return rows.stream()
+                .map(row -> IntStream.range(0, widths.length).mapToObj(column -> ("%-" + widths[column] + "s").formatted(row.get(column))).collect(Collectors.joining("  ")).stripTrailing())
+                .collect(Collectors.joining("\n"));
+    }
+
+    static String text(Object value) {
+        return switch (value) {
+            case Optional<?> optional -> optional.map(Terminal::text).orElse("-");
+            case BigDecimal decimal -> decimal.setScale(Math.max(2, decimal.stripTrailingZeros().scale())).toPlainString();
+            case GradeClass grade -> grade.name();
+            case Enum<?> constant -> constant.name().toLowerCase(Locale.ROOT);
+            default -> Texts.line(value.toString());
+        };
+    }
+
+    /** In UTC, to the minute. */
+    static String time(long epochS) {
+        return Instant.ofEpochSecond(epochS).truncatedTo(ChronoUnit.MINUTES).toString().replace(":00Z", "Z");
+    }
+
+    static String provider(String name, boolean simulated) {
+        return Texts.line(name) + (simulated ? " (simulated)" : "");
+    }
+}
