@@ -61,11 +61,12 @@ export const hedge = {
     pay: 'You pay',
     net: 'In the end',
     same: 'Either way an hour comes to {{price}}, before fees.',
-    money: 'Money, not GPUs',
+    money: 'The price and the machines',
+    machines: 'Rent these GPUs',
     moneyBuy:
-      'You get no GPUs here. Go on renting where you like; every day only the difference is paid, to you or by you.',
+      'This fixes the price. Rent the GPUs where you like; every day only the difference is paid, to you or by you.',
     moneySell:
-      'You hand over no GPUs here. Go on renting them out; every day only the difference is paid, to you or by you.',
+      'This fixes the price. Rent your GPUs out where you like; every day only the difference is paid, to you or by you.',
     basis: 'What stays with you',
     basisText:
       'Payments follow the average rent of {{model}} GPUs over many providers. If your provider, region or contract moves differently, that difference is yours.',

@@ -28,22 +28,33 @@ export function FleetView({ currency }: { currency: string }) {
       {provider({ provider: cluster.name, simulated: cluster.simulated })}
     </button>
   );
-  const leased = ({ leased_units: used, units }: Cluster) => `${used} / ${units} (${format.share(used / (units || 1))})`;
+  const leased = ({ leased_units: used, units }: Cluster) =>
+    `${used} / ${units} (${format.share(used / (units || 1))})`;
   const columns: Column<Cluster>[] = [
     { key: 'name', head: t.cluster, start: true, cell: name },
     { key: 'region', head: t.region, start: true, cell: ({ region }) => region },
     { key: 'engine', head: t.engine, start: true, cell: ({ engine }) => engine },
     { key: 'healthy', head: t.healthyNodes, cell: (cluster) => `${cluster.healthy_nodes} / ${cluster.nodes}` },
     { key: 'leased', head: t.leased, cell: leased },
-    { key: 'price', head: t.price, cell: ({ prices }) => prices.map(({ model, price }) => `${model} ${money(price)}`).join(', ') },
+    {
+      key: 'price',
+      head: t.price,
+      cell: ({ prices }) => prices.map(({ model, price }) => `${model} ${money(price)}`).join(', '),
+    },
   ];
-  const createToken = async () => setToken((await api.call<{ token: string }>('private/grid.create_join_token', {})).token);
+  const createToken = async () =>
+    setToken((await api.call<{ token: string }>('private/grid.create_join_token', {})).token);
   const actions = mayProvide && (
     <button type="button" className={small} disabled={busy} onClick={() => run(createToken)}>
       {t.token}
     </button>
   );
-  const sums = fleet && { earnedThisMonth: fleet.earned_this_month, earned: fleet.earned, bond: fleet.bond, owed: fleet.owed };
+  const sums = fleet && {
+    earnedThisMonth: fleet.earned_this_month,
+    earned: fleet.earned,
+    bond: fleet.bond,
+    owed: fleet.owed,
+  };
   return (
     <>
       <Panel title={t.fleet} actions={actions} className={css.wide}>
@@ -66,7 +77,12 @@ export function FleetView({ currency }: { currency: string }) {
           {error && <p role="alert">{error}</p>}
         </div>
         {fleet && open ? (
-          <Table label={t.fleet} columns={columns} rows={fleet.clusters} rowKey={(cluster) => String(cluster.cluster_id)} />
+          <Table
+            label={t.fleet}
+            columns={columns}
+            rows={fleet.clusters}
+            rowKey={(cluster) => String(cluster.cluster_id)}
+          />
         ) : (
           <Empty>{noFleet ?? (fleet ? t.noClusters : t.loading)}</Empty>
         )}
@@ -86,8 +102,11 @@ function NodesPanel({ cluster }: { cluster: Cluster }) {
   const { t, format, whole } = useWords();
   const { value: nodes, error } = usePolled<FleetNode[]>('private/grid.get_nodes', { cluster_id: cluster.cluster_id });
   const percent = (value?: number) => (value === undefined ? whole(value) : format.share(value / 100));
-  const state = (node: FleetNode) => <span className={node.state === 'failed' ? 'down' : ''}>{t.states[node.state]}</span>;
-  const remarks = ({ reason, anomalies }: FleetNode) => [reason, ...anomalies.map((name) => t.anomalies[name])].filter(Boolean).join(', ');
+  const state = (node: FleetNode) => (
+    <span className={node.state === 'failed' ? 'down' : ''}>{t.states[node.state]}</span>
+  );
+  const remarks = ({ reason, anomalies }: FleetNode) =>
+    [reason, ...anomalies.map((name) => t.anomalies[name])].filter(Boolean).join(', ');
   const columns: Column<FleetNode>[] = [
     { key: 'name', head: t.node, start: true, cell: ({ name }) => name },
     { key: 'model', head: t.model, start: true, cell: ({ model }) => model },
@@ -105,7 +124,11 @@ function NodesPanel({ cluster }: { cluster: Cluster }) {
   const count = shown && <span className="muted">{`${shown.length} / ${cluster.nodes}`}</span>;
   return (
     <Panel title={`${t.nodes}: ${cluster.name}`} actions={count} className={css.wide}>
-      {shown ? <Table label={t.nodes} columns={columns} rows={shown} rowKey={({ name }) => name} /> : <Empty>{error ?? t.loading}</Empty>}
+      {shown ? (
+        <Table label={t.nodes} columns={columns} rows={shown} rowKey={({ name }) => name} />
+      ) : (
+        <Empty>{error ?? t.loading}</Empty>
+      )}
     </Panel>
   );
 }

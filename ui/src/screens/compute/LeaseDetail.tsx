@@ -25,7 +25,8 @@ export function LeaseDetail({ lease }: { lease: Lease }) {
     await allow(quote.total);
     await api.call('private/grid.extend', { ...request, max_price: quote.price });
   };
-  const ifConfirmed = (question: string, method: string) => async () => window.confirm(question) && api.call(method, id);
+  const ifConfirmed = (question: string, method: string) => async () =>
+    window.confirm(question) && api.call(method, id);
   const submit = (event: FormEvent) => {
     event.preventDefault();
     run(() => api.call('private/grid.submit_job', { ...id, command, request_id: requestId() }));
@@ -54,7 +55,12 @@ export function LeaseDetail({ lease }: { lease: Lease }) {
       </ul>
       {(lease.state === 'running' || lease.state === 'reserved') && (
         <form className={css.row} onSubmit={submit}>
-          <input aria-label={t.command} placeholder={t.command} value={command} onChange={({ target }) => setCommand(target.value)} />
+          <input
+            aria-label={t.command}
+            placeholder={t.command}
+            value={command}
+            onChange={({ target }) => setCommand(target.value)}
+          />
           <button type="submit" className={button.primary} disabled={busy || !command.trim()}>
             {t.run}
           </button>
@@ -92,7 +98,10 @@ function JobOutput({ jobId }: { jobId: number }) {
         .call<{ job: Job; data: string; offset: number }>('private/grid.get_logs', { job_id: jobId, offset })
         .catch(() => null);
       if (!current) return;
-      const more = decoder.decode(Uint8Array.from(atob(logs?.data ?? ''), (char) => char.charCodeAt(0)), { stream: true });
+      const more = decoder.decode(
+        Uint8Array.from(atob(logs?.data ?? ''), (char) => char.charCodeAt(0)),
+        { stream: true },
+      );
       setText((before) => ((offset === 0 ? '' : before) + more).slice(-MAX_LOG_CHARS));
       if (!logs || logs.data || logs.job.state === 'queued' || logs.job.state === 'running') {
         timer = setTimeout(() => void read(logs?.offset ?? offset), logs?.data ? 0 : LOG_POLL_MS);

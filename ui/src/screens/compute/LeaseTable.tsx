@@ -4,7 +4,15 @@ import type { Lease } from './types';
 import { useWords } from './useGrid';
 
 /** Leases, newest first. With `onOpen`, each number is a button. */
-export function LeaseTable({ label, leases, onOpen }: { label: string; leases: Lease[]; onOpen?: (id: number) => void }) {
+export function LeaseTable({
+  label,
+  leases,
+  onOpen,
+}: {
+  label: string;
+  leases: Lease[];
+  onOpen?: (id: number) => void;
+}) {
   const { t, money, time, provider } = useWords();
   const number = ({ lease_id: id }: Lease) =>
     onOpen ? (

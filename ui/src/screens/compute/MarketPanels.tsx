@@ -26,7 +26,12 @@ export function OffersPanel({ offers, currency }: { offers: { value?: Offer[]; e
   return (
     <Panel title={t.offers} actions={<span className="muted">{t.priceNote(currency)}</span>}>
       {rows?.length ? (
-        <Table<Offer & { index: number }> label={t.offers} columns={columns} rows={rows} rowKey={({ index }) => String(index)} />
+        <Table<Offer & { index: number }>
+          label={t.offers}
+          columns={columns}
+          rows={rows}
+          rowKey={({ index }) => String(index)}
+        />
       ) : (
         <Empty>{offers.error ?? (rows ? t.noOffers : t.loading)}</Empty>
       )}

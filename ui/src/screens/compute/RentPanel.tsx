@@ -68,7 +68,9 @@ export function RentPanel({ models, currency }: { models: string[]; currency: st
         />
         <p className="muted">{t.tierNotes[form.tier]}</p>
         <output>
-          {quote ? t.quote(provider(quote), quote.region, money(quote.price)) : (noQuote ?? (demand ? t.loading : t.badNumbers))}
+          {quote
+            ? t.quote(provider(quote), quote.region, money(quote.price))
+            : (noQuote ?? (demand ? t.loading : t.badNumbers))}
         </output>
         <button type="submit" className={button.primary} disabled={!quote || !mayTrade || busy}>
           {t.rent(`${money(quote?.total)} ${currency}`)}

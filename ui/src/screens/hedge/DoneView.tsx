@@ -1,7 +1,9 @@
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useErrorText } from '../../format/useErrorText';
+import { useVisitor } from '../../sections/useVisitor';
 import { useExchange } from '../../services/context';
+import { draft, draftOfMonth } from '../compute/draft';
 import { basket, clearUp, forget, isOpenQuestion, restOf, type Line } from './basketStore';
 import css from './offer.module.css';
 import { monthOf } from './plan';
@@ -66,12 +68,36 @@ function Outcome({ line }: { line: Line }) {
     const values = { hours: hoursOf(filled.lots), wanted: hoursOf(order.lots), price };
     return t(filled.lots === order.lots ? 'hedge.done.whole' : 'hedge.done.partly', values);
   };
+  const month = monthOf(order.instrument.contract);
+  const hasMachines = useVisitor().services?.grid;
   const whole = filled?.lots === order.lots;
   return (
     <li data-whole={whole}>
       <i aria-hidden="true">{whole ? '✓' : '!'}</i>
-      <b>{format.month(monthOf(order.instrument.contract) ?? '')}</b>
-      <span>{text()}</span>
+      <b>{format.month(month ?? '')}</b>
+      <span>
+        {text()}
+        {hasMachines && order.side === 'buy' && month && !!filled?.lots && (
+          <>
+            {' '}
+            <a
+              href="#compute"
+              onClick={() =>
+                draft.setState(
+                  draftOfMonth(
+                    order.instrument.product,
+                    month,
+                    filled.lots * order.instrument.contractSize,
+                    Date.now(),
+                  ),
+                )
+              }
+            >
+              {t('hedge.how.machines')}
+            </a>
+          </>
+        )}
+      </span>
     </li>
   );
 }

@@ -2,7 +2,6 @@ package org.calx.app;
 
 import java.io.IOException;
 import java.math.BigDecimal;
-import org.calx.provider.agent.Provider;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -26,6 +25,7 @@ import org.calx.lab.grid.GridDemo;
 import org.calx.lab.run.DemoRun;
 import org.calx.lab.run.DemoService;
 import org.calx.lab.run.DemoSettings;
+import org.calx.provider.agent.Provider;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -93,7 +93,10 @@ final class DemoCommand implements Callable<Integer> {
             description = "Accept FIX on this local port, and print a client configuration; 0 picks a free port.")
     private Integer fixPort;
 
-    @Option(names = "--provider", paramLabel = "local", description = "Also offer this machine's cores in the compute market, so that jobs really run.")
+    @Option(
+            names = "--provider",
+            paramLabel = "local",
+            description = "Also offer this machine's cores in the compute market, so that jobs really run.")
     private String provider;
 
     @Spec
@@ -123,7 +126,8 @@ final class DemoCommand implements Callable<Integer> {
 
     private List<DemoService> services() {
         List<DemoService> services = new ArrayList<>();
-        services.add(new GridDemo(Optional.ofNullable(provider).map(_ -> (url, token, folder) -> Provider.startLocal(url, token, folder, LOCAL_CORE_PRICE))));
+        services.add(new GridDemo(Optional.ofNullable(provider)
+                .map(_ -> (url, token, folder) -> Provider.startLocal(url, token, folder, LOCAL_CORE_PRICE))));
         return services;
     }
 

@@ -1,24 +1,24 @@
 package org.calx.app.compute;
 
-import java.util.Arrays;
 import java.math.BigDecimal;
-import picocli.CommandLine.Command;
-import org.calx.grid.api.Renting.Demand;
-import org.calx.grid.api.Billing.Dispute;
-import org.calx.app.ExitCode;
-import org.calx.grid.protocol.Enrolment.GradeClass;
-import org.calx.grid.cli.JobFile;
-import java.util.Locale;
-import org.calx.grid.api.Green.MatchEnergy;
-import picocli.CommandLine.Option;
-import java.util.Optional;
-import picocli.CommandLine.Parameters;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.grid.api.Billing.Dispute;
+import org.calx.grid.api.Billing.SetBudget;
+import org.calx.grid.api.Green.MatchEnergy;
+import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.Replace;
 import org.calx.grid.api.Renting.Resell;
-import org.calx.grid.api.Billing.SetBudget;
 import org.calx.grid.api.Renting.Tier;
-import org.calx.app.UserError;
+import org.calx.grid.cli.JobFile;
+import org.calx.grid.protocol.Enrolment.GradeClass;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** The commands with which buyers rent machines and run jobs. */
 final class BuyerCommands {
@@ -37,10 +37,18 @@ final class BuyerCommands {
 
     @Command(name = "rent", description = "Show the total of the cheapest match, ask, and reserve it.")
     static final class RentCommand extends GridCall.Asking {
-        @Option(names = "--model", required = true, paramLabel = "MODEL", description = "A GPU model such as H100, or CPU.")
+        @Option(
+                names = "--model",
+                required = true,
+                paramLabel = "MODEL",
+                description = "A GPU model such as H100, or CPU.")
         private String model;
 
-        @Option(names = {"--gpus", "--cores"}, required = true, paramLabel = "N", description = "GPUs, or cores of the model CPU.")
+        @Option(
+                names = {"--gpus", "--cores"},
+                required = true,
+                paramLabel = "N",
+                description = "GPUs, or cores of the model CPU.")
         private int gpus;
 
         @Option(names = "--hours", required = true, paramLabel = "HOURS", description = "Duration, such as 12 or 0.5.")
@@ -49,10 +57,16 @@ final class BuyerCommands {
         @Option(names = "--max-price", paramLabel = "PRICE", description = "Highest price of a GPU-hour or core-hour.")
         private BigDecimal maxPrice;
 
-        @Option(names = "--tier", paramLabel = "TIER", description = "spot, standard or guaranteed (default: standard).")
+        @Option(
+                names = "--tier",
+                paramLabel = "TIER",
+                description = "spot, standard or guaranteed (default: standard).")
         private String tier = "standard";
 
-        @Option(names = "--start", paramLabel = "TIME", description = "Start, such as 2027-01-15T13:00Z (default: now).")
+        @Option(
+                names = "--start",
+                paramLabel = "TIME",
+                description = "Start, such as 2027-01-15T13:00Z (default: now).")
         private String start;
 
         @Option(names = "--grade", paramLabel = "GRADE", description = "Lowest grade: A, B or C (default: C).")
@@ -61,18 +75,34 @@ final class BuyerCommands {
         @Option(names = "--region", paramLabel = "REGION", description = "Only this region.")
         private String region;
 
-        @Option(names = "--flexible-hours", paramLabel = "N", description = "Start up to this much later, in the cleanest hours.")
+        @Option(
+                names = "--flexible-hours",
+                paramLabel = "N",
+                description = "Start up to this much later, in the cleanest hours.")
         private int flexibleHours;
 
         @Override
         void run() {
-            buyer().rent(new Demand(model, gpus, hours, Optional.ofNullable(maxPrice), oneOf("--tier", Tier.values(), tier),
-                    Optional.ofNullable(start).map(time -> seconds("--start", time)), oneOf("--grade", GradeClass.values(), grade), Optional.ofNullable(region), flexibleHours));
+            buyer().rent(new Demand(
+                    model,
+                    gpus,
+                    hours,
+                    Optional.ofNullable(maxPrice),
+                    oneOf("--tier", Tier.values(), tier),
+                    Optional.ofNullable(start).map(time -> seconds("--start", time)),
+                    oneOf("--grade", GradeClass.values(), grade),
+                    Optional.ofNullable(region),
+                    flexibleHours));
         }
 
         private static <E extends Enum<E>> E oneOf(String option, E[] values, String text) {
-            return Arrays.stream(values).filter(value -> value.name().equalsIgnoreCase(text)).findFirst()
-                    .orElseThrow(() -> new UserError(ExitCode.USAGE, option + " must be one of " + Arrays.toString(values).toLowerCase(Locale.ROOT) + ", not " + text));
+            return Arrays.stream(values)
+                    .filter(value -> value.name().equalsIgnoreCase(text))
+                    .findFirst()
+                    .orElseThrow(() -> new UserError(
+                            ExitCode.USAGE,
+                            option + " must be one of "
+                                    + Arrays.toString(values).toLowerCase(Locale.ROOT) + ", not " + text));
         }
     }
 
@@ -81,7 +111,10 @@ final class BuyerCommands {
         @Parameters(paramLabel = "FILE", description = "The job in YAML: resources, folder, setup, command.")
         private Path file;
 
-        @Option(names = "--lease", paramLabel = "LEASE", description = "Run on this lease instead of renting the file's resources.")
+        @Option(
+                names = "--lease",
+                paramLabel = "LEASE",
+                description = "Run on this lease instead of renting the file's resources.")
         private Long lease;
 
         @Option(names = "--detach", description = "Return once the job is submitted.")
@@ -109,7 +142,9 @@ final class BuyerCommands {
         @Parameters(paramLabel = "JOB", description = "The job's number.")
         private long job;
 
-        @Option(names = {"--follow", "-f"}, description = "Stream until the job ends, and exit with its exit code.")
+        @Option(
+                names = {"--follow", "-f"},
+                description = "Stream until the job ends, and exit with its exit code.")
         private boolean follow;
 
         @Override
@@ -160,7 +195,9 @@ final class BuyerCommands {
         }
     }
 
-    @Command(name = "replace", description = "Swap a lease's nodes for others of the same cluster. Its jobs start again.")
+    @Command(
+            name = "replace",
+            description = "Swap a lease's nodes for others of the same cluster. Its jobs start again.")
     static final class ReplaceCommand extends GridCall {
         @Parameters(paramLabel = "LEASE", description = "The lease's number.")
         private long lease;
@@ -179,7 +216,10 @@ final class BuyerCommands {
         @Parameters(paramLabel = "LEASE", description = "The lease's number.")
         private long lease;
 
-        @Option(names = "--price", paramLabel = "PRICE", description = "Asking price; without it, the offer is withdrawn.")
+        @Option(
+                names = "--price",
+                paramLabel = "PRICE",
+                description = "Asking price; without it, the offer is withdrawn.")
         private BigDecimal price;
 
         @Option(names = "--from", paramLabel = "TIME", description = "From when it is offered (default: now).")
@@ -187,7 +227,12 @@ final class BuyerCommands {
 
         @Override
         void run() {
-            buyer().act("resell", new Resell(lease, Optional.ofNullable(price), Optional.ofNullable(from).map(time -> seconds("--from", time))));
+            buyer().act(
+                            "resell",
+                            new Resell(
+                                    lease,
+                                    Optional.ofNullable(price),
+                                    Optional.ofNullable(from).map(time -> seconds("--from", time))));
         }
     }
 
@@ -196,7 +241,11 @@ final class BuyerCommands {
         @Parameters(paramLabel = "LEASE", description = "The lease's number.")
         private long lease;
 
-        @Option(names = "--from", required = true, paramLabel = "TIME", description = "Start of the time that was not delivered.")
+        @Option(
+                names = "--from",
+                required = true,
+                paramLabel = "TIME",
+                description = "Start of the time that was not delivered.")
         private String from;
 
         @Option(names = "--to", required = true, paramLabel = "TIME", description = "Its end.")
@@ -224,13 +273,17 @@ final class BuyerCommands {
             if (none && amount != null) {
                 throw new UserError(ExitCode.USAGE, "give an amount or --none, not both");
             }
-            buyer().budget(Optional.of(new SetBudget(Optional.ofNullable(amount))).filter(_ -> none || amount != null));
+            buyer().budget(Optional.of(new SetBudget(Optional.ofNullable(amount)))
+                    .filter(_ -> none || amount != null));
         }
     }
 
     @Command(name = "bill", description = "Print a month's bill as CSV in the FOCUS 1.2 format.")
     static final class BillCommand extends GridCall {
-        @Option(names = "--month", paramLabel = "MONTH", description = "A UTC month such as 2027-01 (default: this month).")
+        @Option(
+                names = "--month",
+                paramLabel = "MONTH",
+                description = "A UTC month such as 2027-01 (default: this month).")
         private String month;
 
         @Override
@@ -247,7 +300,11 @@ final class BuyerCommands {
         @Option(names = "--nodes", required = true, paramLabel = "N", description = "Nodes wanted.")
         private int nodes;
 
-        @Option(names = "--max-price", required = true, paramLabel = "PRICE", description = "Highest price of a GPU-hour.")
+        @Option(
+                names = "--max-price",
+                required = true,
+                paramLabel = "PRICE",
+                description = "Highest price of a GPU-hour.")
         private BigDecimal price;
 
         @Override
@@ -261,7 +318,10 @@ final class BuyerCommands {
         @Parameters(paramLabel = "LEASE", description = "The lease's number.")
         private long lease;
 
-        @Option(names = "--max-price", paramLabel = "PRICE", description = "Buy missing certificates up to this price of a MWh.")
+        @Option(
+                names = "--max-price",
+                paramLabel = "PRICE",
+                description = "Buy missing certificates up to this price of a MWh.")
         private BigDecimal maxPrice;
 
         @Override

@@ -13,7 +13,37 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "compute",
         description = "Rent GPUs or CPU cores, run jobs on them, and read the bill.",
-        subcommands = {BuyerCommands.PricesCommand.class, BuyerCommands.RentCommand.class, BuyerCommands.RunJobCommand.class, BuyerCommands.ListLeasesCommand.class, BuyerCommands.LogsCommand.class, BuyerCommands.CancelCommand.class, BuyerCommands.ExtendCommand.class, BuyerCommands.ReleaseCommand.class, BuyerCommands.ReplaceCommand.class, BuyerCommands.ResellCommand.class, BuyerCommands.DisputeCommand.class, BuyerCommands.BudgetCommand.class, BuyerCommands.BillCommand.class, BuyerCommands.GreenCommand.class, SellerCommands.AuctionsCommand.class, BuyerCommands.BidCommand.class, SellerCommands.TokenCommand.class, SellerCommands.FleetCommand.class, SellerCommands.OfferCommand.class, SellerCommands.RemoveCommand.class, SellerCommands.BondCommand.class, SellerCommands.ConcedeCommand.class, SellerCommands.IssueCommand.class, SellerCommands.CertificatesCommand.class, SellerCommands.TradesCommand.class, ScheduleCommand.class, TrainCommand.class, PoolingCommand.class, FaultsCommand.class})
+        subcommands = {
+            BuyerCommands.PricesCommand.class,
+            BuyerCommands.RentCommand.class,
+            BuyerCommands.RunJobCommand.class,
+            BuyerCommands.ListLeasesCommand.class,
+            BuyerCommands.LogsCommand.class,
+            BuyerCommands.CancelCommand.class,
+            BuyerCommands.ExtendCommand.class,
+            BuyerCommands.ReleaseCommand.class,
+            BuyerCommands.ReplaceCommand.class,
+            BuyerCommands.ResellCommand.class,
+            BuyerCommands.DisputeCommand.class,
+            BuyerCommands.BudgetCommand.class,
+            BuyerCommands.BillCommand.class,
+            BuyerCommands.GreenCommand.class,
+            SellerCommands.AuctionsCommand.class,
+            BuyerCommands.BidCommand.class,
+            SellerCommands.TokenCommand.class,
+            SellerCommands.FleetCommand.class,
+            SellerCommands.OfferCommand.class,
+            SellerCommands.RemoveCommand.class,
+            SellerCommands.BondCommand.class,
+            SellerCommands.ConcedeCommand.class,
+            SellerCommands.IssueCommand.class,
+            SellerCommands.CertificatesCommand.class,
+            SellerCommands.TradesCommand.class,
+            ScheduleCommand.class,
+            TrainCommand.class,
+            PoolingCommand.class,
+            FaultsCommand.class
+        })
 public final class ComputeCommand implements Runnable {
     @Spec
     private CommandSpec spec;

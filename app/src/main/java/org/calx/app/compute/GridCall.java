@@ -1,27 +1,30 @@
 package org.calx.app.compute;
 
-import org.calx.grid.cli.Buyer;
-import java.util.concurrent.Callable;
 import java.time.DateTimeException;
-import org.calx.app.ExitCode;
-import org.calx.grid.client.HttpRpc;
 import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import picocli.CommandLine.Option;
-import org.calx.grid.client.Rpc;
-import org.calx.grid.client.RpcException;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.grid.cli.Buyer;
 import org.calx.grid.cli.Seller;
 import org.calx.grid.cli.Terminal;
+import org.calx.grid.client.HttpRpc;
+import org.calx.grid.client.Rpc;
+import org.calx.grid.client.RpcException;
 import org.calx.table.TimeForm;
-import java.util.concurrent.TimeUnit;
-import org.calx.app.UserError;
+import picocli.CommandLine.Option;
 
 /** A command that calls a venue's compute market. The API key comes from the environment, which other users cannot read. */
 abstract class GridCall implements Callable<Integer> {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final Runnable PAUSE = () -> LockSupport.parkNanos(POLL_NS);
 
-    @Option(names = "--url", paramLabel = "URL", description = "The venue's gateway (default: $CALX_URL, or http://127.0.0.1:8080).")
+    @Option(
+            names = "--url",
+            paramLabel = "URL",
+            description = "The venue's gateway (default: $CALX_URL, or http://127.0.0.1:8080).")
     private String url;
 
     @Option(names = "--json", description = "Print the result as JSON.")
@@ -55,13 +58,17 @@ abstract class GridCall implements Callable<Integer> {
             return exitCode;
         } catch (RpcException e) {
             if (e.error().toLowerCase(Locale.ROOT).matches("method.not.found")) {
-                throw new UserError(ExitCode.UNAVAILABLE, "the venue at " + venue + " has no compute market, or it has not started yet", e);
+                throw new UserError(
+                        ExitCode.UNAVAILABLE,
+                        "the venue at " + venue + " has no compute market, or it has not started yet",
+                        e);
             }
-            int code = switch (e.error()) {
-                case "invalid_params" -> ExitCode.USAGE;
-                case "not_found" -> ExitCode.NOT_FOUND;
-                default -> e.isTransient() ? ExitCode.UNAVAILABLE : ExitCode.FAILED;
-            };
+            int code =
+                    switch (e.error()) {
+                        case "invalid_params" -> ExitCode.USAGE;
+                        case "not_found" -> ExitCode.NOT_FOUND;
+                        default -> e.isTransient() ? ExitCode.UNAVAILABLE : ExitCode.FAILED;
+                    };
             throw new UserError(code, e.getMessage(), e);
         }
     }
@@ -89,7 +96,9 @@ abstract class GridCall implements Callable<Integer> {
 
     /** A command that shows a cost and asks before it goes on. */
     abstract static class Asking extends GridCall {
-        @Option(names = {"--yes", "-y"}, description = "Do not ask.")
+        @Option(
+                names = {"--yes", "-y"},
+                description = "Do not ask.")
         private boolean yes;
 
         @Override

@@ -1,22 +1,22 @@
 package org.calx.app.compute;
 
 import java.math.BigDecimal;
-import picocli.CommandLine.Command;
-import org.calx.grid.api.Selling.CreateAuction;
-import org.calx.app.ExitCode;
-import org.calx.grid.api.Renting.LeaseId;
-import java.time.LocalDate;
-import org.calx.grid.api.Green.OfferCertificates;
-import picocli.CommandLine.Option;
-import java.util.Optional;
-import picocli.CommandLine.Parameters;
 import java.nio.file.Path;
-import org.calx.grid.protocol.Enrolment.Price;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Optional;
+import java.util.UUID;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.grid.api.Green.OfferCertificates;
+import org.calx.grid.api.Renting.LeaseId;
+import org.calx.grid.api.Selling.CreateAuction;
 import org.calx.grid.api.Selling.PriceCluster;
 import org.calx.grid.api.Selling.Remove;
-import java.util.UUID;
-import org.calx.app.UserError;
-import java.time.ZoneOffset;
+import org.calx.grid.protocol.Enrolment.Price;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** The commands of a provider's account, and those that read the market. */
 final class SellerCommands {
@@ -49,21 +49,34 @@ final class SellerCommands {
         @Option(names = "--model", required = true, paramLabel = "MODEL", description = "The model.")
         private String model;
 
-        @Option(names = "--price", required = true, paramLabel = "PRICE", description = "Price of a GPU-hour or core-hour; with --dynamic, its floor.")
+        @Option(
+                names = "--price",
+                required = true,
+                paramLabel = "PRICE",
+                description = "Price of a GPU-hour or core-hour; with --dynamic, its floor.")
         private BigDecimal price;
 
         @Option(names = "--dynamic", description = "Follow the index and the cluster's utilisation.")
         private boolean dynamic;
 
-        @Option(names = "--spot-price", paramLabel = "PRICE", description = "Price of preemptible hours (default: the same).")
+        @Option(
+                names = "--spot-price",
+                paramLabel = "PRICE",
+                description = "Price of preemptible hours (default: the same).")
         private BigDecimal spotPrice;
 
-        @Option(names = "--spares", paramLabel = "N", description = "Nodes that are kept to replace failed ones (default: 0).")
+        @Option(
+                names = "--spares",
+                paramLabel = "N",
+                description = "Nodes that are kept to replace failed ones (default: 0).")
         private int spares;
 
         @Override
         void run() {
-            seller().change("set_price", new PriceCluster(cluster, new Price(model, price, dynamic, Optional.ofNullable(spotPrice), spares)));
+            seller().change(
+                            "set_price",
+                            new PriceCluster(
+                                    cluster, new Price(model, price, dynamic, Optional.ofNullable(spotPrice), spares)));
         }
     }
 
@@ -120,7 +133,11 @@ final class SellerCommands {
         @Option(names = "--hours", required = true, paramLabel = "N", description = "Their duration.")
         private int hours;
 
-        @Option(names = "--reserve-price", required = true, paramLabel = "PRICE", description = "Lowest price of a GPU-hour.")
+        @Option(
+                names = "--reserve-price",
+                required = true,
+                paramLabel = "PRICE",
+                description = "Lowest price of a GPU-hour.")
         private BigDecimal reservePrice;
 
         @Option(names = "--closes", required = true, paramLabel = "TIME", description = "When bidding ends.")
@@ -128,7 +145,15 @@ final class SellerCommands {
 
         @Override
         void run() {
-            seller().issue(new CreateAuction(UUID.randomUUID().toString(), cluster, model, nodes, seconds("--start", start), hours, reservePrice, seconds("--closes", closes)));
+            seller().issue(new CreateAuction(
+                    UUID.randomUUID().toString(),
+                    cluster,
+                    model,
+                    nodes,
+                    seconds("--start", start),
+                    hours,
+                    reservePrice,
+                    seconds("--closes", closes)));
         }
     }
 
@@ -140,7 +165,9 @@ final class SellerCommands {
         }
     }
 
-    @Command(name = "trades", description = "Print a day's billed rentals between unrelated parties, as observations for an index.")
+    @Command(
+            name = "trades",
+            description = "Print a day's billed rentals between unrelated parties, as observations for an index.")
     static final class TradesCommand extends GridCall {
         @Option(names = "--date", paramLabel = "DATE", description = "A UTC day (default: today).")
         private LocalDate date;
@@ -151,15 +178,23 @@ final class SellerCommands {
         }
     }
 
-    @Command(name = "certificates", description = "List or offer your hourly energy certificates; as a registry, import some.")
+    @Command(
+            name = "certificates",
+            description = "List or offer your hourly energy certificates; as a registry, import some.")
     static final class CertificatesCommand extends GridCall {
-        @Option(names = "--offer", paramLabel = "REGION", description = "Offer your certificates of this region; without --price, withdraw them.")
+        @Option(
+                names = "--offer",
+                paramLabel = "REGION",
+                description = "Offer your certificates of this region; without --price, withdraw them.")
         private String region;
 
         @Option(names = "--price", paramLabel = "PRICE", description = "Price of a MWh.")
         private BigDecimal price;
 
-        @Option(names = "--import", paramLabel = "FILE", description = "CSV with issuer, serial, region, hour_utc, wh and technology.")
+        @Option(
+                names = "--import",
+                paramLabel = "FILE",
+                description = "CSV with issuer, serial, region, hour_utc, wh and technology.")
         private Path file;
 
         @Option(names = "--account", paramLabel = "N", description = "The account that gets the imported certificates.")
@@ -167,13 +202,16 @@ final class SellerCommands {
 
         @Override
         void run() {
-            if (file == null != (account == null) || price != null && region == null || file != null && region != null) {
+            if (file == null != (account == null)
+                    || price != null && region == null
+                    || file != null && region != null) {
                 throw new UserError(ExitCode.USAGE, "give --import with --account, or --offer with or without --price");
             }
             if (file != null) {
                 seller().importCertificates(file, account);
             } else {
-                seller().certificates(Optional.ofNullable(region).map(name -> new OfferCertificates(name, Optional.ofNullable(price))));
+                seller().certificates(Optional.ofNullable(region)
+                        .map(name -> new OfferCertificates(name, Optional.ofNullable(price))));
             }
         }
     }

@@ -5,6 +5,8 @@ import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.SigningKey;
 import org.calx.index.IndexFixing;
@@ -12,9 +14,11 @@ import org.calx.model.ApiKey;
 import org.calx.model.Currency;
 import org.calx.model.Fixing;
 import org.calx.model.FixingStatus;
+import org.calx.model.KeyKind;
 import org.calx.model.MakerDuty;
 import org.calx.model.MarketSpec;
 import org.calx.model.ProtocolVersion;
+import org.calx.model.PublicKey;
 import org.calx.model.RejectReason;
 import org.calx.model.SenderRole;
 import org.calx.view.ProductView;
@@ -240,13 +244,22 @@ final class VenueSetup {
         roster.apiKeys().stream()
                 .filter(key -> venue.keys().find(key.keyId()).isEmpty())
                 .map(this::known)
-                .forEach(key -> batch.add("key " + key.keyId(), operator.registerApiKey(key)));
+                .forEach(key -> batch.add("key " + key.keyId(), register(key)));
     }
 
-    /** A venue that is older than withdrawals has no keys for them. */
+    private CompletableFuture<CommandOutcome> register(ApiKey key) {
+        return (key.scopes() & ApiKey.PROVIDER) == 0
+                ? operator.registerApiKey(key)
+                : operator.createApiKey(
+                        key.accountId(), key.scopes(), KeyKind.HMAC, PublicKey.NONE, 0, 0, key.keyId(), "");
+    }
+
+    /** A venue that is older than withdrawals or providers has no keys for them. */
     private ApiKey known(ApiKey key) {
-        boolean hasAll = venue.venue().protocolVersion() >= ProtocolVersion.SPREADS_AND_PROTECTIONS.number();
-        return hasAll ? key : new ApiKey(key.keyId(), key.accountId(), key.scopes() & (ApiKey.READ | ApiKey.TRADE));
+        int version = venue.venue().protocolVersion();
+        int unknown = (version < ProtocolVersion.SPREADS_AND_PROTECTIONS.number() ? ApiKey.WITHDRAW : 0)
+                | (version < ProtocolVersion.OPEN_VENUE.number() ? ApiKey.PROVIDER : 0);
+        return new ApiKey(key.keyId(), key.accountId(), key.scopes() & ~unknown);
     }
 
     private void publishHistory(StepRunner.Batch batch) {

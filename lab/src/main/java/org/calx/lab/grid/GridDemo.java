@@ -1,18 +1,17 @@
 package org.calx.lab.grid;
 
-import org.calx.model.Currency;
-import java.util.stream.IntStream;
-import org.calx.grid.api.Selling.JoinToken;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.calx.service.method.NoParams;
 import java.util.Optional;
-import java.nio.file.Path;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-
+import org.calx.grid.api.Selling.JoinToken;
 import org.calx.lab.demo.DemoParticipant;
 import org.calx.lab.run.DemoService;
+import org.calx.model.Currency;
+import org.calx.service.method.NoParams;
 
 /**
  * The compute market of the demo: simulated providers, a simulated buyer, and made-up carbon intensities.
@@ -62,7 +61,12 @@ public record GridDemo(Optional<LocalProvider> local) implements DemoService {
         for (SimulatedMarket.Site site : SimulatedMarket.SITES) {
             for (int hour = 0; hour < DAY_HOURS; hour++) {
                 double sun = Math.cos(2 * Math.PI * (hour - site.noonUtc()) / DAY_HOURS);
-                csv.append(String.format(Locale.ROOT, "%s,2026-01-01T%02d:00Z,%.0f\n", site.region(), hour, site.meanCarbon() * (1 - 0.4 * sun)));
+                csv.append(String.format(
+                        Locale.ROOT,
+                        "%s,2026-01-01T%02d:00Z,%.0f\n",
+                        site.region(),
+                        hour,
+                        site.meanCarbon() * (1 - 0.4 * sun)));
             }
         }
         return Map.of("simulated-carbon.csv", csv.toString());
@@ -70,15 +74,20 @@ public record GridDemo(Optional<LocalProvider> local) implements DemoService {
 
     @Override
     public List<DemoParticipant> participants() {
-        List<String> names = Stream.concat(Stream.of(BUYER, LOCAL), PROVIDERS.stream()).toList();
-        return IntStream.range(0, names.size()).mapToObj(i -> new DemoParticipant(FIRST_ACCOUNT + i, 0, names.get(i), FUNDS_MICROS, 0, 0)).toList();
+        List<String> names =
+                Stream.concat(Stream.of(BUYER, LOCAL), PROVIDERS.stream()).toList();
+        return IntStream.range(0, names.size())
+                .mapToObj(i -> new DemoParticipant(FIRST_ACCOUNT + i, 0, names.get(i), FUNDS_MICROS, 0, 0))
+                .toList();
     }
 
     @Override
     public AutoCloseable startParticipants(Context context) {
         SimulatedMarket market = new SimulatedMarket(context.url(), context.secrets());
         market.start(local.map(provider -> () -> {
-            String token = market.client(LOCAL).call("create_join_token", new NoParams(), JoinToken.class).token();
+            String token = market.client(LOCAL)
+                    .call("create_join_token", new NoParams(), JoinToken.class)
+                    .token();
             return provider.start(context.url(), token, context.folder().resolve("local"));
         }));
         return market;

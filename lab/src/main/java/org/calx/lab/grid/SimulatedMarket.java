@@ -1,33 +1,33 @@
 package org.calx.lab.grid;
 
-import org.calx.grid.client.AgentClient;
 import java.math.BigDecimal;
-import org.calx.grid.client.BuyerClient;
-import org.agrona.CloseHelper;
-import org.calx.grid.api.Renting.Demand;
-import org.calx.grid.state.Digests;
-import org.calx.grid.api.Selling.Fleet;
-import org.calx.grid.protocol.Enrolment.GradeClass;
+import java.math.RoundingMode;
 import java.util.HashMap;
-import org.calx.grid.client.HttpRpc;
-import org.calx.grid.api.Selling.JoinToken;
-import org.calx.grid.api.Renting.LeaseView;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.Map;
-import org.calx.service.method.NoParams;
-import org.calx.grid.protocol.Health.NodeState;
 import java.util.Optional;
-import org.calx.grid.protocol.Enrolment.Price;
-import java.math.RoundingMode;
-import org.calx.grid.client.RpcException;
-import org.calx.grid.api.Selling.SetBond;
-import org.calx.grid.client.SimulatedCluster;
-import java.util.function.Supplier;
-import org.calx.grid.api.Renting.Tier;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import org.agrona.CloseHelper;
 import org.calx.app.UserError;
+import org.calx.grid.api.Renting.Demand;
+import org.calx.grid.api.Renting.LeaseView;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.api.Selling.Fleet;
+import org.calx.grid.api.Selling.JoinToken;
+import org.calx.grid.api.Selling.SetBond;
+import org.calx.grid.client.AgentClient;
+import org.calx.grid.client.BuyerClient;
+import org.calx.grid.client.HttpRpc;
+import org.calx.grid.client.RpcException;
+import org.calx.grid.client.SimulatedCluster;
+import org.calx.grid.protocol.Enrolment.GradeClass;
+import org.calx.grid.protocol.Enrolment.Price;
+import org.calx.grid.protocol.Health.NodeState;
+import org.calx.grid.state.Digests;
+import org.calx.service.method.NoParams;
 
 /** Three simulated providers and a buyer, who use the public API alone. Every two minutes the buyer rents, and one of its nodes fails. */
 final class SimulatedMarket implements AutoCloseable {
@@ -104,15 +104,29 @@ final class SimulatedMarket implements AutoCloseable {
     }
 
     private void join(Site site, String provider) {
-        SimulatedCluster cluster = new SimulatedCluster(new AgentClient(rpc(provider)), Digests.hex(secrets.get(provider)));
+        SimulatedCluster cluster =
+                new SimulatedCluster(new AgentClient(rpc(provider)), Digests.hex(secrets.get(provider)));
         BuyerClient account = client(provider);
         Fleet fleet = account.call("get_fleet", new NoParams(), Fleet.class);
-        cluster.join(fleet.clusters().isEmpty() ? account.call("create_join_token", new NoParams(), JoinToken.class).token() : "", site.name(), site.region());
+        cluster.join(
+                fleet.clusters().isEmpty()
+                        ? account.call("create_join_token", new NoParams(), JoinToken.class)
+                                .token()
+                        : "",
+                site.name(),
+                site.region());
         BigDecimal price = new BigDecimal(site.h100Price());
-        cluster.offer(8, site.grade(), new BigDecimal(site.grade() == GradeClass.A ? "0.99" : "0.91"),
+        cluster.offer(
+                8,
+                site.grade(),
+                new BigDecimal(site.grade() == GradeClass.A ? "0.99" : "0.91"),
                 new Price("H100", price, false, Optional.of(price.divide(BigDecimal.TWO, 2, RoundingMode.UP)), 1));
         if (site.grade() == GradeClass.A) {
-            cluster.offer(2, site.grade(), new BigDecimal("2.10"), new Price("B200", price.multiply(BigDecimal.TWO), true, Optional.empty(), 0));
+            cluster.offer(
+                    2,
+                    site.grade(),
+                    new BigDecimal("2.10"),
+                    new Price("B200", price.multiply(BigDecimal.TWO), true, Optional.empty(), 0));
             account.allow(BOND);
             account.call("set_bond", new SetBond(BOND), Fleet.class);
         }
@@ -126,7 +140,8 @@ final class SimulatedMarket implements AutoCloseable {
             rent(Demand.of("H100", 8, ROUND_HOURS, Tier.SPOT));
             lease = rent(Demand.of("H100", 16, ROUND_HOURS, Tier.GUARANTEED));
         } else if (lease != null && !lease.nodes().isEmpty() && (tick == FAILURE_TICK || tick == REPAIR_TICK)) {
-            clusters.get(lease.provider()).set(lease.nodes().getFirst().node(), tick == FAILURE_TICK ? NodeState.FAILED : NodeState.HEALTHY);
+            clusters.get(lease.provider())
+                    .set(lease.nodes().getFirst().node(), tick == FAILURE_TICK ? NodeState.FAILED : NodeState.HEALTHY);
         }
     }
 

@@ -157,7 +157,8 @@ final class AllInOne implements DemoVenue {
             serviceKeys.put(host.service().senderId(), host.key());
             for (DemoParticipant participant : host.service().participants()) {
                 participants.add(participant);
-                apiKeys.add(new ApiKey(participant.name(), participant.accountId(), ApiKey.READ | ApiKey.TRADE | ApiKey.PROVIDER));
+                apiKeys.add(new ApiKey(
+                        participant.name(), participant.accountId(), ApiKey.READ | ApiKey.TRADE | ApiKey.PROVIDER));
             }
         }
         return new DemoRoster(participants, apiKeys, DemoKeys.open(settings.folder()), serviceKeys);

@@ -1,8 +1,5 @@
 package org.calx.grid;
 
-import org.calx.grid.api.Renting.Activity;
-import org.calx.grid.api.Renting.ActivityKind;
-
 import static org.calx.grid.Examples.DEMAND;
 import static org.calx.grid.Examples.END_S;
 import static org.calx.grid.Examples.HEX;
@@ -39,6 +36,8 @@ import org.calx.grid.api.Billing.SetBudget;
 import org.calx.grid.api.Billing.Spending;
 import org.calx.grid.api.Green.MatchEnergy;
 import org.calx.grid.api.Green.Matched;
+import org.calx.grid.api.Renting.Activity;
+import org.calx.grid.api.Renting.ActivityKind;
 import org.calx.grid.api.Renting.Extend;
 import org.calx.grid.api.Renting.Info;
 import org.calx.grid.api.Renting.LeaseId;
@@ -209,11 +208,21 @@ record BuyerMethods(GridService service, Methods methods) {
     private void quotes() {
         Grid grid = service.grid;
         methods.stored(
-                query("get_extension_quote", READ, "Returns the price and total of extending a lease.", new Extend(17, END_S, Optional.empty()),
-                        new Quote("north-1", "DE", GradeClass.A, false, 1, NOW_S, END_S, PRICE, TOTAL)).errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
-                (caller, request) -> service.leases.quoteExtension(grid.leases.owned(caller.accountId(), request.leaseId()), request));
+                query(
+                                "get_extension_quote",
+                                READ,
+                                "Returns the price and total of extending a lease.",
+                                new Extend(17, END_S, Optional.empty()),
+                                new Quote("north-1", "DE", GradeClass.A, false, 1, NOW_S, END_S, PRICE, TOTAL))
+                        .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
+                (caller, request) -> service.leases.quoteExtension(
+                        grid.leases.owned(caller.accountId(), request.leaseId()), request));
         methods.inMemory(
-                list("get_activity", PUBLIC, "Lists the market's latest events since the service started, newest first. Buyers are not named.", new NoParams(),
+                list(
+                        "get_activity",
+                        PUBLIC,
+                        "Lists the market's latest events since the service started, newest first. Buyers are not named.",
+                        new NoParams(),
                         new Activity(NOW_S, ActivityKind.REPLACED, "H100", 8, "north-1", false)),
                 (_, _) -> List.copyOf(grid.activity));
     }

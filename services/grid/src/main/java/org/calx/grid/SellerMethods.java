@@ -114,7 +114,10 @@ record SellerMethods(GridService service, Methods methods) {
                                         Optional.empty(),
                                         Optional.of(61),
                                         Optional.of(4_900),
-                                        Optional.of(97), 98, 2, List.of()))
+                                        Optional.of(97),
+                                        98,
+                                        2,
+                                        List.of()))
                         .errors(NOT_FOUND),
                 (caller, request) -> service.fleets.nodes(cluster(caller, request.clusterId())));
         methods.stored(

@@ -8,6 +8,7 @@ import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import org.calx.service.method.ApiJson;
 import org.calx.service.method.ServiceDeclaration;
 import org.calx.service.method.Wire;
@@ -22,6 +23,9 @@ final class ServiceStream implements Runnable {
     private final ServiceEndpoint endpoint;
     private final Listener listener;
     private boolean outageLogged;
+
+    /** A service that starts together with the gateway gets a minute before its absence is logged. */
+    private long quietUntilNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
 
     /** Called on the stream's thread. */
     interface Listener {
@@ -59,7 +63,9 @@ final class ServiceStream implements Runnable {
                 problems.append("; ").append(url).append(": ").append(e.getMessage());
             }
         }
-        if (!outageLogged && !Thread.currentThread().isInterrupted()) {
+        if (!outageLogged
+                && System.nanoTime() - quietUntilNs >= 0
+                && !Thread.currentThread().isInterrupted()) {
             LOG.log(System.Logger.Level.WARNING, "service " + endpoint.name() + " is unavailable" + problems);
             outageLogged = true;
         }
@@ -98,6 +104,7 @@ final class ServiceStream implements Runnable {
         }
         LOG.log(System.Logger.Level.INFO, "service " + endpoint.name() + " is available at " + url);
         outageLogged = false;
+        quietUntilNs = System.nanoTime();
         try {
             listener.connected(url, declaration);
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {

@@ -213,7 +213,7 @@ public final class Renting {
             @Field("The price of its latest hours.") BigDecimal price,
             @Field("What the exchange holds for it.") BigDecimal held,
             @Field("What has been billed, less credits.") BigDecimal billed,
-@Field("What releasing it now would cost.") BigDecimal releaseFee,
+            @Field("What releasing it now would cost.") BigDecimal releaseFee,
 
             @Field(value = "GPU-seconds or core-seconds that the provider has reported.", unit = "seconds")
             long usedS,

@@ -1,10 +1,9 @@
 package org.calx.grid.api;
 
-import org.calx.fleet.health.Anomaly;
-
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
+import org.calx.fleet.health.Anomaly;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.protocol.Enrolment.Price;
 import org.calx.grid.protocol.Health.NodeState;
@@ -75,9 +74,15 @@ public final class Selling {
 
             @Field(value = "Mean activity.", unit = "percent")
             Optional<Integer> utilisationPercent,
-            @Field("From 0 to 100: the chance of a week without faults, less a penalty for each anomaly.") int healthIndex,
-            @Field(value = "The chance of a fault within seven days.", unit = "percent") int failureRiskPercent,
-            @Field("What is unusual in its readings. All but `mining_like` stop new leases.") List<Anomaly> anomalies) {}
+
+            @Field("From 0 to 100: the chance of a week without faults, less a penalty for each anomaly.")
+            int healthIndex,
+
+            @Field(value = "The chance of a fault within seven days.", unit = "percent")
+            int failureRiskPercent,
+
+            @Field("What is unusual in its readings. All but `mining_like` stop new leases.")
+            List<Anomaly> anomalies) {}
 
     /** Sets a cluster's price of a model. */
     public record PriceCluster(

@@ -1,49 +1,49 @@
 package org.calx.grid.cli;
 
-import org.calx.grid.state.Amounts;
-import org.calx.grid.api.Selling.AuctionView;
-import java.math.BigDecimal;
-import org.calx.grid.client.BuyerClient;
-import java.util.stream.Collectors;
-import org.calx.app.CsvText;
-import org.calx.grid.api.Renting.Demand;
-import org.calx.app.ExitCode;
-import org.calx.grid.api.Renting.Extend;
-import org.calx.grid.money.Focus;
-import org.calx.grid.api.Running.JobId;
-import org.calx.grid.api.Running.JobPage;
-import org.calx.grid.protocol.Work.JobState;
-import org.calx.grid.api.Running.JobView;
-import org.calx.grid.api.Renting.LeaseId;
-import org.calx.grid.api.Renting.LeasePage;
-import org.calx.grid.api.Renting.LeaseState;
-import org.calx.grid.api.Renting.LeaseView;
-import java.util.List;
-import java.util.Map;
-import org.calx.grid.api.Green.MatchEnergy;
-import org.calx.grid.api.Green.Matched;
-import org.calx.service.method.NoParams;
-import org.calx.grid.api.Renting.Offer;
-import org.calx.grid.api.Renting.OfferFilter;
-import java.util.Optional;
-import org.calx.grid.api.Renting.Paging;
-import org.calx.grid.api.Selling.PlaceBid;
-import java.io.PrintStream;
-import org.calx.grid.api.Renting.Quote;
-import org.calx.grid.api.Renting.Replace;
-import java.math.RoundingMode;
-import org.calx.grid.client.Rpc;
-import org.calx.grid.api.Billing.SetBudget;
-import org.calx.grid.api.Billing.Spending;
-import java.util.stream.Stream;
-import org.calx.grid.api.Running.Submit;
-import java.util.UUID;
-import org.calx.app.UserError;
-
 import static org.calx.grid.cli.Terminal.provider;
 import static org.calx.grid.cli.Terminal.table;
 import static org.calx.grid.cli.Terminal.text;
 import static org.calx.grid.cli.Terminal.time;
+
+import java.io.PrintStream;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.calx.app.CsvText;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.grid.api.Billing.SetBudget;
+import org.calx.grid.api.Billing.Spending;
+import org.calx.grid.api.Green.MatchEnergy;
+import org.calx.grid.api.Green.Matched;
+import org.calx.grid.api.Renting.Demand;
+import org.calx.grid.api.Renting.Extend;
+import org.calx.grid.api.Renting.LeaseId;
+import org.calx.grid.api.Renting.LeasePage;
+import org.calx.grid.api.Renting.LeaseState;
+import org.calx.grid.api.Renting.LeaseView;
+import org.calx.grid.api.Renting.Offer;
+import org.calx.grid.api.Renting.OfferFilter;
+import org.calx.grid.api.Renting.Paging;
+import org.calx.grid.api.Renting.Quote;
+import org.calx.grid.api.Renting.Replace;
+import org.calx.grid.api.Running.JobId;
+import org.calx.grid.api.Running.JobPage;
+import org.calx.grid.api.Running.JobView;
+import org.calx.grid.api.Running.Submit;
+import org.calx.grid.api.Selling.AuctionView;
+import org.calx.grid.api.Selling.PlaceBid;
+import org.calx.grid.client.BuyerClient;
+import org.calx.grid.client.Rpc;
+import org.calx.grid.money.Focus;
+import org.calx.grid.protocol.Work.JobState;
+import org.calx.grid.state.Amounts;
+import org.calx.service.method.NoParams;
 
 /** The commands of a buyer. */
 public final class Buyer {
@@ -63,12 +63,26 @@ public final class Buyer {
     /** Prints what is offered. */
     public void prices(Optional<String> model) {
         List<Offer> offers = rpc.list("public/grid.get_prices", new OfferFilter(model), Offer.class);
-        terminal.result(Map.of("prices", offers), () -> offers.isEmpty()
-                ? "Nothing is offered."
-                : table("MODEL,GRADE,REGION,FREE,PRICE,SPOT,GUARANTEED,GREEN,CARBON,PROVIDER", offers, offer -> List.of(
-                        offer.model(), offer.grade(), offer.region(), offer.available(), offer.price(), offer.spotPrice(), offer.guaranteedPrice(),
-                        offer.greenPrice(), offer.carbon(), provider(offer.provider(), offer.simulated())))
-                        + "\nPrices in " + client.info().currency() + " per GPU-hour, or per core-hour for CPU. Carbon in g/kWh.");
+        terminal.result(
+                Map.of("prices", offers),
+                () -> offers.isEmpty()
+                        ? "Nothing is offered."
+                        : table(
+                                        "MODEL,GRADE,REGION,FREE,PRICE,SPOT,GUARANTEED,GREEN,CARBON,PROVIDER",
+                                        offers,
+                                        offer -> List.of(
+                                                offer.model(),
+                                                offer.grade(),
+                                                offer.region(),
+                                                offer.available(),
+                                                offer.price(),
+                                                offer.spotPrice(),
+                                                offer.guaranteedPrice(),
+                                                offer.greenPrice(),
+                                                offer.carbon(),
+                                                provider(offer.provider(), offer.simulated())))
+                                + "\nPrices in " + client.info().currency()
+                                + " per GPU-hour, or per core-hour for CPU. Carbon in g/kWh.");
     }
 
     /** Shows the total, asks, and reserves. */
@@ -78,15 +92,31 @@ public final class Buyer {
 
     private Quote confirmed(Demand demand, String totalName) {
         Quote quote = client.quote(demand);
-        terminal.confirm("%d x %s, grade %s, %s tier, at %s in %s%n%s to %s at %s each per hour%n%s: %s %s".formatted(
-                demand.gpus(), demand.model(), quote.grade(), text(demand.tier()), provider(quote.provider(), quote.simulated()), quote.region(),
-                time(quote.startS()), time(quote.endS()), text(quote.price()), totalName, text(quote.total()), client.info().currency()), "Reserve?");
+        terminal.confirm(
+                "%d x %s, grade %s, %s tier, at %s in %s%n%s to %s at %s each per hour%n%s: %s %s"
+                        .formatted(
+                                demand.gpus(),
+                                demand.model(),
+                                quote.grade(),
+                                text(demand.tier()),
+                                provider(quote.provider(), quote.simulated()),
+                                quote.region(),
+                                time(quote.startS()),
+                                time(quote.endS()),
+                                text(quote.price()),
+                                totalName,
+                                text(quote.total()),
+                                client.info().currency()),
+                "Reserve?");
         return quote;
     }
 
     private static LeaseView accepted(LeaseView lease) {
         if (lease.state() == LeaseState.REJECTED) {
-            throw new UserError(ExitCode.FAILED, "lease " + lease.leaseId() + " was rejected: " + lease.notes().getLast().text());
+            throw new UserError(
+                    ExitCode.FAILED,
+                    "lease " + lease.leaseId() + " was rejected: "
+                            + lease.notes().getLast().text());
         }
         return lease;
     }
@@ -96,19 +126,32 @@ public final class Buyer {
         Optional<byte[]> zip = file.folder().map(JobFolder::zip);
         Optional<Demand> resources = Optional.empty();
         if (leaseId.isEmpty()) {
-            Demand demand = file.resources().orElseThrow(() -> new UserError(ExitCode.USAGE, "the job file has no resources; add them, or pass --lease"));
+            Demand demand = file.resources()
+                    .orElseThrow(() ->
+                            new UserError(ExitCode.USAGE, "the job file has no resources; add them, or pass --lease"));
             Quote quote = confirmed(demand, "Billed while the job runs, at most");
             client.allow(quote.total());
             resources = Optional.of(demand.atMost(quote.price()));
         }
-        JobView job = client.call("submit_job", new Submit(UUID.randomUUID().toString(), leaseId, resources, file.name(), file.setup(), file.command(),
-                Optional.of(file.env()), zip.map(client::upload)), JobView.class);
+        JobView job = client.call(
+                "submit_job",
+                new Submit(
+                        UUID.randomUUID().toString(),
+                        leaseId,
+                        resources,
+                        file.name(),
+                        file.setup(),
+                        file.command(),
+                        Optional.of(file.env()),
+                        zip.map(client::upload)),
+                JobView.class);
         String submitted = "job " + job.jobId() + " on lease " + job.leaseId();
         if (detach) {
             terminal.result(job, () -> submitted);
             return ExitCode.OK;
         }
-        terminal.err().println(submitted + "; it goes on if you interrupt this, until calx compute cancel " + job.jobId());
+        terminal.err()
+                .println(submitted + "; it goes on if you interrupt this, until calx compute cancel " + job.jobId());
         return logs(job.jobId(), true);
     }
 
@@ -124,11 +167,15 @@ public final class Buyer {
         } else {
             terminal.err().println(describe(job));
         }
-        return !follow || job.state() == JobState.SUCCEEDED ? ExitCode.OK : job.exitCode().filter(code -> code > 0 && code < 256).orElse(ExitCode.FAILED);
+        return !follow || job.state() == JobState.SUCCEEDED
+                ? ExitCode.OK
+                : job.exitCode().filter(code -> code > 0 && code < 256).orElse(ExitCode.FAILED);
     }
 
     private static String describe(JobView job) {
-        return "job " + job.jobId() + " " + text(job.state()) + job.exitCode().map(code -> ", exit code " + code).orElse("") + job.message().map(message -> ": " + text(message)).orElse("");
+        return "job " + job.jobId() + " " + text(job.state())
+                + job.exitCode().map(code -> ", exit code " + code).orElse("")
+                + job.message().map(message -> ": " + text(message)).orElse("");
     }
 
     /** Cancels a job. */
@@ -143,34 +190,84 @@ public final class Buyer {
             show(client.lease(leaseId.get()));
             return;
         }
-        List<LeaseView> leases = client.call("get_leases", LATEST, LeasePage.class).leases().reversed();
-        List<JobView> jobs = client.call("get_jobs", LATEST, JobPage.class).jobs().reversed();
-        terminal.result(Map.of("leases", leases, "jobs", jobs), () -> (leases.isEmpty() ? "No leases." : leaseTable(leases))
-                + (jobs.isEmpty() ? "" : "\n\n" + table("JOB,NAME,LEASE,STATE,ATTEMPT,EXIT", jobs,
-                        job -> List.of(job.jobId(), job.name(), job.leaseId(), job.state(), job.attempt(), job.exitCode()))));
+        List<LeaseView> leases =
+                client.call("get_leases", LATEST, LeasePage.class).leases().reversed();
+        List<JobView> jobs =
+                client.call("get_jobs", LATEST, JobPage.class).jobs().reversed();
+        terminal.result(
+                Map.of("leases", leases, "jobs", jobs),
+                () -> (leases.isEmpty() ? "No leases." : leaseTable(leases))
+                        + (jobs.isEmpty()
+                                ? ""
+                                : "\n\n"
+                                        + table(
+                                                "JOB,NAME,LEASE,STATE,ATTEMPT,EXIT",
+                                                jobs,
+                                                job -> List.of(
+                                                        job.jobId(),
+                                                        job.name(),
+                                                        job.leaseId(),
+                                                        job.state(),
+                                                        job.attempt(),
+                                                        job.exitCode()))));
     }
 
     private static String leaseTable(List<LeaseView> leases) {
-        return table("LEASE,STATE,TIER,MACHINES,START,END,PRICE,HELD,BILLED,PROVIDER", leases, lease -> List.of(
-                lease.leaseId(), lease.state(), lease.tier(), lease.gpus() + " x " + lease.model(), time(lease.startS()), time(lease.endS()),
-                lease.price(), lease.held(), lease.billed(), provider(lease.provider(), lease.simulated())));
+        return table(
+                "LEASE,STATE,TIER,MACHINES,START,END,PRICE,HELD,BILLED,PROVIDER",
+                leases,
+                lease -> List.of(
+                        lease.leaseId(),
+                        lease.state(),
+                        lease.tier(),
+                        lease.gpus() + " x " + lease.model(),
+                        time(lease.startS()),
+                        time(lease.endS()),
+                        lease.price(),
+                        lease.held(),
+                        lease.billed(),
+                        provider(lease.provider(), lease.simulated())));
     }
 
     private void show(LeaseView lease) {
-        terminal.result(lease, () -> leaseTable(List.of(lease))
-                + (lease.nodes().isEmpty() ? "" : lease.nodes().stream().map(slot -> slot.node() + " (" + slot.units() + ")").collect(Collectors.joining(", ", "\nnodes: ", "")))
-                + lease.energyWh().map(wh -> "\nenergy: %d Wh, %s g CO2, %d Wh matched by certificates".formatted(wh, text(lease.carbonG()), lease.greenWh())).orElse("")
-                + lease.notes().stream().map(note -> "\n" + time(note.timeS()) + "  " + text(note.text())).collect(Collectors.joining()));
+        terminal.result(
+                lease,
+                () -> leaseTable(List.of(lease))
+                        + (lease.nodes().isEmpty()
+                                ? ""
+                                : lease.nodes().stream()
+                                        .map(slot -> slot.node() + " (" + slot.units() + ")")
+                                        .collect(Collectors.joining(", ", "\nnodes: ", "")))
+                        + lease.energyWh()
+                                .map(wh -> "\nenergy: %d Wh, %s g CO2, %d Wh matched by certificates"
+                                        .formatted(wh, text(lease.carbonG()), lease.greenWh()))
+                                .orElse("")
+                        + lease.notes().stream()
+                                .map(note -> "\n" + time(note.timeS()) + "  " + text(note.text()))
+                                .collect(Collectors.joining()));
     }
 
     /** Shows the total of the added hours, asks, and extends. */
     public void extend(long leaseId, BigDecimal hours, Optional<BigDecimal> maxPrice) {
         LeaseView lease = client.lease(leaseId);
-        long endS = lease.endS() + hours.multiply(BigDecimal.valueOf(Amounts.HOUR_S)).setScale(0, RoundingMode.HALF_UP).min(BigDecimal.valueOf(Integer.MAX_VALUE)).longValue();
+        long endS = lease.endS()
+                + hours.multiply(BigDecimal.valueOf(Amounts.HOUR_S))
+                        .setScale(0, RoundingMode.HALF_UP)
+                        .min(BigDecimal.valueOf(Integer.MAX_VALUE))
+                        .longValue();
         Quote quote = client.call("get_extension_quote", new Extend(leaseId, endS, maxPrice), Quote.class);
-        terminal.confirm("Until %s at %s each per hour%nTotal: %s %s".formatted(time(endS), text(quote.price()), text(quote.total()), client.info().currency()), "Extend?");
+        terminal.confirm(
+                "Until %s at %s each per hour%nTotal: %s %s"
+                        .formatted(
+                                time(endS),
+                                text(quote.price()),
+                                text(quote.total()),
+                                client.info().currency()),
+                "Extend?");
         client.allow(quote.total());
-        LeaseView extended = client.await(client.call("extend", new Extend(leaseId, endS, Optional.of(quote.price())), LeaseView.class), each -> !each.extending());
+        LeaseView extended = client.await(
+                client.call("extend", new Extend(leaseId, endS, Optional.of(quote.price())), LeaseView.class),
+                each -> !each.extending());
         if (extended.endS() != endS) {
             throw new UserError(ExitCode.FAILED, text(extended.notes().getLast().text()));
         }
@@ -181,7 +278,10 @@ public final class Buyer {
     public void release(long leaseId) {
         LeaseView lease = client.lease(leaseId);
         if (lease.releaseFee().signum() > 0) {
-            terminal.confirm("Releasing lease %d now costs a fee of %s; calx compute resell offers its time instead.".formatted(leaseId, text(lease.releaseFee())), "Release?");
+            terminal.confirm(
+                    "Releasing lease %d now costs a fee of %s; calx compute resell offers its time instead."
+                            .formatted(leaseId, text(lease.releaseFee())),
+                    "Release?");
         }
         act("release", new LeaseId(leaseId));
     }
@@ -199,26 +299,43 @@ public final class Buyer {
 
     /** Shows the most that a bid can cost, asks, and bids. */
     public void bid(long auctionId, int nodes, BigDecimal price) {
-        AuctionView auction = rpc.list("public/grid.get_auctions", new NoParams(), AuctionView.class).stream().filter(each -> each.auctionId() == auctionId).findFirst()
+        AuctionView auction = rpc.list("public/grid.get_auctions", new NoParams(), AuctionView.class).stream()
+                .filter(each -> each.auctionId() == auctionId)
+                .findFirst()
                 .orElseThrow(() -> new UserError(ExitCode.NOT_FOUND, "there is no auction " + auctionId));
-        BigDecimal total = price.multiply(BigDecimal.valueOf((long) nodes * auction.gpusPerNode() * ((auction.endS() - auction.startS()) / Amounts.HOUR_S)));
-        terminal.confirm("A bid cannot be withdrawn, and " + text(total) + " is held until " + time(auction.closesS()) + ".", "Bid?");
+        BigDecimal total = price.multiply(BigDecimal.valueOf(
+                (long) nodes * auction.gpusPerNode() * ((auction.endS() - auction.startS()) / Amounts.HOUR_S)));
+        terminal.confirm(
+                "A bid cannot be withdrawn, and " + text(total) + " is held until " + time(auction.closesS()) + ".",
+                "Bid?");
         client.allow(total);
-        LeaseView bid = client.call("bid", new PlaceBid(UUID.randomUUID().toString(), auctionId, nodes, price), LeaseView.class);
-        show(accepted(client.await(bid, each -> each.state() != LeaseState.PENDING || each.held().compareTo(total) >= 0)));
+        LeaseView bid = client.call(
+                "bid", new PlaceBid(UUID.randomUUID().toString(), auctionId, nodes, price), LeaseView.class);
+        show(accepted(client.await(
+                bid, each -> each.state() != LeaseState.PENDING || each.held().compareTo(total) >= 0)));
     }
 
     /** Sets the monthly budget if asked to, and prints it. */
     public void budget(Optional<SetBudget> change) {
-        Spending spending = change.map(budget -> client.call("set_budget", budget, Spending.class)).orElseGet(() -> client.call("get_spending", new NoParams(), Spending.class));
-        terminal.result(spending, () -> table("BUDGET,BILLED THIS MONTH,HELD", List.of(spending), each -> List.of(each.budget(), each.billed(), each.held())));
+        Spending spending = change.map(budget -> client.call("set_budget", budget, Spending.class))
+                .orElseGet(() -> client.call("get_spending", new NoParams(), Spending.class));
+        terminal.result(
+                spending,
+                () -> table(
+                        "BUDGET,BILLED THIS MONTH,HELD",
+                        List.of(spending),
+                        each -> List.of(each.budget(), each.billed(), each.held())));
     }
 
     /** Prints a month's bill as FOCUS CSV. */
     public void bill(Optional<String> month) {
         List<Map<String, String>> rows = client.bill(month);
-        terminal.result(Map.of("rows", rows), () -> Stream.concat(Stream.of(Focus.COLUMNS), rows.stream().map(row -> Focus.COLUMNS.stream().map(row::get).toList()))
-                .map(CsvText::line).collect(Collectors.joining("\n")));
+        terminal.result(Map.of("rows", rows), () -> Stream.concat(
+                        Stream.of(Focus.COLUMNS),
+                        rows.stream()
+                                .map(row -> Focus.COLUMNS.stream().map(row::get).toList()))
+                .map(CsvText::line)
+                .collect(Collectors.joining("\n")));
     }
 
     /** Retires certificates against a lease's energy. */
@@ -227,9 +344,12 @@ public final class Buyer {
             LeaseView lease = client.lease(request.leaseId());
             // Each certificate's cost is rounded up to a micro, and has at least 1 Wh.
             BigDecimal wh = BigDecimal.valueOf(Math.max(0, lease.energyWh().orElse(0L) - lease.greenWh()));
-            client.allow(wh.multiply(request.maxPrice().get().add(BigDecimal.ONE)).movePointLeft(6).setScale(6, RoundingMode.UP));
+            client.allow(wh.multiply(request.maxPrice().get().add(BigDecimal.ONE))
+                    .movePointLeft(6)
+                    .setScale(6, RoundingMode.UP));
         }
         Matched matched = client.call("match_energy", request, Matched.class);
-        terminal.result(matched, () -> "%d Wh retired from your own certificates; buying %d Wh for %s".formatted(matched.retiredWh(), matched.buyingWh(), text(matched.cost())));
+        terminal.result(matched, () -> "%d Wh retired from your own certificates; buying %d Wh for %s"
+                .formatted(matched.retiredWh(), matched.buyingWh(), text(matched.cost())));
     }
 }

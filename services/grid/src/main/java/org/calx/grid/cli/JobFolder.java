@@ -1,20 +1,20 @@
 package org.calx.grid.cli;
 
-import java.util.ArrayList;
 import java.io.ByteArrayOutputStream;
-import org.calx.app.ExitCode;
 import java.io.File;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.LinkOption;
-import java.util.List;
-import java.time.LocalDate;
 import java.nio.file.Path;
-import org.calx.grid.api.Running;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
-import org.calx.app.UserError;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.grid.api.Running;
 
 /** Packs a job's working folder. The same files give the same bytes, so an unchanged folder is not uploaded again. */
 final class JobFolder {
@@ -48,7 +48,10 @@ final class JobFolder {
 
     private static void collect(Path folder, List<Path> files) throws IOException {
         try (Stream<Path> entries = Files.list(folder)) {
-            for (Path entry : entries.filter(path -> !path.getFileName().toString().startsWith(".")).sorted().toList()) {
+            for (Path entry : entries.filter(
+                            path -> !path.getFileName().toString().startsWith("."))
+                    .sorted()
+                    .toList()) {
                 if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
                     collect(entry, files);
                 } else if (Files.isRegularFile(entry, LinkOption.NOFOLLOW_LINKS)) {

@@ -1,47 +1,47 @@
 package org.calx.grid.cli;
 
-import java.util.ArrayList;
-import org.calx.grid.api.Selling.AuctionView;
-import java.math.BigDecimal;
-import org.calx.grid.client.BuyerClient;
-import org.calx.grid.api.Green.Certificate;
-import org.calx.grid.api.Selling.ClusterId;
-import java.util.stream.Collectors;
-import org.calx.grid.api.Selling.CreateAuction;
-import org.calx.app.CsvTable;
-import org.calx.app.CsvText;
-import java.time.DateTimeException;
-import org.calx.grid.protocol.Enrolment;
-import org.calx.app.ExitCode;
-import org.calx.grid.api.Selling.Fleet;
-import org.calx.grid.api.Billing.GetTrades;
-import org.calx.grid.api.Green.Holding;
-import org.calx.grid.api.Green.Import;
-import java.util.stream.IntStream;
-import org.calx.grid.api.Selling.JoinToken;
-import tools.jackson.databind.JsonNode;
-import java.util.List;
-import java.time.LocalDate;
-import java.util.Map;
-import org.calx.service.method.NoParams;
-import org.calx.grid.api.Selling.NodeView;
-import org.calx.grid.api.Green.OfferCertificates;
-import java.util.Optional;
-import org.calx.grid.protocol.Enrolment.Outcome;
-import java.nio.file.Path;
-import org.calx.grid.protocol.Enrolment.Rejection;
-import org.calx.grid.api.Billing.RentalTrade;
-import org.calx.grid.client.Rpc;
-import org.calx.grid.api.Selling.SetBond;
-import java.util.stream.Stream;
-import org.calx.grid.api.Renting.Tier;
-import org.calx.table.TimeForm;
-import org.calx.app.UserError;
-
 import static org.calx.grid.cli.Terminal.provider;
 import static org.calx.grid.cli.Terminal.table;
 import static org.calx.grid.cli.Terminal.text;
 import static org.calx.grid.cli.Terminal.time;
+
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.calx.app.CsvTable;
+import org.calx.app.CsvText;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.grid.api.Billing.GetTrades;
+import org.calx.grid.api.Billing.RentalTrade;
+import org.calx.grid.api.Green.Certificate;
+import org.calx.grid.api.Green.Holding;
+import org.calx.grid.api.Green.Import;
+import org.calx.grid.api.Green.OfferCertificates;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.api.Selling.AuctionView;
+import org.calx.grid.api.Selling.ClusterId;
+import org.calx.grid.api.Selling.CreateAuction;
+import org.calx.grid.api.Selling.Fleet;
+import org.calx.grid.api.Selling.JoinToken;
+import org.calx.grid.api.Selling.NodeView;
+import org.calx.grid.api.Selling.SetBond;
+import org.calx.grid.client.BuyerClient;
+import org.calx.grid.client.Rpc;
+import org.calx.grid.protocol.Enrolment;
+import org.calx.grid.protocol.Enrolment.Outcome;
+import org.calx.grid.protocol.Enrolment.Rejection;
+import org.calx.service.method.NoParams;
+import org.calx.table.TimeForm;
+import tools.jackson.databind.JsonNode;
 
 /** The commands of a provider's account, and those that read the market. */
 public final class Seller {
@@ -71,17 +71,47 @@ public final class Seller {
     public void fleet(Optional<Long> clusterId) {
         if (clusterId.isPresent()) {
             List<NodeView> nodes = rpc.list("private/grid.get_nodes", new ClusterId(clusterId.get()), NodeView.class);
-            terminal.result(Map.of("nodes", nodes), () -> table("NODE,MODEL,GRADE,LEASED,STATE,HEALTH,RISK %,°C,W,NOTES", nodes, node -> List.of(
-                    node.name(), node.model(), node.grade(), node.leasedUnits() + "/" + node.units(), node.state(), node.healthIndex(), node.failureRiskPercent(), node.temperatureC(), node.powerW(),
-                    Stream.concat(node.reason().stream(), node.anomalies().stream().map(Terminal::text)).collect(Collectors.joining(", ")))));
+            terminal.result(
+                    Map.of("nodes", nodes),
+                    () -> table(
+                            "NODE,MODEL,GRADE,LEASED,STATE,HEALTH,RISK %,°C,W,NOTES",
+                            nodes,
+                            node -> List.of(
+                                    node.name(),
+                                    node.model(),
+                                    node.grade(),
+                                    node.leasedUnits() + "/" + node.units(),
+                                    node.state(),
+                                    node.healthIndex(),
+                                    node.failureRiskPercent(),
+                                    node.temperatureC(),
+                                    node.powerW(),
+                                    Stream.concat(
+                                                    node.reason().stream(),
+                                                    node.anomalies().stream().map(Terminal::text))
+                                            .collect(Collectors.joining(", ")))));
             return;
         }
         Fleet fleet = fleet();
-        terminal.result(fleet, () -> table("CLUSTER,NAME,REGION,ENGINE,HEALTHY,LEASED", fleet.clusters(), cluster -> List.of(
-                cluster.clusterId(), provider(cluster.name(), cluster.simulated()), cluster.region(), cluster.engine(),
-                cluster.healthyNodes() + "/" + cluster.nodes(), cluster.leasedUnits() + "/" + cluster.units()))
-                + "\nearned %s this month and %s in all; owes %s; bond %s, of which %s is committed".formatted(
-                        text(fleet.earnedThisMonth()), text(fleet.earned()), text(fleet.owed()), text(fleet.bond()), text(fleet.bondCommitted())));
+        terminal.result(
+                fleet,
+                () -> table(
+                                "CLUSTER,NAME,REGION,ENGINE,HEALTHY,LEASED",
+                                fleet.clusters(),
+                                cluster -> List.of(
+                                        cluster.clusterId(),
+                                        provider(cluster.name(), cluster.simulated()),
+                                        cluster.region(),
+                                        cluster.engine(),
+                                        cluster.healthyNodes() + "/" + cluster.nodes(),
+                                        cluster.leasedUnits() + "/" + cluster.units()))
+                        + "\nearned %s this month and %s in all; owes %s; bond %s, of which %s is committed"
+                                .formatted(
+                                        text(fleet.earnedThisMonth()),
+                                        text(fleet.earned()),
+                                        text(fleet.owed()),
+                                        text(fleet.bond()),
+                                        text(fleet.bondCommitted())));
     }
 
     private Fleet fleet() {
@@ -100,7 +130,9 @@ public final class Seller {
         client.call("set_bond", new SetBond(amount), Fleet.class);
         for (int poll = 0; fleet().bond().compareTo(amount) != 0; poll++) {
             if (poll == BOND_POLLS) {
-                throw new UserError(ExitCode.FAILED, "the exchange does not hold the bond; check that the account has that much free cash");
+                throw new UserError(
+                        ExitCode.FAILED,
+                        "the exchange does not hold the bond; check that the account has that much free cash");
             }
             pause.run();
         }
@@ -120,41 +152,83 @@ public final class Seller {
     }
 
     private static String auctionTable(List<AuctionView> auctions) {
-        return table("AUCTION,NODES,EACH,START,END,RESERVE,CLOSES,SOLD,PRICE,PROVIDER", auctions, auction -> List.of(
-                auction.auctionId(), auction.nodes(), auction.gpusPerNode() + " x " + auction.model(), time(auction.startS()), time(auction.endS()),
-                auction.reservePrice(), time(auction.closesS()), auction.soldNodes(), auction.clearingPrice(), auction.provider()));
+        return table(
+                "AUCTION,NODES,EACH,START,END,RESERVE,CLOSES,SOLD,PRICE,PROVIDER",
+                auctions,
+                auction -> List.of(
+                        auction.auctionId(),
+                        auction.nodes(),
+                        auction.gpusPerNode() + " x " + auction.model(),
+                        time(auction.startS()),
+                        time(auction.endS()),
+                        auction.reservePrice(),
+                        time(auction.closesS()),
+                        auction.soldNodes(),
+                        auction.clearingPrice(),
+                        auction.provider()));
     }
 
     /** Prints a day's rentals as observations for {@code calx index compute}. */
     public void trades(LocalDate date) {
         List<RentalTrade> trades = rpc.list("public/grid.get_trades", new GetTrades(date), RentalTrade.class);
         String currency = client.info().currency();
-        terminal.result(Map.of("trades", trades), () -> "date,kind,provider,group,region,model,gpu_count,term,currency,unit,price,gpu_hours,source,generated"
-                + trades.stream().filter(trade -> !Enrolment.CPU.equals(trade.model())).map(trade -> "\n" + CsvText.line(List.of(
-                        date.toString(), "trade", trade.provider().replaceAll("[,\"#]", " "), trade.group(), trade.region(), trade.model(), "1",
-                        trade.tier() == Tier.SPOT ? "spot" : "on-demand", currency, "gpu-hour", text(trade.price()), text(trade.gpuHours()),
-                        "calx-grid", trade.simulated() ? "1" : "0"))).collect(Collectors.joining()));
+        terminal.result(
+                Map.of("trades", trades),
+                () ->
+                        "date,kind,provider,group,region,model,gpu_count,term,currency,unit,price,gpu_hours,source,generated"
+                                + trades.stream()
+                                        .filter(trade -> !Enrolment.CPU.equals(trade.model()))
+                                        .map(trade -> "\n"
+                                                + CsvText.line(List.of(
+                                                        date.toString(),
+                                                        "trade",
+                                                        trade.provider().replaceAll("[,\"#]", " "),
+                                                        trade.group(),
+                                                        trade.region(),
+                                                        trade.model(),
+                                                        "1",
+                                                        trade.tier() == Tier.SPOT ? "spot" : "on-demand",
+                                                        currency,
+                                                        "gpu-hour",
+                                                        text(trade.price()),
+                                                        text(trade.gpuHours()),
+                                                        "calx-grid",
+                                                        trade.simulated() ? "1" : "0")))
+                                        .collect(Collectors.joining()));
     }
 
     /** Imports a registry's file of certificates for an account. */
     public void importCertificates(Path file, int accountId) {
         CsvTable table = CsvTable.read(file);
         table.requireColumns(List.of("issuer", "serial", "region", "hour_utc", "wh", "technology"));
-        List<Certificate> certificates = IntStream.range(0, table.size()).mapToObj(row -> certificate(table, row)).toList();
+        List<Certificate> certificates = IntStream.range(0, table.size())
+                .mapToObj(row -> certificate(table, row))
+                .toList();
         List<Rejection> rejected = new ArrayList<>();
         for (int i = 0; i < certificates.size(); i += CERTIFICATES_PER_CALL) {
-            Import batch = new Import(accountId, certificates.subList(i, Math.min(certificates.size(), i + CERTIFICATES_PER_CALL)));
-            rejected.addAll(rpc.call("private/grid.import_certificates", batch, Outcome.class).rejected());
+            Import batch = new Import(
+                    accountId, certificates.subList(i, Math.min(certificates.size(), i + CERTIFICATES_PER_CALL)));
+            rejected.addAll(rpc.call("private/grid.import_certificates", batch, Outcome.class)
+                    .rejected());
         }
         Outcome outcome = new Outcome(certificates.size() - rejected.size(), rejected);
-        terminal.result(outcome, () -> outcome.accepted() + " imported"
-                + rejected.stream().map(each -> "\nnot " + text(each.name()) + ": " + each.reason()).collect(Collectors.joining()));
+        terminal.result(
+                outcome,
+                () -> outcome.accepted() + " imported"
+                        + rejected.stream()
+                                .map(each -> "\nnot " + text(each.name()) + ": " + each.reason())
+                                .collect(Collectors.joining()));
     }
 
     private static Certificate certificate(CsvTable table, int row) {
         try {
-            return new Certificate(table.text(row, "issuer"), table.text(row, "serial"), table.text(row, "region"),
-                    TimeForm.instant(table.text(row, "hour_utc")).getEpochSecond(), table.decimal(row, "wh").longValueExact(), table.text(row, "technology"));
+            return new Certificate(
+                    table.text(row, "issuer"),
+                    table.text(row, "serial"),
+                    table.text(row, "region"),
+                    TimeForm.instant(table.text(row, "hour_utc")).getEpochSecond(),
+                    table.decimal(row, "wh").longValueExact(),
+                    table.text(row, "technology"));
         } catch (IllegalArgumentException | DateTimeException | ArithmeticException e) {
             throw table.refuseRow(row, "hour_utc must be a time such as 2027-01-15T13:00Z, and wh a whole number");
         }
@@ -164,7 +238,12 @@ public final class Seller {
     public void certificates(Optional<OfferCertificates> offer) {
         offer.ifPresent(request -> client.call("offer_certificates", request, String.class));
         List<Holding> holdings = rpc.list("private/grid.get_certificates", new NoParams(), Holding.class);
-        terminal.result(Map.of("certificates", holdings), () -> table("REGION,ACTIVE WH,OFFERED WH,RETIRED WH", holdings,
-                holding -> List.of(holding.region(), holding.activeWh(), holding.offeredWh(), holding.retiredWh())));
+        terminal.result(
+                Map.of("certificates", holdings),
+                () -> table(
+                        "REGION,ACTIVE WH,OFFERED WH,RETIRED WH",
+                        holdings,
+                        holding -> List.of(
+                                holding.region(), holding.activeWh(), holding.offeredWh(), holding.retiredWh())));
     }
 }

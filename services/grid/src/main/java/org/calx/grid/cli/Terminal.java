@@ -1,28 +1,28 @@
 package org.calx.grid.cli;
 
-import org.calx.service.method.ApiJson;
-import java.util.ArrayList;
-import java.math.BigDecimal;
 import java.io.BufferedReader;
-import java.time.temporal.ChronoUnit;
-import java.util.stream.Collectors;
-import org.calx.app.ExitCode;
-import java.util.function.Function;
-import org.calx.grid.protocol.Enrolment.GradeClass;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.stream.IntStream;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import org.calx.grid.state.Texts;
-import java.io.UncheckedIOException;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.grid.protocol.Enrolment.GradeClass;
+import org.calx.grid.state.Texts;
+import org.calx.service.method.ApiJson;
 
 /**
  * Where a command prints and asks. With {@code json}, results are printed as the API returns them and everything else goes to {@code err}.
@@ -47,7 +47,9 @@ public record Terminal(PrintStream out, PrintStream err, InputStream in, boolean
         try {
             String answer = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8)).readLine();
             if (answer == null || !answer.strip().matches("(?i)y|yes")) {
-                throw new UserError(ExitCode.FAILED, "nothing was done" + (answer == null ? "; pass --yes to go on without a question" : ""));
+                throw new UserError(
+                        ExitCode.FAILED,
+                        "nothing was done" + (answer == null ? "; pass --yes to go on without a question" : ""));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -58,17 +60,28 @@ public record Terminal(PrintStream out, PrintStream err, InputStream in, boolean
     static <T> String table(String header, List<T> items, Function<T, List<Object>> cells) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of(header.split(",")));
-        items.forEach(item -> rows.add(cells.apply(item).stream().map(Terminal::text).toList()));
-        int[] widths = IntStream.range(0, rows.getFirst().size()).map(column -> rows.stream().mapToInt(row -> row.get(column).length()).max().orElse(1)).toArray();
+        items.forEach(
+                item -> rows.add(cells.apply(item).stream().map(Terminal::text).toList()));
+        int[] widths = IntStream.range(0, rows.getFirst().size())
+                .map(column -> rows.stream()
+                        .mapToInt(row -> row.get(column).length())
+                        .max()
+                        .orElse(1))
+                .toArray();
         return rows.stream()
-                .map(row -> IntStream.range(0, widths.length).mapToObj(column -> ("%-" + widths[column] + "s").formatted(row.get(column))).collect(Collectors.joining("  ")).stripTrailing())
+                .map(row -> IntStream.range(0, widths.length)
+                        .mapToObj(column -> ("%-" + widths[column] + "s").formatted(row.get(column)))
+                        .collect(Collectors.joining("  "))
+                        .stripTrailing())
                 .collect(Collectors.joining("\n"));
     }
 
     static String text(Object value) {
         return switch (value) {
             case Optional<?> optional -> optional.map(Terminal::text).orElse("-");
-            case BigDecimal decimal -> decimal.setScale(Math.max(2, decimal.stripTrailingZeros().scale())).toPlainString();
+            case BigDecimal decimal ->
+                decimal.setScale(Math.max(2, decimal.stripTrailingZeros().scale()))
+                        .toPlainString();
             case GradeClass grade -> grade.name();
             case Enum<?> constant -> constant.name().toLowerCase(Locale.ROOT);
             default -> Texts.line(value.toString());
@@ -77,7 +90,10 @@ public record Terminal(PrintStream out, PrintStream err, InputStream in, boolean
 
     /** In UTC, to the minute. */
     static String time(long epochS) {
-        return Instant.ofEpochSecond(epochS).truncatedTo(ChronoUnit.MINUTES).toString().replace(":00Z", "Z");
+        return Instant.ofEpochSecond(epochS)
+                .truncatedTo(ChronoUnit.MINUTES)
+                .toString()
+                .replace(":00Z", "Z");
     }
 
     static String provider(String name, boolean simulated) {

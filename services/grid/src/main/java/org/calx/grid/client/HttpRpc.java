@@ -33,7 +33,7 @@ public final class HttpRpc implements Rpc, AutoCloseable {
 
     /** For the methods of an API key; with a null {@code clientId}, for public ones. */
     public HttpRpc(String url, String clientId, String clientSecret) {
-        if (!url.matches("https?://[\\w.:\\[\\]-]+(/[\\w./~-]*)?")) {
+        if (!url.matches("https?://([A-Za-z0-9][A-Za-z0-9.-]*|\\[[0-9a-fA-F:]+])(:\\d{1,5})?(/[\\w./~-]*)?")) {
             throw new UserError(ExitCode.USAGE, "the venue's URL must look like http://127.0.0.1:8080, not " + url);
         }
         this.url = url.replaceFirst("/+$", "");
@@ -58,7 +58,7 @@ public final class HttpRpc implements Rpc, AutoCloseable {
         try {
             return result(ApiJson.MAPPER.readTree(http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray())
                     .body()));
-        } catch (IOException | JacksonException e) {
+        } catch (IOException | JacksonException | IllegalArgumentException e) {
             throw noAnswer();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -1,13 +1,13 @@
 package org.calx.grid.green;
 
-import org.calx.grid.state.Amounts;
-import org.calx.fleet.carbon.GridCarbon;
-import org.calx.grid.state.Lease;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.nio.file.Path;
 import java.util.TreeMap;
 import org.calx.app.UserError;
+import org.calx.fleet.carbon.GridCarbon;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Lease;
 
 /** The carbon intensity of regions, from the operator's file. Hours that the file lacks are forecast from its last week. */
 public final class Carbon {
@@ -51,8 +51,13 @@ public final class Carbon {
             return Optional.empty();
         }
         return Optional.of(Math.round(lease.energyJ.entrySet().stream()
-                .flatMapToDouble(region -> region.getValue().entrySet().stream().mapToDouble(hour -> regions.get(region.getKey())
-                        .emissionsGrams(hour.getKey() * Amounts.HOUR_S, (hour.getKey() + 1) * Amounts.HOUR_S, hour.getValue(), 1)))
+                .flatMapToDouble(
+                        region -> region.getValue().entrySet().stream().mapToDouble(hour -> regions.get(region.getKey())
+                                .emissionsGrams(
+                                        hour.getKey() * Amounts.HOUR_S,
+                                        (hour.getKey() + 1) * Amounts.HOUR_S,
+                                        hour.getValue(),
+                                        1)))
                 .sum()));
     }
 }

@@ -85,7 +85,10 @@ public final class Fleets {
                 health.reason().map(Texts::line),
                 health.temperatureC(),
                 health.powerW(),
-                health.utilisationPercent(), node.silent ? 0 : node.twin.healthIndex(grid.nowS()), (int) Math.round(100 * node.twin.failureRisk(grid.nowS())), List.copyOf(node.twin.anomalies()));
+                health.utilisationPercent(),
+                node.silent ? 0 : node.twin.healthIndex(grid.nowS()),
+                (int) Math.round(100 * node.twin.failureRisk(grid.nowS())),
+                List.copyOf(node.twin.anomalies()));
     }
 
     /** Lowers the bond at once, or asks the exchange to hold more. */

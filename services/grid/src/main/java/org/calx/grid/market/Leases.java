@@ -1,8 +1,5 @@
 package org.calx.grid.market;
 
-import org.calx.grid.api.Renting.ActivityKind;
-import org.calx.grid.api.Renting.Quote;
-
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
@@ -10,9 +7,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.calx.grid.api.GridErrors;
+import org.calx.grid.api.Renting.ActivityKind;
 import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.Extend;
 import org.calx.grid.api.Renting.LeaseState;
+import org.calx.grid.api.Renting.Quote;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.money.Bills;
 import org.calx.grid.money.Escrow;
@@ -166,7 +165,7 @@ public final class Leases {
                 || lease.resale != null
                 || lease.pendingEndS > 0
                 || placements.isEmpty()
-|| placements.getFirst().costMicros != null) {
+                || placements.getFirst().costMicros != null) {
             throw GridErrors.WRONG_STATE.because(
                     "a lease that is delivered, resold, bought in or being extended cannot be extended");
         }
@@ -193,7 +192,8 @@ public final class Leases {
         if (lease.tier == Tier.GUARANTEED && !matcher.hasBond(lease.seller, Matcher.coverMicros(micros))) {
             throw GridErrors.NO_CAPACITY.because("the seller's bond does not cover the added time");
         }
-        return new Match(Want.rest(lease, 0).during(lease.endS, request.endS()), cluster, placements, priceMicros, null);
+        return new Match(
+                Want.rest(lease, 0).during(lease.endS, request.endS()), cluster, placements, priceMicros, null);
     }
 
     /** Gives the machines back. */
@@ -205,7 +205,8 @@ public final class Leases {
         if (lease.origin == Lease.Origin.DELIVERY || lease.origin == Lease.Origin.RESALE) {
             throw GridErrors.WRONG_STATE.because("the hours of a forward, and resold hours, cannot be released");
         }
-        settlement.payFee(lease, releaseFeeMicros(lease), Math.clamp(grid.nowS(), lease.startS, lease.endS), lease.endS);
+        settlement.payFee(
+                lease, releaseFeeMicros(lease), Math.clamp(grid.nowS(), lease.startS, lease.endS), lease.endS);
         end(lease, "released");
     }
 
@@ -215,7 +216,11 @@ public final class Leases {
                 || lease.tier == Tier.SPOT
                 || lease.origin != Lease.Origin.RENT && lease.origin != Lease.Origin.BID
                 || lease.current(grid.nowS()).stream().anyMatch(placement -> placement.node.isDown());
-        return free ? 0 : lease.valueMicros(Math.max(grid.nowS(), lease.startS), lease.endS) * grid.settings.releaseFeePercent() / 100;
+        return free
+                ? 0
+                : lease.valueMicros(Math.max(grid.nowS(), lease.startS), lease.endS)
+                        * grid.settings.releaseFeePercent()
+                        / 100;
     }
 
     static void requireLive(Lease lease) {
@@ -262,7 +267,7 @@ public final class Leases {
             for (Lease other : spot) {
                 if (node.bookedUnits(nowS, false) > node.spec.units() && other.isLive()) {
                     end(other, "preempted");
- grid.announce(other, ActivityKind.PREEMPTED);
+                    grid.announce(other, ActivityKind.PREEMPTED);
                 }
             }
         }

@@ -1,8 +1,7 @@
 package org.calx.grid.market;
 
-import org.calx.grid.api.Renting.ActivityKind;
-
 import java.util.List;
+import org.calx.grid.api.Renting.ActivityKind;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.money.Escrow;
 import org.calx.grid.money.Settlement;
@@ -91,7 +90,7 @@ public final class Lifecycle {
         if (lease.state == LeaseState.RESERVED) {
             grid.note(lease, "started on " + grid.clusters.get(lease.clusterId).name);
             lease.state = LeaseState.RUNNING;
- grid.announce(lease, ActivityKind.STARTED);
+            grid.announce(lease, ActivityKind.STARTED);
         }
         leases.preemptFor(lease);
         return lease.isLive() ? Math.min(wakeS, settlement.advance(lease)) : nowS;

@@ -34,7 +34,8 @@ final class Packing {
                 rooms.add(new Room(
                         node,
                         units,
-                        firm && node.freeUnits(want.fromS(), want.toS(), false) < Math.min(units, want.units()), node.twin.failureRisk(nowS)));
+                        firm && node.freeUnits(want.fromS(), want.toS(), false) < Math.min(units, want.units()),
+                        node.twin.failureRisk(nowS)));
             }
         }
         rooms.sort(BEST_FIT);

@@ -1,7 +1,5 @@
 package org.calx.grid.market;
 
-import org.calx.fleet.health.Reading;
-
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.calx.fleet.health.Reading;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Selling.JoinToken;
 import org.calx.grid.protocol.Enrolment;
@@ -198,7 +197,13 @@ public final class Registry {
             }
             node.seenS = nowS;
             node.health = report;
-            node.twin.observe(new Reading(nowS, report.temperatureC(), report.powerW(), report.utilisationPercent(), report.memoryPercent(), report.energyJ()));
+            node.twin.observe(new Reading(
+                    nowS,
+                    report.temperatureC(),
+                    report.powerW(),
+                    report.utilisationPercent(),
+                    report.memoryPercent(),
+                    report.energyJ()));
             if (node.silent || node.state != report.state()) {
                 changed.add(node);
             }

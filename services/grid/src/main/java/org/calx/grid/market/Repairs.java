@@ -1,13 +1,12 @@
 package org.calx.grid.market;
 
-import org.calx.grid.api.Renting.ActivityKind;
-
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.calx.grid.api.GridErrors;
+import org.calx.grid.api.Renting.ActivityKind;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.money.Settlement;
@@ -77,9 +76,9 @@ public final class Repairs {
             Placement replacement = Placement.on(node, old.units, want.fromS(), want.toS());
             replacement.costMicros = old.costMicros;
             move(lease, List.of(old), List.of(replacement));
- if (old.node.isDown()) {
- grid.announce(lease, ActivityKind.REPLACED);
-}
+            if (old.node.isDown()) {
+                grid.announce(lease, ActivityKind.REPLACED);
+            }
         });
         return spare.isPresent();
     }
@@ -103,7 +102,7 @@ public final class Repairs {
             match.placements().forEach(placement -> placement.costMicros = match.priceMicros());
             move(lease, lease.current(grid.nowS()), match.placements());
             lease.clusterId = match.cluster().id;
- grid.announce(lease, ActivityKind.BOUGHT_IN);
+            grid.announce(lease, ActivityKind.BOUGHT_IN);
         });
         return found.isPresent();
     }

@@ -1,10 +1,7 @@
 package org.calx.grid.state;
 
-import org.calx.grid.api.Renting.Activity;
-import org.calx.grid.api.Renting.ActivityKind;
-import java.util.ArrayList;
-
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,6 +10,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.calx.grid.api.Renting.Activity;
+import org.calx.grid.api.Renting.ActivityKind;
 import org.calx.grid.api.Renting.Note;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.service.NotActiveException;

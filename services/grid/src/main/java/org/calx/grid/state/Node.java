@@ -1,9 +1,8 @@
 package org.calx.grid.state;
 
-import org.calx.fleet.health.NodeTwin;
-
 import java.util.ArrayList;
 import java.util.List;
+import org.calx.fleet.health.NodeTwin;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.protocol.Enrolment.NodeSpec;
@@ -57,7 +56,8 @@ public final class Node extends Document {
     /** Whether it may get a new lease of this grade. */
     public boolean isSellable(GradeClass minGrade, long nowS) {
         return !isDown()
-                && state != NodeState.DRAINING && twin.state(nowS) != NodeTwin.State.DEGRADED
+                && state != NodeState.DRAINING
+                && twin.state(nowS) != NodeTwin.State.DEGRADED
                 && spec.grade().expiresS() > nowS
                 && spec.grade().gradeClass().compareTo(minGrade) <= 0;
     }
