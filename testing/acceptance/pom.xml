@@ -12,6 +12,7 @@
   </properties>
   <dependencies>
     <dependency><groupId>org.calx</groupId><artifactId>app</artifactId></dependency>
+    <dependency><groupId>org.knowm.xchange</groupId><artifactId>xchange-deribit</artifactId><version>5.2.1</version><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>testkit-gateway</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -35,6 +35,7 @@ public final class OrderView {
     long filledCostTicks;
     long updatedNs;
     long matchableSince;
+    boolean isAmended;
     long changedSequence;
     boolean fromImage;
     boolean inBook;
@@ -136,6 +137,11 @@ public final class OrderView {
     /** Log time of the last event about it. */
     public long updatedNs() {
         return updatedNs;
+    }
+
+    /** Whether this view has seen it amended. A state image does not say. */
+    public boolean isAmended() {
+        return isAmended;
     }
 
     /** Event sequence of its entry or its last amendment: its fills as an aggressor after that belong to that command. */

@@ -269,6 +269,7 @@ public final class Orders {
         order.priceTicks = event.priceTicks();
         order.quantityLots = event.quantityLots();
         order.updatedNs = timestampNs;
+        order.isAmended = true;
         accounts.get(order.accountId).traffic().order(order.instrument, event.remainingLots());
         // What its own command takes off it lies between its fills.
         order.matchableSince = changes.orders.contains(order) ? order.matchableSince : sequence;

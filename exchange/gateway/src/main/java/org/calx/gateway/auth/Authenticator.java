@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import org.calx.api.client.SigningKey;
 import org.calx.gateway.json.Json;
 import org.calx.gateway.rpc.ErrorCode;
@@ -72,7 +73,7 @@ public final class Authenticator {
         Identity identity;
         switch (grantType) {
             case "client_credentials" ->
-                identity = checks.byPassword(params.text("client_id"), params.text("client_secret"))
+                identity = byPassword(params.text("client_id"), params.text("client_secret"))
                         .continuing(present);
             case "client_signature" -> identity = bySignature(params).continuing(present);
             case "refresh_token" -> {
@@ -152,7 +153,19 @@ public final class Authenticator {
         } catch (IllegalArgumentException e) {
             throw new RpcException(ErrorCode.INVALID_CREDENTIALS, "the Basic header is not Base64");
         }
-        return checks.byPassword(parts[0], parts.length > 1 ? parts[1] : "");
+        return byPassword(parts[0], parts.length > 1 ? parts[1] : "");
+    }
+
+    /** Checks the key that a client id names, and applies the id's option. */
+    private Identity ofClient(String clientId, Function<String, Identity> check) {
+        if (!clientId.endsWith(Identity.UNITS_SUFFIX) || checks.isLive(clientId)) {
+            return check.apply(clientId);
+        }
+        return check.apply(clientId.substring(0, clientId.length() - Identity.UNITS_SUFFIX.length())).withUnits();
+    }
+
+    private Identity byPassword(String clientId, String secret) {
+        return ofClient(clientId, keyId -> checks.byPassword(keyId, secret));
     }
 
     /** Whom an access token stands for. */
@@ -176,12 +189,12 @@ public final class Authenticator {
         tokens.revoke(identity);
     }
 
-    private Identity signed(String keyId, String timestamp, String nonce, String text, String signature) {
+    private Identity signed(String clientId, String timestamp, String nonce, String text, String signature) {
         if (nonce.length() > MAX_NONCE) {
             throw KeyChecks.wrong();
         }
-        Identity identity = checks.bySignature(keyId, text, signature);
-        used.use(keyId, signature.toLowerCase(Locale.ROOT), requirePresent(timestamp));
+        Identity identity = ofClient(clientId, keyId -> checks.bySignature(keyId, text, signature));
+        used.use(identity.keyId(), signature.toLowerCase(Locale.ROOT), requirePresent(timestamp));
         return identity;
     }
 

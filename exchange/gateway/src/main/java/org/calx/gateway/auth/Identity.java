@@ -10,8 +10,21 @@ import org.calx.model.ApiKey;
  * @param scopes bits of {@link ApiKey#READ}, {@link ApiKey#TRADE} and {@link ApiKey#WITHDRAW}
  * @param expiresMs when it ends, milliseconds since 1970-01-01
  * @param signIn with whom it ends before that
+ * @param inUnits whether its amounts are units of the underlying instead of lots
  */
-public record Identity(String keyId, int accountId, int scopes, long expiresMs, SignIn signIn) {
+public record Identity(String keyId, int accountId, int scopes, long expiresMs, SignIn signIn, boolean inUnits) {
+    /** Appended to a client id, it makes the amounts of that login units of the underlying instead of lots. */
+    public static final String UNITS_SUFFIX = "+units";
+
+    /** Somebody whose amounts are lots. */
+    public Identity(String keyId, int accountId, int scopes, long expiresMs, SignIn signIn) {
+        this(keyId, accountId, scopes, expiresMs, signIn, false);
+    }
+
+    /** The same with amounts in units. */
+    Identity withUnits() {
+        return new Identity(keyId, accountId, scopes, expiresMs, signIn, true);
+    }
 
     /** Somebody who has just signed in. */
     public Identity(String keyId, int accountId, int scopes, long expiresMs) {
@@ -20,18 +33,18 @@ public record Identity(String keyId, int accountId, int scopes, long expiresMs, 
 
     /** The same with other rights. */
     Identity withScopes(int otherScopes) {
-        return new Identity(keyId, accountId, otherScopes, expiresMs, signIn);
+        return new Identity(keyId, accountId, otherScopes, expiresMs, signIn, inUnits);
     }
 
     /** The same until another time. */
     Identity until(long otherMs) {
-        return new Identity(keyId, accountId, scopes, otherMs, signIn);
+        return new Identity(keyId, accountId, scopes, otherMs, signIn, inUnits);
     }
 
     /** The same as a part of an earlier signing in with its key that has not ended; null is none. */
     Identity continuing(Identity earlier) {
         boolean goesOn = earlier != null && earlier.keyId.equals(keyId) && !earlier.signIn.hasEnded();
-        return goesOn ? new Identity(keyId, accountId, scopes, expiresMs, earlier.signIn) : this;
+        return goesOn ? new Identity(keyId, accountId, scopes, expiresMs, earlier.signIn, inUnits) : this;
     }
 
     /** Whether it may read. */

@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+import org.calx.gateway.units.UnitAmounts;
 import org.calx.gateway.auth.Identity;
 import org.calx.gateway.rpc.ErrorCode;
 import org.calx.gateway.rpc.RpcException;
@@ -21,6 +23,8 @@ import tools.jackson.databind.JsonNode;
 /** All channels and who listens to them. Used on the exchange loop's thread alone. */
 public final class ChannelHub implements ChangeListener {
     private static final String USER_PREFIX = "user.";
+    /** A market maker follows every option that it quotes, so a key that may trade gets this many times the channels. */
+    private static final long TRADER_FACTOR = 10;
 
     private final VenueMirror mirror;
     private final LongSupplier nanoTime;
@@ -57,6 +61,15 @@ public final class ChannelHub implements ChangeListener {
      * @return the channels that exist
      */
     public List<String> subscribe(Subscriber subscriber, Identity identity, List<String> asked) {
+        return subscribe(subscriber, identity, identity, asked);
+    }
+
+    /**
+     * The same for a connection that is signed in, even if it asks for public channels only.
+     *
+     * @param signedIn decides the unit of amounts and the number of channels; null for nobody
+     */
+    public List<String> subscribe(Subscriber subscriber, Identity identity, Identity signedIn, List<String> asked) {
         List<String> channels = asked.stream()
                 .filter(channel -> find(channel, identity).isPresent())
                 .toList();
@@ -66,11 +79,18 @@ public final class ChannelHub implements ChangeListener {
         Map<String, Subscription> mine = subscriptions.computeIfAbsent(subscriber, unused -> new LinkedHashMap<>());
         Set<String> all = new LinkedHashSet<>(mine.keySet());
         all.addAll(channels);
-        if (all.size() > maxSubscriptions) {
+        long limit = (signedIn != null && signedIn.mayTrade() ? TRADER_FACTOR : 1) * maxSubscriptions;
+        if (all.size() > limit) {
             throw new RpcException(
-                    ErrorCode.TOO_MANY_SUBSCRIPTIONS, "at most " + maxSubscriptions + " channels a connection");
+                    ErrorCode.TOO_MANY_SUBSCRIPTIONS, "at most " + limit + " channels a connection");
         }
-        channels.forEach(channel -> mine.putIfAbsent(channel, new Subscription(key(channel, identity), identity)));
+        boolean inUnits = signedIn != null && signedIn.inUnits();
+        for (String channel : channels) {
+            Optional<UnaryOperator<JsonNode>> conversion =
+                    inUnits && !ServiceTopics.STATUS_CHANNEL.equals(channel) ? UnitAmounts.messages(channel, mirror.listings()) : Optional.empty();
+            String key = key(channel, identity) + (conversion.isPresent() ? Identity.UNITS_SUFFIX : "");
+            mine.putIfAbsent(channel, new Subscription(key, identity, conversion.orElse(UnaryOperator.identity())));
+        }
         return channels;
     }
 
@@ -84,7 +104,7 @@ public final class ChannelHub implements ChangeListener {
             if (!subscription.begun) {
                 subscription.begun = true;
                 topics.computeIfAbsent(subscription.key, unused -> find(channel, subscription.identity)
-                                .orElseThrow())
+                                .orElseThrow().converting(subscription.conversion))
                         .add(subscriber);
             }
         });
@@ -205,9 +225,11 @@ public final class ChannelHub implements ChangeListener {
     private static final class Subscription {
         private final String key;
         private final Identity identity;
+        private final UnaryOperator<JsonNode> conversion;
         private boolean begun;
 
-        Subscription(String key, Identity identity) {
+        Subscription(String key, Identity identity, UnaryOperator<JsonNode> conversion) {
+            this.conversion = conversion;
             this.key = key;
             this.identity = identity;
         }

@@ -3,6 +3,7 @@ package org.calx.gateway.channel;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.calx.gateway.json.Json;
 import org.calx.view.Changes;
 import tools.jackson.databind.JsonNode;
@@ -13,10 +14,17 @@ abstract class Topic {
     private final String channel;
     private final Interval interval;
     private final Set<Subscriber> subscribers = new LinkedHashSet<>();
+    private UnaryOperator<JsonNode> conversion = UnaryOperator.identity();
 
     Topic(String channel, Interval interval) {
         this.channel = channel;
         this.interval = interval;
+    }
+
+    /** Passes every message through a conversion. */
+    final Topic converting(UnaryOperator<JsonNode> each) {
+        conversion = each;
+        return this;
     }
 
     final Interval interval() {
@@ -66,7 +74,7 @@ abstract class Topic {
     private Frame message(JsonNode data) {
         ObjectNode message = Json.object().put("jsonrpc", "2.0").put("method", "subscription");
         ObjectNode params = message.putObject("params").put("channel", channel);
-        params.set("data", data);
+        params.set("data", conversion.apply(data));
         return Frame.text(Json.write(message));
     }
 }

@@ -27,11 +27,11 @@ final class AccountTypes {
             long sizeCurrency,
 
             @Field(
-                    value = "Always 0: margin is computed for the portfolio. See the account summary.",
+                    value = "The margin of this position if the account had no other and no orders.",
                     unit = Units.MONEY)
             BigDecimal initialMargin,
 
-            @Field(value = "Always 0.", unit = Units.MONEY) BigDecimal maintenanceMargin,
+            @Field(value = "Same as `initial_margin`.", unit = Units.MONEY) BigDecimal maintenanceMargin,
 
             @Field(value = "Average cost of the open lots.", unit = Units.PRICE)
             BigDecimal averageEntryPrice,

@@ -47,6 +47,11 @@ public record Contract(Map<String, List<MethodDeclaration>> groups, List<Channel
         return new Contract(groups, channels);
     }
 
+    /** The channels of the gateway itself. */
+    public static List<ChannelDeclaration> ownChannels() {
+        return Channels.ALL;
+    }
+
     /** All methods, in the order of the reference. */
     public List<MethodDeclaration> methods() {
         return groups.values().stream().flatMap(List::stream).toList();

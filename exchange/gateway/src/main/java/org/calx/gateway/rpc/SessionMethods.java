@@ -138,7 +138,7 @@ final class SessionMethods {
         List<String> channels = call.params().texts("channels");
         Subscriber connection = call.session().connection();
         call.afterAnswer(() -> context.loop().post(() -> context.hub().begin(connection)));
-        return context.read(() -> list(context.hub().subscribe(connection, identity, channels)));
+        return context.read(() -> list(context.hub().subscribe(connection, identity, call.identity(), channels)));
     }
 
     private CompletionStage<ArrayNode> unsubscribe(Call call) {

@@ -13,6 +13,7 @@ import org.calx.view.InstrumentView;
 import org.calx.view.MarginCallView;
 import org.calx.view.OrderTraffic;
 import org.calx.view.PositionView;
+import org.calx.view.margin.AccountMargin;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -23,14 +24,15 @@ public final class AccountShape {
     /** An account's position; {@code size} is lots, negative when short. */
     public static ObjectNode position(AccountView account, PositionView position) {
         InstrumentView instrument = position.instrument();
+        BigDecimal margin = Json.micros(AccountMargin.aloneMicros(account, instrument));
         ObjectNode json = Json.object()
                 .put("instrument_name", instrument.spec.symbol())
                 .put("kind", instrument.kind())
                 .put("direction", direction(position.lots()))
                 .put("size", position.lots())
                 .put("size_currency", position.units())
-                .put("initial_margin", 0)
-                .put("maintenance_margin", 0)
+                .put("initial_margin", margin)
+                .put("maintenance_margin", margin)
                 .put("average_entry_price", Json.micros(position.averagePriceMicros()))
                 .put("average_price", Json.micros(position.sessionPriceMicros()))
                 .put("mark_price", Json.micros(instrument.markMicros()))

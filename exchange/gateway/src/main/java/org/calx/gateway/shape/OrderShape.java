@@ -38,7 +38,7 @@ public final class OrderShape {
                 .put("reduce_only", order.reduceOnly())
                 .put("is_liquidation", false)
                 .put("risk_reducing", false)
-                .put("replaced", false)
+                .put("replaced", order.isAmended())
                 .put("api", true)
                 .put("web", false)
                 .put("label", order.label)

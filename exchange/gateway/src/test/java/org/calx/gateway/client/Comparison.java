@@ -14,6 +14,7 @@ final class Comparison {
             "last_price",
             "last_update_timestamp",
             "event_sequence",
+            "replaced",
             "average_price",
             "index_price",
             "estimated_delivery_price");

@@ -46,6 +46,22 @@ public final class AccountMargin {
         this.hypothesis = hypothesis;
     }
 
+    /** The requirement of an account's position if it had no other and no orders; 0 while its risk is unknown. */
+    public static long aloneMicros(AccountView account, InstrumentView instrument) {
+        long lots = account.position(instrument).lots();
+        if (lots == 0 || instrument.isExpired()) {
+            return 0;
+        }
+        // One product has no spreads with others, so the listings are not needed.
+        AccountMargin alone = new AccountMargin(account, null, new Hypothesis(false, Map.of(instrument, lots), List.of()), 0);
+        try {
+            return PortfolioMargin.of(alone.months(instrument.product, List.of(instrument)), instrument.product.charges())
+                    .requirementMicros();
+        } catch (UnknownRiskException | ArithmeticException e) {
+            return 0;
+        }
+    }
+
     /** What must be held in a currency, and for options that are imagined to be held, what they would have cost. */
     public long requirementMicros(Currency currency) {
         long sum = premiumMicros(currency);
@@ -121,8 +137,12 @@ public final class AccountMargin {
     }
 
     private List<MonthExposure> months(ProductView product) {
+        return months(product, instruments(product));
+    }
+
+    private List<MonthExposure> months(ProductView product, List<InstrumentView> instruments) {
         List<MonthExposure> months = new ArrayList<>();
-        for (InstrumentView instrument : instruments(product)) {
+        for (InstrumentView instrument : instruments) {
             boolean needsArray = product.policy().kind() != PolicyKind.PERCENT;
             if (needsArray && instrument.lossMicrosPerLot() == null || product.parameters() == null) {
                 throw new UnknownRiskException(instrument);
