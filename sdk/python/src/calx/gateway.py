@@ -1,9 +1,10 @@
 """Where a gateway is, and how requests to it are signed."""
 
-import hashlib
 import hmac
+import importlib
 import secrets
 import time
+from collections.abc import Callable
 from ssl import SSLContext
 from typing import Any
 from urllib.parse import urlsplit
@@ -28,7 +29,7 @@ class Gateway:
         self.websocket_url = f"{'wss' if self.is_secure else 'ws'}://{parts.netloc}/ws/api/v2"
         self.ssl = ssl
         self.client_id = client_id
-        self._secret = client_secret or ""
+        self._signer = _signer((client_secret or "").encode())
 
     def authorization(self, body: str) -> str:
         """The `Authorization` header of a POST."""
@@ -50,4 +51,16 @@ class Gateway:
     def _sign(self, data: str) -> tuple[int, str, str]:
         timestamp_ms, nonce = time.time_ns() // 1_000_000, secrets.token_hex(8)
         signed = f"{timestamp_ms}\n{nonce}\n{data}".encode()
-        return timestamp_ms, nonce, hmac.new(self._secret.encode(), signed, hashlib.sha256).hexdigest()
+        return timestamp_ms, nonce, self._signer(signed).hex()
+
+
+def _signer(secret: bytes) -> Callable[[bytes], bytes]:
+    """Signs with an HMAC secret, or with the Ed25519 key of a PEM file's text."""
+    if b"BEGIN PRIVATE KEY" not in secret:
+        return lambda text: hmac.digest(secret, text, "sha256")
+    try:
+        serialization = importlib.import_module("cryptography.hazmat.primitives.serialization")
+    except ImportError as error:
+        raise ImportError("an Ed25519 key needs: pip install 'calx-exchange[ed25519]'") from error
+    sign: Callable[[bytes], bytes] = serialization.load_pem_private_key(secret, None).sign
+    return sign

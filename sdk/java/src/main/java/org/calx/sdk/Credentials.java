@@ -3,6 +3,11 @@ package org.calx.sdk;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.PrivateKey;
+import java.security.Signature;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.Base64;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.function.UnaryOperator;
@@ -22,10 +27,13 @@ public final class Credentials {
         this.signer = signer;
     }
 
-    /** A key with an HMAC secret. */
+    /** A key with an HMAC secret, or with an Ed25519 private key as the text of its PEM file. */
     public static Credentials secret(String clientId, String clientSecret) {
         if (clientId == null || clientId.isEmpty() || clientSecret == null || clientSecret.isEmpty()) {
             throw new IllegalArgumentException("give both the client id and the client secret");
+        }
+        if (clientSecret.contains("BEGIN PRIVATE KEY")) {
+            return ed25519(clientId, readPem(clientSecret));
         }
         SecretKeySpec key = new SecretKeySpec(clientSecret.getBytes(UTF_8), "HmacSHA256");
         return new Credentials(clientId, text -> {
@@ -37,6 +45,29 @@ public final class Credentials {
                 throw new IllegalStateException(e);
             }
         });
+    }
+
+    /** A key whose public half is registered at the venue. */
+    public static Credentials ed25519(String clientId, PrivateKey key) {
+        return new Credentials(clientId, text -> {
+            try {
+                Signature signature = Signature.getInstance("Ed25519");
+                signature.initSign(key);
+                signature.update(text.getBytes(UTF_8));
+                return HexFormat.of().formatHex(signature.sign());
+            } catch (GeneralSecurityException e) {
+                throw new IllegalArgumentException("cannot sign with this key", e);
+            }
+        });
+    }
+
+    private static PrivateKey readPem(String pem) {
+        try {
+            byte[] der = Base64.getMimeDecoder().decode(pem.replaceAll("-----[A-Z ]+-----", ""));
+            return KeyFactory.getInstance("Ed25519").generatePrivate(new PKCS8EncodedKeySpec(der));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalArgumentException("the PEM text is not an Ed25519 private key", e);
+        }
     }
 
     /** Sixteen random hexadecimal digits, for a nonce or an id. */
