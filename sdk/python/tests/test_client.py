@@ -14,7 +14,7 @@ from pathlib import Path
 from unittest.mock import patch
 
 import calx
-from calx.api import exchange
+from calx.api import exchange, grid
 
 URL, KEY, SECRET = (os.environ[name] for name in ("CALX_URL", "CLIENT_ID", "CLIENT_SECRET"))
 FUTURE, NEXT_FUTURE = "H100-31DEC26", "H100-29JAN27"
@@ -71,6 +71,13 @@ class ClientTest(unittest.TestCase):
         whole = self.client.call("private/get_user_trades_by_currency", count=1000, sorting="asc")["trades"]
         self.assertEqual(whole, list(self.client.trades(page_size=1)))
         self.assertEqual(list(self.client.orders()), list(self.client.orders(page_size=2)))
+
+    def test_gpus_are_rented_and_an_ed25519_key_sees_the_lease(self) -> None:
+        act("offer-gpus")
+        lease = self.client.rent("H100", 8, 2, max_price="2.50")
+        self.assertEqual(8 * 2 * Decimal("2.00"), lease["held"])
+        with calx.Client(URL, "ed25519-key", os.environ["PRIVATE_KEY"]) as reader:
+            self.assertIn(lease["lease_id"], [each["lease_id"] for each in reader.history(grid.get_leases(count=1))])
 
     def test_quotes_replace_each_other(self) -> None:
         self.client.call(
@@ -130,6 +137,10 @@ class AsyncClientTest(unittest.IsolatedAsyncioTestCase):
         closing = (await self.client.sell(FUTURE, 1))["order"]
         self.assertEqual(closing["order_id"], await anext(trades))
         self.assertEqual(closing["order_id"], [each async for each in self.client.trades()][-1]["order_id"])
+
+    async def test_gpus_are_rented(self) -> None:
+        act("offer-gpus")
+        self.assertEqual(16, (await self.client.rent("H100", 8, 1, max_price=2))["held"])
 
     async def test_a_second_book_of_one_instrument_gets_its_snapshot(self) -> None:
         for _ in range(2):

@@ -1,9 +1,10 @@
 import type { Channels, exchange, Methods } from './api/index.js';
 import type { ChannelEvents } from './ChannelHub.js';
+import { compare } from './decimal.js';
 import { channelShape, resultShape, withDecimals } from './json.js';
 import { LocalBook } from './LocalBook.js';
 import { turnPage } from './paging.js';
-import { Session, type ClientOptions } from './Session.js';
+import { backOff, Session, type ClientOptions } from './Session.js';
 import { randomId } from './signing.js';
 
 /** A method that a later venue adds can be called too, without types. */
@@ -21,6 +22,7 @@ type QuoteSide = [price: Price, lots: number];
 export type Stop = () => void;
 
 const PAGE_SIZE = 1_000;
+const MAX_POLLS = 20;
 
 /**
  * A client of one gateway, over one WebSocket. Without a key it can call the public methods. Decimals are strings.
@@ -110,6 +112,25 @@ export class Client {
   /** The account's margin with further positions, as `{ name: lots }`, and further orders. */
   whatIf(positions?: Record<string, number>, orders?: exchange.SimulatedOrder[]) {
     return this.call('private/calx.what_if', { simulated_positions: positions, orders });
+  }
+
+  /**
+   * Rents GPUs at up to `max_price` an hour each, and allows the service to hold their cost. The lease's state is
+   * `rejected` if the cash could not be held.
+   */
+  async rent(demand: Params<'public/grid.get_quote'> & { max_price: Price }) {
+    const { total, price } = await this.call('public/grid.get_quote', demand);
+    const { agent_id, currency } = await this.call('public/grid.get_info');
+    const holds = await this.call('private/calx.get_holds');
+    const allowed = holds.find((hold) => hold.agent_id === agent_id && hold.currency === currency)?.allowance ?? 0;
+    if (compare(allowed, total) < 0)
+      await this.call('private/calx.set_allowance', { agent_id, currency, amount: total });
+    let lease = await this.call('private/grid.rent', { ...demand, max_price: price, request_id: randomId() });
+    for (let polls = 0; polls < MAX_POLLS && lease.state === 'pending'; polls++) {
+      await backOff(polls);
+      lease = await this.call('private/grid.get_lease', { lease_id: lease.lease_id });
+    }
+    return lease;
   }
 
   /** All changes of cash and positions, newest first. */

@@ -15,6 +15,7 @@ const QUERY = /^\w+\/(\w+\.)?((get|list)_\w+|ticker|test|hello|status|simulate_p
 /** Delays that double from 50 ms to 2 s, each cut by up to half so that clients do not return together. */
 const delayMs = (attempt: number) => Math.min(2_000, 50 * 2 ** attempt) * (1 - Math.random() / 2);
 const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+export const backOff = (attempt: number) => pause(delayMs(attempt));
 
 /** A connection that opens on first use and signs in after each reconnection. No retry executes a request twice. */
 export class Session {
@@ -124,7 +125,7 @@ export class Session {
         this.isReady = epoch === this.epoch;
       } catch (error) {
         if (error instanceof RpcError && isTransient(error)) {
-          await pause(delayMs(attempt));
+          await backOff(attempt);
         } else {
           this.close(error as Error);
           if (this.streams > 0) this.onError(error);

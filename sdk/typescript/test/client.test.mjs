@@ -70,6 +70,15 @@ test('trades, quotes and pages through its history', async () => {
   assert.deepEqual((await client.openOrders()).map((order) => order.price).sort(), ['2.4', '2.6']);
 });
 
+test('GPUs are rented, and an Ed25519 key sees the lease', async (t) => {
+  await act('offer-gpus');
+  const lease = await client.rent({ model: 'H100', gpus: 8, hours: 2, max_price: '2.50' });
+  assert.equal(lease.held, '32');
+  const reader = new Client(CALX_URL, 'ed25519-key', process.env.PRIVATE_KEY);
+  t.after(() => reader.close());
+  assert.equal((await all(reader.history('private/grid.get_leases')))[0].lease_id, lease.lease_id);
+});
+
 test('a lost answer never enters an order twice', async () => {
   await act('lose-answer');
   const { order } = await client.buy(FUTURE, 1, { price: '2.40' });

@@ -1,18 +1,20 @@
 """The client for asyncio."""
 
+import asyncio
 from collections.abc import AsyncIterator
 from ssl import SSLContext
 from typing import Any
 
 from typing_extensions import Self
 
-from calx.api import exchange
+from calx.api import exchange, grid
 from calx.book import BookBuilder
 from calx.connection import Connection
 from calx.gateway import Gateway
 from calx.operations import Operations
 from calx.paging import turn_page
-from calx.request import R, Request
+from calx.renting import rental
+from calx.request import Price, R, Request
 from calx.streams import AccountStream, BookStream, MessageStream
 
 _AFTER_EVERY_EVENT = 2**53 - 1
@@ -44,6 +46,19 @@ class AsyncClient(Operations):
             rows, request = turn_page(request, await self.send(request))
             for row in rows:
                 yield row
+
+    async def rent(self, model: str, gpus: int, hours: Price, max_price: Price, **terms: Any) -> grid.LeaseView:
+        """Rents GPUs at up to `max_price` an hour each, and allows the service to hold their cost.
+
+        The lease's state is `rejected` if the cash could not be held.
+        """
+        steps, result = rental({"model": model, "gpus": gpus, "hours": hours, "max_price": max_price} | terms), None
+        while True:
+            try:
+                step = steps.send(result)
+            except StopIteration as end:
+                return end.value
+            result = await (self.send(step) if isinstance(step, Request) else asyncio.sleep(step))
 
     async def subscribe(self, *channels: str) -> MessageStream:
         """Subscribes at once. The stream yields a `Message` for each notification, and a `Gap` after a reconnection."""

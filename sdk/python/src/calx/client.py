@@ -9,14 +9,15 @@ from typing import Any, Generic
 
 from typing_extensions import Self
 
-from calx.api import exchange
+from calx.api import exchange, grid
 from calx.async_client import AsyncClient
 from calx.book import Book
 from calx.errors import CalxError
 from calx.gateway import Gateway
 from calx.operations import Operations
 from calx.paging import turn_page
-from calx.request import R, Request
+from calx.renting import rental
+from calx.request import Price, R, Request
 from calx.retry import Retry
 from calx.streams import Gap, Message, Stream
 from calx.transport import Transport
@@ -62,6 +63,22 @@ class Client(Operations):
         while request:
             rows, request = turn_page(request, self.send(request))
             yield from rows
+
+    def rent(self, model: str, gpus: int, hours: Price, max_price: Price, **terms: Any) -> grid.LeaseView:
+        """Rents GPUs at up to `max_price` an hour each, and allows the service to hold their cost.
+
+        The lease's state is `rejected` if the cash could not be held.
+        """
+        steps, result = rental({"model": model, "gpus": gpus, "hours": hours, "max_price": max_price} | terms), None
+        while True:
+            try:
+                step = steps.send(result)
+            except StopIteration as end:
+                return end.value
+            if isinstance(step, Request):
+                result = self.send(step)
+            else:
+                time.sleep(step)
 
     def subscribe(self, *channels: str) -> "BlockingStream[Message | Gap]":
         """Subscribes at once. The stream yields a `Message` for each notification, and a `Gap` after a reconnection."""

@@ -1,5 +1,9 @@
 // Generated from the API's declarations by GeneratedSdkTest. Do not edit.
 import type * as exchange from './exchange.js';
 export type { exchange };
-export type Methods = exchange.Methods;
-export type Channels = exchange.Channels;
+import type * as grid from './grid.js';
+export type { grid };
+import type * as records from './records.js';
+export type { records };
+export type Methods = exchange.Methods & grid.Methods & records.Methods;
+export type Channels = exchange.Channels | grid.Channels | records.Channels;

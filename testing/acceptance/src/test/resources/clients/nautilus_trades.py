@@ -46,7 +46,9 @@ async def main(url: str, client_id: str, secret: str) -> None:
 
     buy, one, resting = nautilus.OrderSide.BUY, nautilus.Quantity.from_int(1), nautilus.ClientOrderId("O-1")
     terms = OWNER | {"time_in_force": nautilus.TimeInForce.GTC}
-    await socket.submit_order(buy, one, nautilus.OrderType.LIMIT, resting, price=nautilus.Price.from_str("2.40"), **terms)
+    await socket.submit_order(
+        buy, one, nautilus.OrderType.LIMIT, resting, price=nautilus.Price.from_str("2.40"), **terms
+    )
     order_id = (await expect("OrderAccepted")).to_dict()["venue_order_id"]
     await socket.modify_order(order_id, one, nautilus.Price.from_str("2.41"), resting, **OWNER)
     await expect("OrderUpdated")

@@ -1,5 +1,8 @@
 package org.calx.sdk;
 
+import org.calx.sdk.api.grid.GridApi;
+import org.calx.sdk.api.grid.LeaseView;
+import org.calx.sdk.api.grid.Quote;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -170,6 +173,21 @@ public final class CalxClient implements AutoCloseable {
     /** The account's margin with further positions, in lots by instrument name. */
     public WhatIf whatIf(Map<String, Long> positions) {
         return send(AccountApi.whatIf().with("simulated_positions", positions));
+    }
+
+    /**
+     * Rents GPUs from now on, and allows the service to hold their cost.
+     *
+     * @param maxPrice per GPU-hour
+     * @return the lease; its state is {@code rejected} if the cash could not be held
+     */
+    public LeaseView rent(String model, long gpus, BigDecimal hours, BigDecimal maxPrice) {
+        return rent(GridApi.getQuote(model, gpus, hours).with("max_price", maxPrice));
+    }
+
+    /** Rents the best match for a demand with any terms, at no more than its quoted price. */
+    public LeaseView rent(Request<Quote> demand) {
+        return Renting.rent(this, demand);
     }
 
     /** All changes of cash and positions, newest first. */

@@ -1,5 +1,8 @@
 package org.calx.gateway.web;
 
+import java.util.Arrays;
+import org.calx.model.Currency;
+import tools.jackson.databind.node.ArrayNode;
 import java.util.List;
 import org.calx.gateway.json.Json;
 import org.calx.gateway.rpc.Answer;
@@ -8,7 +11,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * XChange, up to 5.2.1 at least, fails on every order that has {@code time_in_force} or {@code trigger}, Deribit's too, after the order
- * has been placed. Its answers leave both out.
+ * has been placed. Its answers leave both out. It also adds up the orders and positions of every currency, so it is shown
+ * no product as a currency: each order would appear twice.
  */
 final class XChangeAnswers {
     /** How XChange's HTTP library names itself. */
@@ -26,9 +30,16 @@ final class XChangeAnswers {
         return new Answer(Json.write(strip(Json.parse(answer.text()))), false, answer.then());
     }
 
+    private static boolean isMoney(String code) {
+        return Arrays.stream(Currency.values()).anyMatch(currency -> currency.name().equals(code));
+    }
+
     private static JsonNode strip(JsonNode node) {
         if (node instanceof ObjectNode object) {
             object.remove(UNREADABLE);
+        }
+        if (node instanceof ArrayNode list) {
+            list.removeIf(row -> row.has("coin_type") && !isMoney(row.get("currency").asString()));
         }
         node.forEach(XChangeAnswers::strip);
         return node;

@@ -72,7 +72,6 @@ class DeribitClientsTest {
         trading.placeMarketOrder(new MarketOrder(OrderType.BID, BigDecimal.ONE, future));
         assertThat(trading.getOpenPositions().getOpenPositions()).hasSize(1);
         assertThat(exchange.getMarketDataService().getTrades(future).getTrades()).hasSize(1);
-        System.out.println(exchange.getAccountService().getAccountInfo());
         assertThat(exchange.getAccountService().getAccountInfo().getWallet().getBalance(Currency.USD).getTotal())
                 .isPositive();
     }

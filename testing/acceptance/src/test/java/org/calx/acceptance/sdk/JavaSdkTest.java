@@ -7,6 +7,8 @@ import static org.calx.testkit.venue.SmallVenue.SECRET;
 import static org.calx.testkit.venue.SmallVenue.SYMBOL;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import org.calx.sdk.api.grid.GridApi;
+import org.calx.sdk.api.grid.LeaseView;
 import java.io.File;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -125,6 +127,19 @@ class JavaSdkTest {
                         client.send(TradingApi.buy(SYMBOL).with("amount", 1).with("price", LOW)))
                 .isInstanceOf(OutcomeUnknownException.class);
         assertThat(client.openOrders()).hasSize(2);
+    }
+
+    @Test
+    void rentsGpusAndSignsWithAnEd25519Key(@TempDir Path folder) throws IOException {
+        try (SdkVenue grid = SdkVenue.withServices(folder);
+                CalxClient buyer = new CalxClient(grid.url(), KEY, SECRET);
+                CalxClient reader = new CalxClient(grid.url(), SdkVenue.ED25519_KEY, grid.environment().get("PRIVATE_KEY"))) {
+            grid.act("offer-gpus");
+            assertThatThrownBy(() -> buyer.rent("H100", 8, BigDecimal.TWO, BigDecimal.ONE)).isInstanceOf(RejectedException.class);
+            LeaseView lease = buyer.rent("H100", 8, BigDecimal.TWO, BigDecimal.TEN);
+            assertThat(lease.held()).isEqualByComparingTo("32");
+            assertThat(reader.history(GridApi.getLeases(), LeaseView.class).map(LeaseView::leaseId)).containsExactly(lease.leaseId());
+        }
     }
 
     @Test

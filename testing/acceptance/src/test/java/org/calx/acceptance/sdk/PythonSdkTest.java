@@ -30,7 +30,7 @@ class PythonSdkTest {
                 "installed",
                 "calx_exchange-0.1.0-py3-none-any.whl");
         for (List<String> classes : List.of(List.of("AsyncClientTest", "ClientTest"), List.of("ExamplesTest", "-v"))) {
-            try (SdkVenue venue = new SdkVenue()) {
+            try (SdkVenue venue = SdkVenue.withServices(folder)) {
                 Map<String, String> environment = new HashMap<>(venue.environment());
                 environment.put("PYTHONPATH", folder.resolve("installed").toString());
                 assertThat(Tools.run(

@@ -1,6 +1,28 @@
 package org.calx.acceptance.sdk;
 
 import com.sun.net.httpserver.HttpServer;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.calx.api.client.EventFeed;
+import org.calx.api.client.SigningKey;
+import org.calx.grid.api.Selling.JoinToken;
+import org.calx.grid.client.AgentClient;
+import org.calx.grid.client.Rpc;
+import org.calx.grid.client.SimulatedCluster;
+import org.calx.grid.protocol.Enrolment.GradeClass;
+import org.calx.grid.protocol.Enrolment.Price;
+import org.calx.model.ApiKey;
+import org.calx.model.KeyKind;
+import org.calx.sdk.CalxClient;
+import org.calx.sdk.api.ServiceStatus;
+import org.calx.sdk.api.SessionApi;
+import org.calx.service.ServiceProvider;
+import org.calx.service.method.Caller;
+import org.calx.service.method.NoParams;
+import org.calx.service.method.ServiceApi;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -32,9 +54,12 @@ import org.calx.view.VenueMirror;
  * all three languages tell the same stories.
  */
 final class SdkVenue extends SmallVenue {
+    static final String ED25519_KEY = "ed25519-key";
+    private static final int FIRST_SERVICE = 10;
     private static final int SPREAD = 5;
     private static final Rate UNLIMITED = new Rate(100_000, 100_000);
 
+    final List<ServedService> services = new ArrayList<>();
     private final MemoryKeyStore keys = new MemoryKeyStore().put(KEY, SECRET);
     private final Random flow;
     private final Random network;
@@ -47,9 +72,20 @@ final class SdkVenue extends SmallVenue {
     private volatile GatewayServer gateway;
     private ExchangeClient gatewayClient;
     private int epoch;
+    private SimulatedCluster cluster;
+    private String privateKey = "";
+    private volatile Consumer<String> watcher = unused -> {};
 
     SdkVenue() throws IOException {
-        long seed = Long.getLong("calx.seed", Long.parseLong(System.getenv().getOrDefault("CALX_SEED", "1")));
+        this(null);
+    }
+
+    /** @param folder for the files of the services and of an Ed25519 key; null for a venue without them */
+    private SdkVenue(Path folder) throws IOException {
+        long seed = seed();
+        if (folder != null) {
+            addServices(folder);
+        }
         System.out.println("SdkVenue: CALX_SEED=" + seed);
         flow = new Random(seed);
         network = new Random(seed);
@@ -66,6 +102,48 @@ final class SdkVenue extends SmallVenue {
         control.start();
     }
 
+    /** A venue that keeps records and rents out two simulated nodes of eight H100s at 2.00 an hour. */
+    static SdkVenue withServices(Path folder) throws IOException {
+        return new SdkVenue(folder);
+    }
+
+    static long seed() {
+        return Long.getLong("calx.seed", Long.parseLong(System.getenv().getOrDefault("CALX_SEED", "1")));
+    }
+
+    static boolean isGateway(int senderId) {
+        return senderId == GATEWAY;
+    }
+
+    private void addServices(Path folder) throws IOException {
+        for (String name : List.of("grid", "records")) {
+            ServiceProvider provider = ServiceProvider.named(name).orElseThrow();
+            int senderId = FIRST_SERVICE + services.size();
+            done(operator.registerSender(senderId, provider.role(), 0));
+            services.add(new ServedService(provider, exchange, senderId, folder));
+        }
+        ServiceApi grid = services.getFirst().api;
+        Rpc seller = (method, params) -> grid.call(method, Caller.account(MAKER_ACCOUNT, "maker"), params);
+        cluster = new SimulatedCluster(new AgentClient(seller), "0".repeat(64));
+        cluster.join(seller.call("private/grid.create_join_token", new NoParams(), JoinToken.class).token(), "cluster", "DE");
+        cluster.offer(2, GradeClass.A, BigDecimal.ONE, new Price("H100", new BigDecimal("2.00"), false, Optional.empty(), 0));
+
+        SigningKey key = SigningKey.generate();
+        Path file = Files.createTempDirectory(folder, "key").resolve("key.pem");
+        key.save(file);
+        privateKey = Files.readString(file);
+        done(operator.createApiKey(TRADER_ACCOUNT, ApiKey.READ, KeyKind.ED25519, key.publicKey(), 0, 0, ED25519_KEY, ""));
+    }
+
+    EventFeed newEvents() {
+        return exchange.feed(exchange.lastEventSequence());
+    }
+
+    /** Shows each of the gateway's answers to a watcher before the client gets it. */
+    void watchAnswers(Consumer<String> newWatcher) {
+        watcher = newWatcher;
+    }
+
     String url() {
         return proxy.url();
     }
@@ -76,7 +154,7 @@ final class SdkVenue extends SmallVenue {
                 url(),
                 "CLIENT_ID",
                 KEY,
-                "CLIENT_SECRET",
+                "PRIVATE_KEY", privateKey, "CLIENT_SECRET",
                 SECRET,
                 "CONTROL_URL",
                 "http://127.0.0.1:" + control.getAddress().getPort());
@@ -95,6 +173,7 @@ final class SdkVenue extends SmallVenue {
                 listSpread();
                 done(operator.submitOrder(OrderRequest.limit(MAKER_ACCOUNT, SPREAD, Side.SELL, 1, 100)));
             }
+            case "offer-gpus" -> cluster.tick();
             case "lose-answer" -> losesNextOrderAnswer.set(true);
             case "digest" -> {
                 return digest();
@@ -112,6 +191,7 @@ final class SdkVenue extends SmallVenue {
     }
 
     private Fate fate(String message) {
+        watcher.accept(message);
         Fate fate = Fate.PASS;
         if (message.contains("\"result\":{\"order\"") && losesNextOrderAnswer.getAndSet(false)) {
             fate = Fate.CUT;
@@ -172,13 +252,17 @@ final class SdkVenue extends SmallVenue {
     }
 
     private void startGateway(Rate rate) {
-        GatewayConfig config = GatewayConfig.local(0, keys);
+        GatewayConfig config = GatewayConfig.local(0, keys).withServices(services.stream().map(service -> service.endpoint).toList());
         gatewayClient = exchange.client(GATEWAY, ++epoch);
         GatewayServer started = GatewayServer.start(
                 config.withLimits(config.limits().withRates(rate, rate, rate)),
                 gatewayClient,
                 exchange.lastEventSequence());
         awaitGateway();
+        try (CalxClient client = new CalxClient("http://127.0.0.1:" + started.port())) {
+            Poll.until("the gateway has found the services", () -> services.isEmpty()
+                    || client.send(SessionApi.getServices()).stream().allMatch(ServiceStatus::available));
+        }
         gateway = started;
     }
 
@@ -186,6 +270,7 @@ final class SdkVenue extends SmallVenue {
     public void close() {
         control.stop(0);
         gateway.close();
+        services.forEach(ServedService::close);
         gatewayClient.close();
         super.close();
         try {

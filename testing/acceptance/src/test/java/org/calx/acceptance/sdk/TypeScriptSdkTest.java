@@ -54,7 +54,7 @@ class TypeScriptSdkTest {
     private void installAndTest(String from) throws Exception {
         Tools.run(user, "npm", "install", "--no-audit", "--no-fund", from);
         Files.copy(source.resolve("test/client.test.mjs"), user.resolve("client.test.mjs"));
-        try (SdkVenue venue = new SdkVenue()) {
+        try (SdkVenue venue = SdkVenue.withServices(folder)) {
             assertThat(Tools.run(
                             user,
                             venue.environment(),

@@ -35,7 +35,7 @@ final class Namespace {
             "Methods",
             "Object",
             "Record",
-            "Request",
+            "Request", "Price", "Mapping", "Sequence", "Array",
             "String");
 
     final String name;

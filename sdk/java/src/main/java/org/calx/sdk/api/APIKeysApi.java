@@ -1,0 +1,30 @@
+package org.calx.sdk.api;
+
+import java.util.List;
+import org.calx.sdk.Request;
+import tools.jackson.core.type.TypeReference;
+
+/** Generated requests: API keys. */
+public final class APIKeysApi {
+    private APIKeysApi() {}
+
+    /** Creates an API key with at most the caller's own rights. Optional: public_key, expires_at, ip_whitelist. */
+    public static Request<ApiKeyInfo> createApiKey(String maxScope) {
+        return Request.of("private/create_api_key", ApiKeyInfo.class).with("max_scope", maxScope);
+    }
+
+    /** Lists the account's API keys, without their secrets. */
+    public static Request<List<ApiKeyInfo>> listApiKeys() {
+        return Request.of("private/list_api_keys", new TypeReference<List<ApiKeyInfo>>() {});
+    }
+
+    /** Rotates an API key: revokes it and returns a new one with the same terms. Optional: public_key. */
+    public static Request<ApiKeyInfo> resetApiKey(String id) {
+        return Request.of("private/reset_api_key", ApiKeyInfo.class).with("id", id);
+    }
+
+    /** Revokes an API key at every gateway. Optional: cancel. */
+    public static Request<String> removeApiKey(String id) {
+        return Request.of("private/remove_api_key", String.class).with("id", id);
+    }
+}

@@ -1,0 +1,241 @@
+package org.calx.sdk.api.grid;
+
+import java.math.BigDecimal;
+import java.util.List;
+import org.calx.sdk.Request;
+import tools.jackson.core.type.TypeReference;
+
+/** Generated requests: grid. */
+public final class GridApi {
+    private GridApi() {}
+
+    /** Joins a cluster to the account that created the token. */
+    public static Request<Joined> agentJoin(String token, String secret, String publicKey, String name, String region, String engine, String interconnect, boolean simulated) {
+        return Request.of("public/grid.agent_join", Joined.class).with("token", token).with("secret", secret).with("public_key", publicKey).with("name", name).with("region", region).with("engine", engine).with("interconnect", interconnect).with("simulated", simulated);
+    }
+
+    /** Registers nodes with their signed grades. */
+    public static Request<Outcome> agentRegister(String secret, List<SignedNode> nodes) {
+        return Request.of("public/grid.agent_register", Outcome.class).with("secret", secret).with("nodes", nodes);
+    }
+
+    /** Sets the cluster's price of a model. */
+    public static Request<GridPrice> agentSetPrice(String secret, GridPrice price) {
+        return Request.of("public/grid.agent_set_price", GridPrice.class).with("secret", secret).with("price", price);
+    }
+
+    /** Reports the health of nodes. */
+    public static Request<Outcome> agentHeartbeat(String secret, List<NodeHealth> nodes) {
+        return Request.of("public/grid.agent_heartbeat", Outcome.class).with("secret", secret).with("nodes", nodes);
+    }
+
+    /** Returns the leases and jobs that the cluster's engine should hold. */
+    public static Request<Update> agentGetWork(String secret, long revision) {
+        return Request.of("public/grid.agent_get_work", Update.class).with("secret", secret).with("revision", revision);
+    }
+
+    /** Reports a job's state and output. Optional: exit_code, message. */
+    public static Request<JobAck> agentReportJob(String secret, long jobId, long attempt, String state, long logOffset, String log) {
+        return Request.of("public/grid.agent_report_job", JobAck.class).with("secret", secret).with("job_id", jobId).with("attempt", attempt).with("state", state).with("log_offset", logOffset).with("log", log);
+    }
+
+    /** Returns a piece of a job's zipped folder. */
+    public static Request<Chunk> agentGetFolder(String secret, long jobId, long offset) {
+        return Request.of("public/grid.agent_get_folder", Chunk.class).with("secret", secret).with("job_id", jobId).with("offset", offset);
+    }
+
+    /** Reports allocated, healthy time with the cluster's signature. */
+    public static Request<Outcome> agentReportUsage(String secret, Report report, String signature) {
+        return Request.of("public/grid.agent_report_usage", Outcome.class).with("secret", secret).with("report", report).with("signature", signature);
+    }
+
+    /** Returns the terms of the compute market. */
+    public static Request<Info> getInfo() {
+        return Request.of("public/grid.get_info", Info.class);
+    }
+
+    /** Lists the machines on offer. Optional: model. */
+    public static Request<List<Offer>> getPrices() {
+        return Request.of("public/grid.get_prices", new TypeReference<List<Offer>>() {});
+    }
+
+    /** Returns the best match for a demand, and its total. Optional: max_price, tier, start_s, grade, region, flexible_hours. */
+    public static Request<Quote> getQuote(String model, long gpus, BigDecimal hours) {
+        return Request.of("public/grid.get_quote", Quote.class).with("model", model).with("gpus", gpus).with("hours", hours);
+    }
+
+    /** Rents the best match. Optional: max_price, tier, start_s, grade, region, flexible_hours. */
+    public static Request<LeaseView> rent(String requestId, String model, long gpus, BigDecimal hours) {
+        return Request.of("private/grid.rent", LeaseView.class).with("request_id", requestId).with("model", model).with("gpus", gpus).with("hours", hours);
+    }
+
+    /** Lists the account's leases and bids. Optional: count, continuation. */
+    public static Request<LeasePage> getLeases() {
+        return Request.of("private/grid.get_leases", LeasePage.class);
+    }
+
+    /** Returns a lease. */
+    public static Request<LeaseView> getLease(long leaseId) {
+        return Request.of("private/grid.get_lease", LeaseView.class).with("lease_id", leaseId);
+    }
+
+    /** Extends a lease on the same nodes at today's price, once the exchange holds the added total. Optional: max_price. */
+    public static Request<LeaseView> extend(long leaseId, long endS) {
+        return Request.of("private/grid.extend", LeaseView.class).with("lease_id", leaseId).with("end_s", endS);
+    }
+
+    /** Ends a lease and its jobs. */
+    public static Request<LeaseView> release(long leaseId) {
+        return Request.of("private/grid.release", LeaseView.class).with("lease_id", leaseId);
+    }
+
+    /** Swaps nodes of a lease for others of the same cluster. Optional: node. */
+    public static Request<LeaseView> replace(long leaseId) {
+        return Request.of("private/grid.replace", LeaseView.class).with("lease_id", leaseId);
+    }
+
+    /** Offers a lease's remaining time to other buyers. Optional: price, from_s. */
+    public static Request<LeaseView> resell(long leaseId) {
+        return Request.of("private/grid.resell", LeaseView.class).with("lease_id", leaseId);
+    }
+
+    /** Disputes reported usage, which stops the lease's payments. */
+    public static Request<LeaseView> dispute(long leaseId, long fromS, long toS, String reason) {
+        return Request.of("private/grid.dispute", LeaseView.class).with("lease_id", leaseId).with("from_s", fromS).with("to_s", toS).with("reason", reason);
+    }
+
+    /** Uploads a piece of a job's zipped folder. */
+    public static Request<Uploaded> uploadFolder(String sha256, long offset, String data) {
+        return Request.of("private/grid.upload_folder", Uploaded.class).with("sha256", sha256).with("offset", offset).with("data", data);
+    }
+
+    /** Runs a job on a lease, or on machines that are rented for it. Optional: lease_id, resources, name, setup, env, folder_sha256. */
+    public static Request<JobView> submitJob(String requestId, String command) {
+        return Request.of("private/grid.submit_job", JobView.class).with("request_id", requestId).with("command", command);
+    }
+
+    /** Lists the account's jobs. Optional: count, continuation. */
+    public static Request<JobPage> getJobs() {
+        return Request.of("private/grid.get_jobs", JobPage.class);
+    }
+
+    /** Returns a job's state and output. Optional: offset. */
+    public static Request<Logs> getLogs(long jobId) {
+        return Request.of("private/grid.get_logs", Logs.class).with("job_id", jobId);
+    }
+
+    /** Cancels a job. */
+    public static Request<JobView> cancelJob(long jobId) {
+        return Request.of("private/grid.cancel_job", JobView.class).with("job_id", jobId);
+    }
+
+    /** Returns the account's monthly budget and what counts against it. */
+    public static Request<Spending> getSpending() {
+        return Request.of("private/grid.get_spending", Spending.class);
+    }
+
+    /** Sets the monthly budget. Optional: amount. */
+    public static Request<Spending> setBudget() {
+        return Request.of("private/grid.set_budget", Spending.class);
+    }
+
+    /** Returns the charges that were booked in a month, in the FOCUS format. Optional: month, count, continuation. */
+    public static Request<Bill> getBill() {
+        return Request.of("private/grid.get_bill", Bill.class);
+    }
+
+    /** Retires certificates against a lease's energy, and buys those that are missing. Optional: max_price. */
+    public static Request<Matched> matchEnergy(long leaseId) {
+        return Request.of("private/grid.match_energy", Matched.class).with("lease_id", leaseId);
+    }
+
+    /** Creates a token with which one cluster joins the account. */
+    public static Request<JoinToken> createJoinToken() {
+        return Request.of("private/grid.create_join_token", JoinToken.class);
+    }
+
+    /** Returns the account's clusters, earnings and bond. */
+    public static Request<Fleet> getFleet() {
+        return Request.of("private/grid.get_fleet", Fleet.class);
+    }
+
+    /** Lists a cluster's nodes with their health. */
+    public static Request<List<NodeView>> getNodes(long clusterId) {
+        return Request.of("private/grid.get_nodes", new TypeReference<List<NodeView>>() {}).with("cluster_id", clusterId);
+    }
+
+    /** Lists the leases that the account has sold. Optional: count, continuation. */
+    public static Request<LeasePage> getSales() {
+        return Request.of("private/grid.get_sales", LeasePage.class);
+    }
+
+    /** Sets a cluster's price of a model, for new leases. */
+    public static Request<GridPrice> setPrice(long clusterId, GridPrice price) {
+        return Request.of("private/grid.set_price", GridPrice.class).with("cluster_id", clusterId).with("price", price);
+    }
+
+    /** Sets the bond that backs guaranteed leases. */
+    public static Request<Fleet> setBond(BigDecimal amount) {
+        return Request.of("private/grid.set_bond", Fleet.class).with("amount", amount);
+    }
+
+    /** Withdraws a node, or a whole cluster, that has no lease. Optional: node. */
+    public static Request<String> remove(long clusterId) {
+        return Request.of("private/grid.remove", String.class).with("cluster_id", clusterId);
+    }
+
+    /** Issues future capacity in a sealed-bid, uniform-price auction. */
+    public static Request<AuctionView> createAuction(String requestId, long clusterId, String model, long nodes, long startS, long hours, BigDecimal reservePrice, long closesS) {
+        return Request.of("private/grid.create_auction", AuctionView.class).with("request_id", requestId).with("cluster_id", clusterId).with("model", model).with("nodes", nodes).with("start_s", startS).with("hours", hours).with("reserve_price", reservePrice).with("closes_s", closesS);
+    }
+
+    /** Lists open and recent auctions. */
+    public static Request<List<AuctionView>> getAuctions() {
+        return Request.of("public/grid.get_auctions", new TypeReference<List<AuctionView>>() {});
+    }
+
+    /** Bids in an auction. */
+    public static Request<LeaseView> bid(String requestId, long auctionId, long nodes, BigDecimal price) {
+        return Request.of("private/grid.bid", LeaseView.class).with("request_id", requestId).with("auction_id", auctionId).with("nodes", nodes).with("price", price);
+    }
+
+    /** Credits hourly energy certificates to an account. */
+    public static Request<Outcome> importCertificates(long accountId, List<Certificate> certificates) {
+        return Request.of("private/grid.import_certificates", Outcome.class).with("account_id", accountId).with("certificates", certificates);
+    }
+
+    /** Offers the account's certificates of a region. Optional: price. */
+    public static Request<String> offerCertificates(String region) {
+        return Request.of("private/grid.offer_certificates", String.class).with("region", region);
+    }
+
+    /** Lists the account's certificates by region. */
+    public static Request<List<Holding>> getCertificates() {
+        return Request.of("private/grid.get_certificates", new TypeReference<List<Holding>>() {});
+    }
+
+    /** Lists a day's billed rentals between unrelated parties, for an index. */
+    public static Request<List<RentalTrade>> getTrades(String date) {
+        return Request.of("public/grid.get_trades", new TypeReference<List<RentalTrade>>() {}).with("date", date);
+    }
+
+    /** Accepts a buyer's dispute of a lease that the account has sold. */
+    public static Request<LeaseView> concede(long leaseId) {
+        return Request.of("private/grid.concede", LeaseView.class).with("lease_id", leaseId);
+    }
+
+    /** Decides a dispute. */
+    public static Request<LeaseView> resolveDispute(long leaseId, boolean upheld) {
+        return Request.of("private/grid.resolve_dispute", LeaseView.class).with("lease_id", leaseId).with("upheld", upheld);
+    }
+
+    /** Lists the signed reports that mention a lease. Optional: count, continuation. */
+    public static Request<ReportPage> getUsageReports(long leaseId) {
+        return Request.of("private/grid.get_usage_reports", ReportPage.class).with("lease_id", leaseId);
+    }
+
+    /** Declares accounts related, so that rentals between them reach no index. */
+    public static Request<String> setGroup(long accountId, String group) {
+        return Request.of("private/grid.set_group", String.class).with("account_id", accountId).with("group", group);
+    }
+}

@@ -1,0 +1,28 @@
+package org.calx.sdk.api.records;
+
+import org.calx.sdk.Request;
+
+/** Generated requests: records. */
+public final class RecordsApi {
+    private RecordsApi() {}
+
+    /** Pages through the market's history, of expired instruments too. Optional: instrument_name, currency, kind, query, order_id, include_unfilled, start_timestamp, end_timestamp, start_seq, end_seq, start_id, end_id, resolution, oldest_first, count, offset, continuation, after_event. */
+    public static Request<HistoryPage> publicGetHistory(String subject) {
+        return Request.of("public/records.get_history", HistoryPage.class).with("subject", subject);
+    }
+
+    /** Pages through the account's history, with its rejected orders. Optional: instrument_name, currency, kind, query, order_id, include_unfilled, start_timestamp, end_timestamp, start_seq, end_seq, start_id, end_id, resolution, oldest_first, count, offset, continuation, after_event. */
+    public static Request<HistoryPage> getHistory(String subject) {
+        return Request.of("private/records.get_history", HistoryPage.class).with("subject", subject);
+    }
+
+    /** Lists the account's daily statements. Optional: count, continuation. */
+    public static Request<StatementDates> getStatements() {
+        return Request.of("private/records.get_statements", StatementDates.class);
+    }
+
+    /** Downloads one daily statement of the account. Optional: format. */
+    public static Request<StatementFile> getStatement(String date) {
+        return Request.of("private/records.get_statement", StatementFile.class).with("date", date);
+    }
+}

@@ -1,0 +1,20 @@
+"""Generated from the API's declarations by GeneratedSdkTest. Do not edit."""
+
+# fmt: off
+# ruff: noqa
+from collections.abc import Mapping, Sequence
+from decimal import Decimal
+from typing import Any
+
+from typing_extensions import NotRequired, TypedDict
+
+from calx.request import Price, Request
+
+HistoryPage = TypedDict("HistoryPage", {"rows": "list[Any]", "continuation": NotRequired["str"], "total": NotRequired["int"], "complete_from": NotRequired["int"]})
+StatementDates = TypedDict("StatementDates", {"dates": "list[str]", "continuation": NotRequired["str"]})
+StatementFile = TypedDict("StatementFile", {"file_name": "str", "content": "str"})
+
+def public_get_history(*, subject: str, instrument_name: str | None = None, currency: str | None = None, kind: str | None = None, query: str | None = None, order_id: int | None = None, include_unfilled: bool | None = None, start_timestamp: int | None = None, end_timestamp: int | None = None, start_seq: int | None = None, end_seq: int | None = None, start_id: int | None = None, end_id: int | None = None, resolution: int | None = None, oldest_first: bool | None = None, count: int | None = None, offset: int | None = None, continuation: str | None = None, after_event: int | None = None) -> Request[HistoryPage]: "Pages through the market's history, of expired instruments too."; return Request("public/records.get_history", locals())
+def get_history(*, subject: str, instrument_name: str | None = None, currency: str | None = None, kind: str | None = None, query: str | None = None, order_id: int | None = None, include_unfilled: bool | None = None, start_timestamp: int | None = None, end_timestamp: int | None = None, start_seq: int | None = None, end_seq: int | None = None, start_id: int | None = None, end_id: int | None = None, resolution: int | None = None, oldest_first: bool | None = None, count: int | None = None, offset: int | None = None, continuation: str | None = None, after_event: int | None = None) -> Request[HistoryPage]: "Pages through the account's history, with its rejected orders."; return Request("private/records.get_history", locals())
+def get_statements(*, count: int | None = None, continuation: str | None = None) -> Request[StatementDates]: "Lists the account's daily statements."; return Request("private/records.get_statements", locals())
+def get_statement(*, date: str, format: str | None = None) -> Request[StatementFile]: "Downloads one daily statement of the account."; return Request("private/records.get_statement", locals())
