@@ -73,7 +73,7 @@ test('trades, quotes and pages through its history', async () => {
 test('GPUs are rented, and an Ed25519 key sees the lease', async (t) => {
   await act('offer-gpus');
   const lease = await client.rent({ model: 'H100', gpus: 8, hours: 2, max_price: '2.50' });
-  assert.equal(lease.held, '32');
+  assert.equal(decimal.compare(lease.held, 8 * 2 * 2), 0);
   const reader = new Client(CALX_URL, 'ed25519-key', process.env.PRIVATE_KEY);
   t.after(() => reader.close());
   assert.equal((await all(reader.history('private/grid.get_leases')))[0].lease_id, lease.lease_id);
