@@ -1,8 +1,5 @@
 package org.calx.sdk;
 
-import org.calx.sdk.api.grid.GridApi;
-import org.calx.sdk.api.grid.LeaseView;
-import org.calx.sdk.api.grid.Quote;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -32,6 +29,9 @@ import org.calx.sdk.api.Transaction;
 import org.calx.sdk.api.TwoSidedQuote;
 import org.calx.sdk.api.UserTrade;
 import org.calx.sdk.api.WhatIf;
+import org.calx.sdk.api.grid.GridApi;
+import org.calx.sdk.api.grid.LeaseView;
+import org.calx.sdk.api.grid.Quote;
 import tools.jackson.databind.JsonNode;
 
 /**

@@ -2,11 +2,11 @@ package org.calx.sdk;
 
 import java.math.BigDecimal;
 import java.util.Map;
+import org.calx.sdk.api.Hold;
 import org.calx.sdk.api.grid.GridApi;
 import org.calx.sdk.api.grid.Info;
 import org.calx.sdk.api.grid.LeaseView;
 import org.calx.sdk.api.grid.Quote;
-import org.calx.sdk.api.Hold;
 
 /** The calls that make up a rental. */
 final class Renting {
@@ -18,12 +18,15 @@ final class Renting {
         Quote quote = client.send(demand);
         Info info = client.send(GridApi.getInfo());
         BigDecimal allowed = client.callList("private/calx.get_holds", null, Hold.class).stream()
-                .filter(hold -> hold.agentId() == info.agentId() && hold.currency().equals(info.currency()))
+                .filter(hold ->
+                        hold.agentId() == info.agentId() && hold.currency().equals(info.currency()))
                 .map(Hold::allowance)
                 .findFirst()
                 .orElse(BigDecimal.ZERO);
         if (allowed.compareTo(quote.total()) < 0) {
-            client.call("private/calx.set_allowance", Map.of("agent_id", info.agentId(), "currency", info.currency(), "amount", quote.total()));
+            client.call(
+                    "private/calx.set_allowance",
+                    Map.of("agent_id", info.agentId(), "currency", info.currency(), "amount", quote.total()));
         }
         LeaseView lease = client.send(Request.of("private/grid.rent", LeaseView.class)
                 .withAll(demand.params)

@@ -161,7 +161,8 @@ public final class Authenticator {
         if (!clientId.endsWith(Identity.UNITS_SUFFIX) || checks.isLive(clientId)) {
             return check.apply(clientId);
         }
-        return check.apply(clientId.substring(0, clientId.length() - Identity.UNITS_SUFFIX.length())).withUnits();
+        return check.apply(clientId.substring(0, clientId.length() - Identity.UNITS_SUFFIX.length()))
+                .withUnits();
     }
 
     private Identity byPassword(String clientId, String secret) {

@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
-import org.calx.gateway.units.UnitAmounts;
 import org.calx.gateway.auth.Identity;
 import org.calx.gateway.rpc.ErrorCode;
 import org.calx.gateway.rpc.RpcException;
 import org.calx.gateway.shape.OperatorNotes;
+import org.calx.gateway.units.UnitAmounts;
 import org.calx.view.ChangeListener;
 import org.calx.view.Changes;
 import org.calx.view.VenueMirror;
@@ -81,13 +81,13 @@ public final class ChannelHub implements ChangeListener {
         all.addAll(channels);
         long limit = (signedIn != null && signedIn.mayTrade() ? TRADER_FACTOR : 1) * maxSubscriptions;
         if (all.size() > limit) {
-            throw new RpcException(
-                    ErrorCode.TOO_MANY_SUBSCRIPTIONS, "at most " + limit + " channels a connection");
+            throw new RpcException(ErrorCode.TOO_MANY_SUBSCRIPTIONS, "at most " + limit + " channels a connection");
         }
         boolean inUnits = signedIn != null && signedIn.inUnits();
         for (String channel : channels) {
-            Optional<UnaryOperator<JsonNode>> conversion =
-                    inUnits && !ServiceTopics.STATUS_CHANNEL.equals(channel) ? UnitAmounts.messages(channel, mirror.listings()) : Optional.empty();
+            Optional<UnaryOperator<JsonNode>> conversion = inUnits && !ServiceTopics.STATUS_CHANNEL.equals(channel)
+                    ? UnitAmounts.messages(channel, mirror.listings())
+                    : Optional.empty();
             String key = key(channel, identity) + (conversion.isPresent() ? Identity.UNITS_SUFFIX : "");
             mine.putIfAbsent(channel, new Subscription(key, identity, conversion.orElse(UnaryOperator.identity())));
         }
@@ -104,7 +104,8 @@ public final class ChannelHub implements ChangeListener {
             if (!subscription.begun) {
                 subscription.begun = true;
                 topics.computeIfAbsent(subscription.key, unused -> find(channel, subscription.identity)
-                                .orElseThrow().converting(subscription.conversion))
+                                .orElseThrow()
+                                .converting(subscription.conversion))
                         .add(subscriber);
             }
         });

@@ -26,12 +26,11 @@ final class AccountTypes {
             @Field("The position in units of the underlying.")
             long sizeCurrency,
 
-            @Field(
-                    value = "The margin of this position if the account had no other and no orders.",
-                    unit = Units.MONEY)
+            @Field(value = "The margin of this position if the account had no other and no orders.", unit = Units.MONEY)
             BigDecimal initialMargin,
 
-            @Field(value = "Same as `initial_margin`.", unit = Units.MONEY) BigDecimal maintenanceMargin,
+            @Field(value = "Same as `initial_margin`.", unit = Units.MONEY)
+            BigDecimal maintenanceMargin,
 
             @Field(value = "Average cost of the open lots.", unit = Units.PRICE)
             BigDecimal averageEntryPrice,

@@ -65,7 +65,10 @@ final class OrderTypes {
 
             @Field("Always false.") boolean isLiquidation,
             @Field("Always false.") boolean riskReducing,
-            @Field("Whether it has been amended since this gateway first saw it.") boolean replaced,
+
+            @Field("Whether it has been amended since this gateway first saw it.")
+            boolean replaced,
+
             @Field("Always true.") boolean api,
             @Field("Always false.") boolean web,
             @Field("Its label; may be empty.") String label,

@@ -156,8 +156,12 @@ public final class Dispatcher {
 
     private CompletableFuture<? extends JsonNode> begin(Method method, Call call) {
         if (!method.name().equals(SIGN_IN)) {
-            boolean inUnits = call.identity() != null && call.identity().inUnits() && method.handler() instanceof DeclaredParams;
-            return (inUnits ? new InUnits(methods, context).handle(method, call) : method.handler().handle(call)).toCompletableFuture();
+            boolean inUnits =
+                    call.identity() != null && call.identity().inUnits() && method.handler() instanceof DeclaredParams;
+            return (inUnits
+                            ? new InUnits(methods, context).handle(method, call)
+                            : method.handler().handle(call))
+                    .toCompletableFuture();
         }
         return guesses.check(call.session().address(), keyId(call.params()), () -> method.handler()
                 .handle(call)

@@ -4,10 +4,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.calx.gateway.json.Json;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.CompletionStage;
 import org.calx.gateway.units.UnitAmounts;
 import tools.jackson.databind.JsonNode;
 
@@ -30,7 +30,8 @@ final class InUnits {
         return method.handler().handle(inLots).thenCompose(result -> {
             call.afterAnswer(inLots.afterAnswer());
             return removedSizes(result, instrument, call)
-                    .thenApply(sizes -> UnitAmounts.result(method.name(), result, instrument, context.listings(), sizes));
+                    .thenApply(
+                            sizes -> UnitAmounts.result(method.name(), result, instrument, context.listings(), sizes));
         });
     }
 
@@ -38,17 +39,22 @@ final class InUnits {
     private CompletionStage<Map<String, Long>> removedSizes(JsonNode result, String instrument, Call call) {
         List<String> removed = Stream.concat(
                         Stream.ofNullable(instrument),
-                        result.findValues("instrument_name").stream().filter(JsonNode::isString).map(JsonNode::asString))
+                        result.findValues("instrument_name").stream()
+                                .filter(JsonNode::isString)
+                                .map(JsonNode::asString))
                 .distinct()
                 .filter(name -> context.listings().bySymbol(name).isEmpty())
                 .toList();
         CompletionStage<Map<String, Long>> sizes = CompletableFuture.completedStage(new HashMap<>());
         for (String name : removed) {
             Call lookup = call.with(new Params(Json.object().put("instrument_name", name)));
-            sizes = sizes.thenCompose(known -> methods.find("public/get_instrument").handler().handle(lookup).thenApply(found -> {
-                known.put(name, found.get("contract_size").asLong());
-                return known;
-            }));
+            sizes = sizes.thenCompose(known -> methods.find("public/get_instrument")
+                    .handler()
+                    .handle(lookup)
+                    .thenApply(found -> {
+                        known.put(name, found.get("contract_size").asLong());
+                        return known;
+                    }));
         }
         return sizes;
     }
@@ -61,7 +67,11 @@ final class InUnits {
         long orderId = call.params().orderId();
         // Waits here, so that the connection's next request cannot overtake this one.
         return context.loop()
-                .ask(() -> new OrderCommands(context).order(call, orderId).instrument.spec.symbol())
+                .ask(() -> new OrderCommands(context)
+                        .order(call, orderId)
+                        .instrument
+                        .spec
+                        .symbol())
                 .toCompletableFuture()
                 .orTimeout(LOOKUP_SECONDS, TimeUnit.SECONDS)
                 .join();

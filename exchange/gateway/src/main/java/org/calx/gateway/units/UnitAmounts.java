@@ -1,13 +1,10 @@
 package org.calx.gateway.units;
 
 import java.math.BigDecimal;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.calx.gateway.contract.Contract;
 import org.calx.gateway.contract.Declarations;
@@ -52,7 +49,8 @@ public final class UnitAmounts {
      * @throws RpcException if an amount is not a whole number of lots
      */
     public static ObjectNode params(String method, ObjectNode params, String instrument, Listings listings) {
-        JsonNode schema = PARAMS.computeIfAbsent(method, name -> Declarations.of(name).paramsSchema());
+        JsonNode schema =
+                PARAMS.computeIfAbsent(method, name -> Declarations.of(name).paramsSchema());
         return (ObjectNode) new UnitAmounts(listings, Map.of(), false).convert("", params, schema, instrument);
     }
 
@@ -62,8 +60,10 @@ public final class UnitAmounts {
      * @param instrument the call's, or null
      * @param removed the contract sizes of the result's instruments that are no longer listed
      */
-    public static JsonNode result(String method, JsonNode result, String instrument, Listings listings, Map<String, Long> removed) {
-        JsonNode schema = RESULTS.computeIfAbsent(method, name -> Declarations.of(name).resultSchema());
+    public static JsonNode result(
+            String method, JsonNode result, String instrument, Listings listings, Map<String, Long> removed) {
+        JsonNode schema =
+                RESULTS.computeIfAbsent(method, name -> Declarations.of(name).resultSchema());
         return new UnitAmounts(listings, removed, true).convert("", result, schema, instrument);
     }
 
@@ -84,13 +84,16 @@ public final class UnitAmounts {
         try {
             return convert("", data, channel.message(), instrument);
         } catch (RpcException e) {
-            // The instrument has been removed, long after its last order and position. This must not stop the exchange loop.
+            // The instrument has been removed, long after its last order and position. This must not stop the exchange
+            // loop.
             return data;
         }
     }
 
     private JsonNode convert(String name, JsonNode value, JsonNode schema, String instrument) {
-        if (value.isNull() || FIELDS_IN_LOTS.contains(name) || ORDER_BY_ORDER.equals(schema.path("title").asString(""))) {
+        if (value.isNull()
+                || FIELDS_IN_LOTS.contains(name)
+                || ORDER_BY_ORDER.equals(schema.path("title").asString(""))) {
             return value;
         }
         if ("lots".equals(schema.path("x-unit").asString(""))) {
@@ -104,23 +107,27 @@ public final class UnitAmounts {
             boolean isLevels = "array".equals(schema.at("/items/type").asString("")) && name.matches("bids|asks");
             JsonNode items = schema.has("items") ? schema.get("items") : schema;
             ArrayNode list = Json.array();
-            structure.forEach(item -> list.add(isLevels ? level(item, instrument) : convert(name, item, items, instrument)));
+            structure.forEach(
+                    item -> list.add(isLevels ? level(item, instrument) : convert(name, item, items, instrument)));
             return list;
         }
         if (!structure.isObject()) {
             return value;
         }
-        boolean namesOne = schema.path("properties").has("instrument_name") && structure.path("instrument_name").isString();
+        boolean namesOne = schema.path("properties").has("instrument_name")
+                && structure.path("instrument_name").isString();
         String own = namesOne ? structure.get("instrument_name").asString() : instrument;
         ObjectNode copy = Json.object();
-        structure.forEachEntry((field, each) -> copy.set(field, convert(field, each, schema.path("properties").path(field), own)));
+        structure.forEachEntry((field, each) ->
+                copy.set(field, convert(field, each, schema.path("properties").path(field), own)));
         return copy;
     }
 
     /** A query string carries a list or an object as text. */
     private static JsonNode unquote(JsonNode value, JsonNode schema) {
         try {
-            boolean isQuoted = value.isString() && schema.path("type").asString("").matches("array|object");
+            boolean isQuoted =
+                    value.isString() && schema.path("type").asString("").matches("array|object");
             return isQuoted ? Json.parse(value.asString()) : value;
         } catch (JacksonException e) {
             return value;
@@ -136,7 +143,10 @@ public final class UnitAmounts {
     /** One amount, a list of them, or a map of them by instrument. */
     private JsonNode amounts(String name, JsonNode value, String instrument) {
         if (value.isArray()) {
-            return Json.array().addAll(value.valueStream().map(each -> amounts(name, each, instrument)).toList());
+            return Json.array()
+                    .addAll(value.valueStream()
+                            .map(each -> amounts(name, each, instrument))
+                            .toList());
         }
         if (value.isObject()) {
             ObjectNode copy = Json.object();
@@ -146,8 +156,13 @@ public final class UnitAmounts {
         if (instrument == null || value.isNull()) {
             return value;
         }
-        long unitsPerLot = listings.bySymbol(instrument).map(listed -> (long) listed.spec.unitsPerLot()).or(() -> Optional.ofNullable(removed.get(instrument)))
-                .orElseThrow(() -> RpcException.ofParam(ErrorCode.NOT_FOUND, "instrument_name", "there is no instrument " + instrument + ", so its units are unknown"));
+        long unitsPerLot = listings.bySymbol(instrument)
+                .map(listed -> (long) listed.spec.unitsPerLot())
+                .or(() -> Optional.ofNullable(removed.get(instrument)))
+                .orElseThrow(() -> RpcException.ofParam(
+                        ErrorCode.NOT_FOUND,
+                        "instrument_name",
+                        "there is no instrument " + instrument + ", so its units are unknown"));
         return toUnits
                 ? Json.number(value.decimalValue().multiply(BigDecimal.valueOf(unitsPerLot)))
                 : lots(name, value, unitsPerLot);
@@ -162,6 +177,7 @@ public final class UnitAmounts {
         } catch (NumberFormatException | ArithmeticException e) {
             // Rejected below.
         }
-        throw RpcException.ofParam(ErrorCode.AMOUNT_NOT_WHOLE, name, "must be a multiple of the contract size " + unitsPerLot);
+        throw RpcException.ofParam(
+                ErrorCode.AMOUNT_NOT_WHOLE, name, "must be a multiple of the contract size " + unitsPerLot);
     }
 }

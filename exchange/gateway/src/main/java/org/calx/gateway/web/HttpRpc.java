@@ -58,7 +58,8 @@ public final class HttpRpc implements HttpService {
         }
         Session session = new Session(
                 entrance.exposure().clientAddress(request.remotePeer().host(), request.headers()), null);
-        Answer answer = XChangeAnswers.adapt(request.headers().first(HeaderNames.USER_AGENT).orElse(""), answer(inside, session, request));
+        Answer answer = XChangeAnswers.adapt(
+                request.headers().first(HeaderNames.USER_AGENT).orElse(""), answer(inside, session, request));
         int size = answer.text().length();
         if (inside.waiting().take(session.address(), size)) {
             try {

@@ -1,12 +1,12 @@
 package org.calx.gateway.web;
 
 import java.util.Arrays;
-import org.calx.model.Currency;
-import tools.jackson.databind.node.ArrayNode;
 import java.util.List;
 import org.calx.gateway.json.Json;
 import org.calx.gateway.rpc.Answer;
+import org.calx.model.Currency;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -31,7 +31,8 @@ final class XChangeAnswers {
     }
 
     private static boolean isMoney(String code) {
-        return Arrays.stream(Currency.values()).anyMatch(currency -> currency.name().equals(code));
+        return Arrays.stream(Currency.values())
+                .anyMatch(currency -> currency.name().equals(code));
     }
 
     private static JsonNode strip(JsonNode node) {
@@ -39,7 +40,8 @@ final class XChangeAnswers {
             object.remove(UNREADABLE);
         }
         if (node instanceof ArrayNode list) {
-            list.removeIf(row -> row.has("coin_type") && !isMoney(row.get("currency").asString()));
+            list.removeIf(
+                    row -> row.has("coin_type") && !isMoney(row.get("currency").asString()));
         }
         node.forEach(XChangeAnswers::strip);
         return node;

@@ -38,15 +38,22 @@ class UnitAmountsTest {
     @Test
     void ordersTradesAndPositionsAreInUnitsAndContractsStayLots() {
         JsonNode bought = units.result("private/buy", json(DECEMBER + ",'amount':2190,'contracts':3,'type':'market'"));
-        assertThat(pick(bought, "/order/filled_amount", "/order/contracts", "/trades/0/amount")).isEqualTo("2190 3 2190");
-        assertThat(pick(units.result("private/get_position", json(DECEMBER)), "/size")).isEqualTo("2190");
-        assertThat(pick(lots.result("private/get_position", json(DECEMBER)), "/size")).isEqualTo("3");
+        assertThat(pick(bought, "/order/filled_amount", "/order/contracts", "/trades/0/amount"))
+                .isEqualTo("2190 3 2190");
+        assertThat(pick(units.result("private/get_position", json(DECEMBER)), "/size"))
+                .isEqualTo("2190");
+        assertThat(pick(lots.result("private/get_position", json(DECEMBER)), "/size"))
+                .isEqualTo("3");
 
-        String id = pick(units.result("private/buy", json(DECEMBER + ",'amount':'730','price':2.4")), "/order/order_id");
+        String id =
+                pick(units.result("private/buy", json(DECEMBER + ",'amount':'730','price':2.4")), "/order/order_id");
         units.result("private/edit", json("'order_id':" + id + ",'amount':1460,'price':2.4"));
-        assertThat(pick(lots.result("private/get_open_orders", "{}"), "/0/amount")).isEqualTo("2");
-        assertThat(units.result("private/calx.what_if", json("'simulated_positions':{'H100-31DEC26':7300}")).get("currencies"))
-                .isEqualTo(lots.result("private/calx.what_if", json("'simulated_positions':{'H100-31DEC26':10}")).get("currencies"));
+        assertThat(pick(lots.result("private/get_open_orders", "{}"), "/0/amount"))
+                .isEqualTo("2");
+        assertThat(units.result("private/calx.what_if", json("'simulated_positions':{'H100-31DEC26':7300}"))
+                        .get("currencies"))
+                .isEqualTo(lots.result("private/calx.what_if", json("'simulated_positions':{'H100-31DEC26':10}"))
+                        .get("currencies"));
     }
 
     @Test
@@ -70,8 +77,10 @@ class UnitAmountsTest {
         assertThat(pick(units.next(book), "/bids/0")).isEqualTo("[\"new\",2.49,7300]");
         assertThat(pick(units.next("quote.H100-31DEC26"), "/best_bid_amount")).isEqualTo("7300");
         assertThat(units.next(byOrder)).isEqualTo(lots.next(byOrder));
-        assertThat(pick(units.result("public/get_order_book", json(DECEMBER)), "/asks/0")).isEqualTo("[2.51,7300]");
-        assertThat(pick(units.result("public/get_instrument", json(DECEMBER)), "/min_trade_amount", "/contract_size")).isEqualTo("730 730");
+        assertThat(pick(units.result("public/get_order_book", json(DECEMBER)), "/asks/0"))
+                .isEqualTo("[2.51,7300]");
+        assertThat(pick(units.result("public/get_instrument", json(DECEMBER)), "/min_trade_amount", "/contract_size"))
+                .isEqualTo("730 730");
     }
 
     @Test

@@ -53,9 +53,11 @@ public final class AccountMargin {
             return 0;
         }
         // One product has no spreads with others, so the listings are not needed.
-        AccountMargin alone = new AccountMargin(account, null, new Hypothesis(false, Map.of(instrument, lots), List.of()), 0);
+        AccountMargin alone =
+                new AccountMargin(account, null, new Hypothesis(false, Map.of(instrument, lots), List.of()), 0);
         try {
-            return PortfolioMargin.of(alone.months(instrument.product, List.of(instrument)), instrument.product.charges())
+            return PortfolioMargin.of(
+                            alone.months(instrument.product, List.of(instrument)), instrument.product.charges())
                     .requirementMicros();
         } catch (UnknownRiskException | ArithmeticException e) {
             return 0;

@@ -8,13 +8,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
 import org.calx.testkit.gateway.GatewayVenue;
 import org.calx.testkit.process.Launcher;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.knowm.xchange.Exchange;
 import org.knowm.xchange.ExchangeFactory;
 import org.knowm.xchange.ExchangeSpecification;
@@ -58,21 +58,33 @@ class DeribitClientsTest {
         specification.setSecretKey(SECRET);
         // This release cannot read its own file of Deribit's markets, whatever the venue.
         specification.setMetaDataJsonFileOverride(
-                Files.writeString(folder.resolve("markets.json"), "{\"currency_pairs\": {}, \"currencies\": {}}").toString());
+                Files.writeString(folder.resolve("markets.json"), "{\"currency_pairs\": {}, \"currencies\": {}}")
+                        .toString());
         Exchange exchange = ExchangeFactory.INSTANCE.createExchange(specification);
-        assertThat(exchange.getExchangeInstruments()).filteredOn(FuturesContract.class::isInstance).hasSize(2);
+        assertThat(exchange.getExchangeInstruments())
+                .filteredOn(FuturesContract.class::isInstance)
+                .hasSize(2);
         Instrument future = new FuturesContract("H100/USD/31DEC26");
         assertThat(exchange.getMarketDataService().getTicker(future).getBid()).isEqualByComparingTo("2.49");
-        assertThat(exchange.getMarketDataService().getOrderBook(future).getAsks()).hasSize(5);
+        assertThat(exchange.getMarketDataService().getOrderBook(future).getAsks())
+                .hasSize(5);
 
         TradeService trading = exchange.getTradeService();
-        String id = trading.placeLimitOrder(new LimitOrder(OrderType.BID, BigDecimal.TWO, future, null, null, new BigDecimal("2.40")));
-        assertThat(trading.getOpenOrders().getOpenOrders()).extracting(LimitOrder::getId).containsExactly(id);
+        String id = trading.placeLimitOrder(
+                new LimitOrder(OrderType.BID, BigDecimal.TWO, future, null, null, new BigDecimal("2.40")));
+        assertThat(trading.getOpenOrders().getOpenOrders())
+                .extracting(LimitOrder::getId)
+                .containsExactly(id);
         assertThat(trading.cancelOrder(id)).isTrue();
         trading.placeMarketOrder(new MarketOrder(OrderType.BID, BigDecimal.ONE, future));
         assertThat(trading.getOpenPositions().getOpenPositions()).hasSize(1);
-        assertThat(exchange.getMarketDataService().getTrades(future).getTrades()).hasSize(1);
-        assertThat(exchange.getAccountService().getAccountInfo().getWallet().getBalance(Currency.USD).getTotal())
+        assertThat(exchange.getMarketDataService().getTrades(future).getTrades())
+                .hasSize(1);
+        assertThat(exchange.getAccountService()
+                        .getAccountInfo()
+                        .getWallet()
+                        .getBalance(Currency.USD)
+                        .getTotal())
                 .isPositive();
     }
 
@@ -83,7 +95,8 @@ class DeribitClientsTest {
         String python = System.getenv().getOrDefault("CALX_PYTHON", "python3");
         Path build = Launcher.root().resolve(".build");
         assumeTrue(
-                Tools.run(Launcher.root(), python, "-c", "import sys; print(sys.version_info >= (3, 12))").contains("True"),
+                Tools.run(Launcher.root(), python, "-c", "import sys; print(sys.version_info >= (3, 12))")
+                        .contains("True"),
                 "NautilusTrader needs Python 3.12; name one in CALX_PYTHON");
         Tools.run(Launcher.root(), python, "-m", "venv", build + "/nautilus");
         Tools.run(build, build + "/nautilus/bin/pip", "install", "-q", "--no-compile", "nautilus_trader==1.231.0");

@@ -7,8 +7,6 @@ import static org.calx.testkit.venue.SmallVenue.SECRET;
 import static org.calx.testkit.venue.SmallVenue.SYMBOL;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import org.calx.sdk.api.grid.GridApi;
-import org.calx.sdk.api.grid.LeaseView;
 import java.io.File;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -35,6 +33,8 @@ import org.calx.sdk.api.TradingApi;
 import org.calx.sdk.api.Transaction;
 import org.calx.sdk.api.TwoSidedQuote;
 import org.calx.sdk.api.UserTrade;
+import org.calx.sdk.api.grid.GridApi;
+import org.calx.sdk.api.grid.LeaseView;
 import org.calx.testkit.process.Launcher;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -133,12 +133,15 @@ class JavaSdkTest {
     void rentsGpusAndSignsWithAnEd25519Key(@TempDir Path folder) throws IOException {
         try (SdkVenue grid = SdkVenue.withServices(folder);
                 CalxClient buyer = new CalxClient(grid.url(), KEY, SECRET);
-                CalxClient reader = new CalxClient(grid.url(), SdkVenue.ED25519_KEY, grid.environment().get("PRIVATE_KEY"))) {
+                CalxClient reader = new CalxClient(
+                        grid.url(), SdkVenue.ED25519_KEY, grid.environment().get("PRIVATE_KEY"))) {
             grid.act("offer-gpus");
-            assertThatThrownBy(() -> buyer.rent("H100", 8, BigDecimal.TWO, BigDecimal.ONE)).isInstanceOf(RejectedException.class);
+            assertThatThrownBy(() -> buyer.rent("H100", 8, BigDecimal.TWO, BigDecimal.ONE))
+                    .isInstanceOf(RejectedException.class);
             LeaseView lease = buyer.rent("H100", 8, BigDecimal.TWO, BigDecimal.TEN);
             assertThat(lease.held()).isEqualByComparingTo("32");
-            assertThat(reader.history(GridApi.getLeases(), LeaseView.class).map(LeaseView::leaseId)).containsExactly(lease.leaseId());
+            assertThat(reader.history(GridApi.getLeases(), LeaseView.class).map(LeaseView::leaseId))
+                    .containsExactly(lease.leaseId());
         }
     }
 

@@ -44,25 +44,34 @@ class PublishedContractTest {
         Contract contract = Contract.of(Declarations.names(), DeclaredServices.all(folder));
         assertThat(contract.groups()).containsKeys("Service grid", "Service records");
         for (ApiDocument document : List.of(ApiDocument.OPENAPI, ApiDocument.OPENRPC, ApiDocument.ASYNCAPI)) {
-            Files.writeString(folder.resolve(document.name().toLowerCase(Locale.ROOT) + ".json"), document.write(contract));
+            Files.writeString(
+                    folder.resolve(document.name().toLowerCase(Locale.ROOT) + ".json"), document.write(contract));
         }
         Tools.run(folder, Tools.python() + "/openapi-spec-validator", "openapi.json");
-        for (String name : List.of("package.json", "package-lock.json", "lint-contract.mjs")) {
-            Files.copy(Tools.CLIENTS.resolve(name), folder.resolve(name));
+        if (!Files.exists(Tools.CLIENTS.resolve("node_modules/.package-lock.json"))) {
+            Tools.run(Tools.CLIENTS, "npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund");
         }
-        Tools.run(folder, "npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund");
-        Tools.run(folder, "node", "lint-contract.mjs");
+        Tools.run(folder, "node", Tools.CLIENTS.resolve("lint-contract.mjs").toString());
     }
 
     /** The gateway's own examples run in its {@code ContractTest}. These may name a lease or a day that this venue lacks. */
     @Test
     void eachExampleOfAServiceIsAnsweredAsDeclared() throws Exception {
-        Caller caller = new Caller(SdkVenue.TRADER_ACCOUNT, SdkVenue.KEY, 0, "operator", ApiKey.CUSTOMER_SCOPES | ApiKey.STAFF_SCOPES, 0, "127.0.0.1");
+        Caller caller = new Caller(
+                SdkVenue.TRADER_ACCOUNT,
+                SdkVenue.KEY,
+                0,
+                "operator",
+                ApiKey.CUSTOMER_SCOPES | ApiKey.STAFF_SCOPES,
+                0,
+                "127.0.0.1");
         AtomicInteger results = new AtomicInteger();
         try (SdkVenue venue = SdkVenue.withServices(folder)) {
             for (ServedService service : venue.services) {
                 for (MethodDeclaration method : service.api.declaration().methods()) {
-                    assertThatCode(() -> results.addAndGet(runExample(service, method, caller))).as(method.name()).doesNotThrowAnyException();
+                    assertThatCode(() -> results.addAndGet(runExample(service, method, caller)))
+                            .as(method.name())
+                            .doesNotThrowAnyException();
                 }
             }
         }
@@ -88,7 +97,8 @@ class PublishedContractTest {
     @Test
     @Tag("long")
     void schemathesisFindsNothingInTenMinutes() throws Exception {
-        long endNs = System.nanoTime() + Duration.ofMinutes(Long.getLong("calx.fuzz.minutes", 10)).toNanos();
+        long endNs = System.nanoTime()
+                + Duration.ofMinutes(Long.getLong("calx.fuzz.minutes", 10)).toNanos();
         long seed = SEED;
         // A run in parts ends in time on a slow machine too.
         List<String> parts = List.of("public/", "private/[a-f]", "private/get", "private/grid", "private/[h-z]");
@@ -115,12 +125,18 @@ class PublishedContractTest {
             });
             ForeignProgram.Run run = ForeignProgram.run(
                     folder,
-                    Map.of("SCHEMATHESIS_HOOKS", Tools.CLIENTS.resolve("fuzz_hooks.py").toString(), "PYTHONDONTWRITEBYTECODE", "1"),
+                    Map.of(
+                            "SCHEMATHESIS_HOOKS",
+                            Tools.CLIENTS.resolve("fuzz_hooks.py").toString(),
+                            "PYTHONDONTWRITEBYTECODE",
+                            "1"),
                     (Tools.python() + "/schemathesis run " + venue.url() + "/api/openapi.json --url " + venue.url()
-                                    + " --auth " + SdkVenue.KEY + ":" + SdkVenue.SECRET + " --include-path-regex " + paths
+                                    + " --auth " + SdkVenue.KEY + ":" + SdkVenue.SECRET + " --include-path-regex "
+                                    + paths
                                     + " --phases examples,fuzzing --mode all --workers 1 --max-redirects 0 --suppress-health-check all"
                                     + " --checks not_a_server_error,status_code_conformance,content_type_conformance,response_schema_conformance"
-                                    + " --generation-database none --seed " + seed + " --max-examples " + casesPerMethod)
+                                    + " --generation-database none --seed " + seed + " --max-examples "
+                                    + casesPerMethod)
                             .split(" "));
             assertThat(run.status()).as("%s", run.output()).isZero();
         }
@@ -135,9 +151,11 @@ class PublishedContractTest {
         feed.poll(
                 (sequence, timestampNs, lastOfCommand, event) -> {
                     switch (event) {
-                        case ExchangeEvent.CommandResult result -> changes.addAll(SdkVenue.isGateway(result.senderId()) ? command : List.of());
-                        case ExchangeEvent.OrderCancelled cancelled when BY_THE_CLOCK.contains(cancelled.reason()) -> command.clear();
-                        case ExchangeEvent.OrderRefused _, ExchangeEvent.OutcomeFound _ -> { }
+                        case ExchangeEvent.CommandResult result ->
+                            changes.addAll(SdkVenue.isGateway(result.senderId()) ? command : List.of());
+                        case ExchangeEvent.OrderCancelled cancelled
+                        when BY_THE_CLOCK.contains(cancelled.reason()) -> command.clear();
+                        case ExchangeEvent.OrderRefused _, ExchangeEvent.OutcomeFound _ -> {}
                         default -> command.add(event);
                     }
                     if (lastOfCommand) {

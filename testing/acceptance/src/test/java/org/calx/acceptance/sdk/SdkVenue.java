@@ -1,13 +1,33 @@
 package org.calx.acceptance.sdk;
 
 import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.math.BigDecimal;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.calx.acceptance.sdk.FaultyProxy.Fate;
+import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.EventFeed;
+import org.calx.api.client.ExchangeClient;
+import org.calx.api.client.OrderRequest;
 import org.calx.api.client.SigningKey;
+import org.calx.gateway.GatewayConfig;
+import org.calx.gateway.GatewayServer;
+import org.calx.gateway.auth.MemoryKeyStore;
+import org.calx.gateway.rate.Rate;
 import org.calx.grid.api.Selling.JoinToken;
 import org.calx.grid.client.AgentClient;
 import org.calx.grid.client.Rpc;
@@ -16,6 +36,7 @@ import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.protocol.Enrolment.Price;
 import org.calx.model.ApiKey;
 import org.calx.model.KeyKind;
+import org.calx.model.Side;
 import org.calx.sdk.CalxClient;
 import org.calx.sdk.api.ServiceStatus;
 import org.calx.sdk.api.SessionApi;
@@ -23,27 +44,6 @@ import org.calx.service.ServiceProvider;
 import org.calx.service.method.Caller;
 import org.calx.service.method.NoParams;
 import org.calx.service.method.ServiceApi;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Random;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.calx.acceptance.sdk.FaultyProxy.Fate;
-import org.calx.api.client.CommandOutcome;
-import org.calx.api.client.ExchangeClient;
-import org.calx.api.client.OrderRequest;
-import org.calx.gateway.GatewayConfig;
-import org.calx.gateway.GatewayServer;
-import org.calx.gateway.auth.MemoryKeyStore;
-import org.calx.gateway.rate.Rate;
-import org.calx.model.Side;
 import org.calx.testkit.process.Poll;
 import org.calx.testkit.venue.SmallVenue;
 import org.calx.view.Detail;
@@ -125,14 +125,20 @@ final class SdkVenue extends SmallVenue {
         ServiceApi grid = services.getFirst().api;
         Rpc seller = (method, params) -> grid.call(method, Caller.account(MAKER_ACCOUNT, "maker"), params);
         cluster = new SimulatedCluster(new AgentClient(seller), "0".repeat(64));
-        cluster.join(seller.call("private/grid.create_join_token", new NoParams(), JoinToken.class).token(), "cluster", "DE");
-        cluster.offer(2, GradeClass.A, BigDecimal.ONE, new Price("H100", new BigDecimal("2.00"), false, Optional.empty(), 0));
+        cluster.join(
+                seller.call("private/grid.create_join_token", new NoParams(), JoinToken.class)
+                        .token(),
+                "cluster",
+                "DE");
+        cluster.offer(
+                2, GradeClass.A, BigDecimal.ONE, new Price("H100", new BigDecimal("2.00"), false, Optional.empty(), 0));
 
         SigningKey key = SigningKey.generate();
         Path file = Files.createTempDirectory(folder, "key").resolve("key.pem");
         key.save(file);
         privateKey = Files.readString(file);
-        done(operator.createApiKey(TRADER_ACCOUNT, ApiKey.READ, KeyKind.ED25519, key.publicKey(), 0, 0, ED25519_KEY, ""));
+        done(operator.createApiKey(
+                TRADER_ACCOUNT, ApiKey.READ, KeyKind.ED25519, key.publicKey(), 0, 0, ED25519_KEY, ""));
     }
 
     EventFeed newEvents() {
@@ -154,7 +160,9 @@ final class SdkVenue extends SmallVenue {
                 url(),
                 "CLIENT_ID",
                 KEY,
-                "PRIVATE_KEY", privateKey, "CLIENT_SECRET",
+                "PRIVATE_KEY",
+                privateKey,
+                "CLIENT_SECRET",
                 SECRET,
                 "CONTROL_URL",
                 "http://127.0.0.1:" + control.getAddress().getPort());
@@ -252,7 +260,8 @@ final class SdkVenue extends SmallVenue {
     }
 
     private void startGateway(Rate rate) {
-        GatewayConfig config = GatewayConfig.local(0, keys).withServices(services.stream().map(service -> service.endpoint).toList());
+        GatewayConfig config = GatewayConfig.local(0, keys)
+                .withServices(services.stream().map(service -> service.endpoint).toList());
         gatewayClient = exchange.client(GATEWAY, ++epoch);
         GatewayServer started = GatewayServer.start(
                 config.withLimits(config.limits().withRates(rate, rate, rate)),
@@ -260,8 +269,10 @@ final class SdkVenue extends SmallVenue {
                 exchange.lastEventSequence());
         awaitGateway();
         try (CalxClient client = new CalxClient("http://127.0.0.1:" + started.port())) {
-            Poll.until("the gateway has found the services", () -> services.isEmpty()
-                    || client.send(SessionApi.getServices()).stream().allMatch(ServiceStatus::available));
+            Poll.until(
+                    "the gateway has found the services",
+                    () -> services.isEmpty()
+                            || client.send(SessionApi.getServices()).stream().allMatch(ServiceStatus::available));
         }
         gateway = started;
     }

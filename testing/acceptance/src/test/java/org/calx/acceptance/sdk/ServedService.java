@@ -28,7 +28,8 @@ import org.calx.testkit.process.Poll;
 final class ServedService implements AutoCloseable {
     private static final String TOKEN = "0123456789abcdef";
     /** It has no rival, so it takes over at once. */
-    private static final Standby.Timing TIMING = Standby.Timing.of(Duration.ofMillis(150), Duration.ofMillis(450), false);
+    private static final Standby.Timing TIMING =
+            Standby.Timing.of(Duration.ofMillis(150), Duration.ofMillis(450), false);
 
     final ServiceApi api;
     final ServiceEndpoint endpoint;
@@ -40,11 +41,14 @@ final class ServedService implements AutoCloseable {
     ServedService(ServiceProvider provider, InProcessExchange exchange, int senderId, Path folder) throws IOException {
         Path home = Files.createTempDirectory(folder, provider.name());
         store = Store.sqlite(home.resolve("store.db"));
-        runtime = new ServiceRuntime(Connection.of(exchange, exchange::feed), senderId, null, TIMING, provider.detail());
+        runtime =
+                new ServiceRuntime(Connection.of(exchange, exchange::feed), senderId, null, TIMING, provider.detail());
         ConfigFile config = ConfigFile.readWithAnyKeys(Files.writeString(home.resolve("service.conf"), ""));
         api = ServiceHost.start(provider, runtime, store, config);
-        server = ApiServer.start(api, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), TOKEN, runtime::isWorking);
-        endpoint = new ServiceEndpoint(provider.name(), List.of(URI.create("http://127.0.0.1:" + server.port())), TOKEN);
+        server = ApiServer.start(
+                api, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), TOKEN, runtime::isWorking);
+        endpoint =
+                new ServiceEndpoint(provider.name(), List.of(URI.create("http://127.0.0.1:" + server.port())), TOKEN);
         thread.scheduleWithFixedDelay(() -> runtime.doWork(System.nanoTime()), 0, 2, TimeUnit.MILLISECONDS);
         Poll.until(provider.name() + " works", runtime::isWorking);
     }

@@ -16,7 +16,7 @@ import org.calx.testkit.process.Launcher;
 
 /** Runs other people's programs, and installs those that come from PyPI. */
 final class Tools {
-    static final Path CLIENTS = Launcher.root().resolve("testing/acceptance/src/test/resources/clients");
+    static final Path CLIENTS = Launcher.root().resolve("testing/acceptance/clients");
 
     private Tools() {}
 

@@ -10,43 +10,80 @@ public final class GridApi {
     private GridApi() {}
 
     /** Joins a cluster to the account that created the token. */
-    public static Request<Joined> agentJoin(String token, String secret, String publicKey, String name, String region, String engine, String interconnect, boolean simulated) {
-        return Request.of("public/grid.agent_join", Joined.class).with("token", token).with("secret", secret).with("public_key", publicKey).with("name", name).with("region", region).with("engine", engine).with("interconnect", interconnect).with("simulated", simulated);
+    public static Request<Joined> agentJoin(
+            String token,
+            String secret,
+            String publicKey,
+            String name,
+            String region,
+            String engine,
+            String interconnect,
+            boolean simulated) {
+        return Request.of("public/grid.agent_join", Joined.class)
+                .with("token", token)
+                .with("secret", secret)
+                .with("public_key", publicKey)
+                .with("name", name)
+                .with("region", region)
+                .with("engine", engine)
+                .with("interconnect", interconnect)
+                .with("simulated", simulated);
     }
 
     /** Registers nodes with their signed grades. */
     public static Request<Outcome> agentRegister(String secret, List<SignedNode> nodes) {
-        return Request.of("public/grid.agent_register", Outcome.class).with("secret", secret).with("nodes", nodes);
+        return Request.of("public/grid.agent_register", Outcome.class)
+                .with("secret", secret)
+                .with("nodes", nodes);
     }
 
     /** Sets the cluster's price of a model. */
     public static Request<GridPrice> agentSetPrice(String secret, GridPrice price) {
-        return Request.of("public/grid.agent_set_price", GridPrice.class).with("secret", secret).with("price", price);
+        return Request.of("public/grid.agent_set_price", GridPrice.class)
+                .with("secret", secret)
+                .with("price", price);
     }
 
     /** Reports the health of nodes. */
     public static Request<Outcome> agentHeartbeat(String secret, List<NodeHealth> nodes) {
-        return Request.of("public/grid.agent_heartbeat", Outcome.class).with("secret", secret).with("nodes", nodes);
+        return Request.of("public/grid.agent_heartbeat", Outcome.class)
+                .with("secret", secret)
+                .with("nodes", nodes);
     }
 
     /** Returns the leases and jobs that the cluster's engine should hold. */
     public static Request<Update> agentGetWork(String secret, long revision) {
-        return Request.of("public/grid.agent_get_work", Update.class).with("secret", secret).with("revision", revision);
+        return Request.of("public/grid.agent_get_work", Update.class)
+                .with("secret", secret)
+                .with("revision", revision);
     }
 
     /** Reports a job's state and output. Optional: exit_code, message. */
-    public static Request<JobAck> agentReportJob(String secret, long jobId, long attempt, String state, long logOffset, String log) {
-        return Request.of("public/grid.agent_report_job", JobAck.class).with("secret", secret).with("job_id", jobId).with("attempt", attempt).with("state", state).with("log_offset", logOffset).with("log", log);
+    public static Request<JobAck> agentReportJob(
+            String secret, long jobId, long attempt, String state, long logOffset, String log) {
+        return Request.of("public/grid.agent_report_job", JobAck.class)
+                .with("secret", secret)
+                .with("job_id", jobId)
+                .with("attempt", attempt)
+                .with("state", state)
+                .with("log_offset", logOffset)
+                .with("log", log);
     }
 
     /** Returns a piece of a job's zipped folder. */
     public static Request<Chunk> agentGetFolder(String secret, long jobId, long offset) {
-        return Request.of("public/grid.agent_get_folder", Chunk.class).with("secret", secret).with("job_id", jobId).with("offset", offset);
+        return Request.of("public/grid.agent_get_folder", Chunk.class)
+                .with("secret", secret)
+                .with("job_id", jobId)
+                .with("offset", offset);
     }
 
     /** Reports allocated, healthy time with the cluster's signature. */
     public static Request<Outcome> agentReportUsage(String secret, Report report, String signature) {
-        return Request.of("public/grid.agent_report_usage", Outcome.class).with("secret", secret).with("report", report).with("signature", signature);
+        return Request.of("public/grid.agent_report_usage", Outcome.class)
+                .with("secret", secret)
+                .with("report", report)
+                .with("signature", signature);
     }
 
     /** Returns the terms of the compute market. */
@@ -61,12 +98,19 @@ public final class GridApi {
 
     /** Returns the best match for a demand, and its total. Optional: max_price, tier, start_s, grade, region, flexible_hours. */
     public static Request<Quote> getQuote(String model, long gpus, BigDecimal hours) {
-        return Request.of("public/grid.get_quote", Quote.class).with("model", model).with("gpus", gpus).with("hours", hours);
+        return Request.of("public/grid.get_quote", Quote.class)
+                .with("model", model)
+                .with("gpus", gpus)
+                .with("hours", hours);
     }
 
     /** Rents the best match. Optional: max_price, tier, start_s, grade, region, flexible_hours. */
     public static Request<LeaseView> rent(String requestId, String model, long gpus, BigDecimal hours) {
-        return Request.of("private/grid.rent", LeaseView.class).with("request_id", requestId).with("model", model).with("gpus", gpus).with("hours", hours);
+        return Request.of("private/grid.rent", LeaseView.class)
+                .with("request_id", requestId)
+                .with("model", model)
+                .with("gpus", gpus)
+                .with("hours", hours);
     }
 
     /** Lists the account's leases and bids. Optional: count, continuation. */
@@ -81,7 +125,9 @@ public final class GridApi {
 
     /** Extends a lease on the same nodes at today's price, once the exchange holds the added total. Optional: max_price. */
     public static Request<LeaseView> extend(long leaseId, long endS) {
-        return Request.of("private/grid.extend", LeaseView.class).with("lease_id", leaseId).with("end_s", endS);
+        return Request.of("private/grid.extend", LeaseView.class)
+                .with("lease_id", leaseId)
+                .with("end_s", endS);
     }
 
     /** Ends a lease and its jobs. */
@@ -101,17 +147,26 @@ public final class GridApi {
 
     /** Disputes reported usage, which stops the lease's payments. */
     public static Request<LeaseView> dispute(long leaseId, long fromS, long toS, String reason) {
-        return Request.of("private/grid.dispute", LeaseView.class).with("lease_id", leaseId).with("from_s", fromS).with("to_s", toS).with("reason", reason);
+        return Request.of("private/grid.dispute", LeaseView.class)
+                .with("lease_id", leaseId)
+                .with("from_s", fromS)
+                .with("to_s", toS)
+                .with("reason", reason);
     }
 
     /** Uploads a piece of a job's zipped folder. */
     public static Request<Uploaded> uploadFolder(String sha256, long offset, String data) {
-        return Request.of("private/grid.upload_folder", Uploaded.class).with("sha256", sha256).with("offset", offset).with("data", data);
+        return Request.of("private/grid.upload_folder", Uploaded.class)
+                .with("sha256", sha256)
+                .with("offset", offset)
+                .with("data", data);
     }
 
     /** Runs a job on a lease, or on machines that are rented for it. Optional: lease_id, resources, name, setup, env, folder_sha256. */
     public static Request<JobView> submitJob(String requestId, String command) {
-        return Request.of("private/grid.submit_job", JobView.class).with("request_id", requestId).with("command", command);
+        return Request.of("private/grid.submit_job", JobView.class)
+                .with("request_id", requestId)
+                .with("command", command);
     }
 
     /** Lists the account's jobs. Optional: count, continuation. */
@@ -161,7 +216,8 @@ public final class GridApi {
 
     /** Lists a cluster's nodes with their health. */
     public static Request<List<NodeView>> getNodes(long clusterId) {
-        return Request.of("private/grid.get_nodes", new TypeReference<List<NodeView>>() {}).with("cluster_id", clusterId);
+        return Request.of("private/grid.get_nodes", new TypeReference<List<NodeView>>() {})
+                .with("cluster_id", clusterId);
     }
 
     /** Lists the leases that the account has sold. Optional: count, continuation. */
@@ -171,7 +227,9 @@ public final class GridApi {
 
     /** Sets a cluster's price of a model, for new leases. */
     public static Request<GridPrice> setPrice(long clusterId, GridPrice price) {
-        return Request.of("private/grid.set_price", GridPrice.class).with("cluster_id", clusterId).with("price", price);
+        return Request.of("private/grid.set_price", GridPrice.class)
+                .with("cluster_id", clusterId)
+                .with("price", price);
     }
 
     /** Sets the bond that backs guaranteed leases. */
@@ -185,8 +243,24 @@ public final class GridApi {
     }
 
     /** Issues future capacity in a sealed-bid, uniform-price auction. */
-    public static Request<AuctionView> createAuction(String requestId, long clusterId, String model, long nodes, long startS, long hours, BigDecimal reservePrice, long closesS) {
-        return Request.of("private/grid.create_auction", AuctionView.class).with("request_id", requestId).with("cluster_id", clusterId).with("model", model).with("nodes", nodes).with("start_s", startS).with("hours", hours).with("reserve_price", reservePrice).with("closes_s", closesS);
+    public static Request<AuctionView> createAuction(
+            String requestId,
+            long clusterId,
+            String model,
+            long nodes,
+            long startS,
+            long hours,
+            BigDecimal reservePrice,
+            long closesS) {
+        return Request.of("private/grid.create_auction", AuctionView.class)
+                .with("request_id", requestId)
+                .with("cluster_id", clusterId)
+                .with("model", model)
+                .with("nodes", nodes)
+                .with("start_s", startS)
+                .with("hours", hours)
+                .with("reserve_price", reservePrice)
+                .with("closes_s", closesS);
     }
 
     /** Lists open and recent auctions. */
@@ -196,12 +270,18 @@ public final class GridApi {
 
     /** Bids in an auction. */
     public static Request<LeaseView> bid(String requestId, long auctionId, long nodes, BigDecimal price) {
-        return Request.of("private/grid.bid", LeaseView.class).with("request_id", requestId).with("auction_id", auctionId).with("nodes", nodes).with("price", price);
+        return Request.of("private/grid.bid", LeaseView.class)
+                .with("request_id", requestId)
+                .with("auction_id", auctionId)
+                .with("nodes", nodes)
+                .with("price", price);
     }
 
     /** Credits hourly energy certificates to an account. */
     public static Request<Outcome> importCertificates(long accountId, List<Certificate> certificates) {
-        return Request.of("private/grid.import_certificates", Outcome.class).with("account_id", accountId).with("certificates", certificates);
+        return Request.of("private/grid.import_certificates", Outcome.class)
+                .with("account_id", accountId)
+                .with("certificates", certificates);
     }
 
     /** Offers the account's certificates of a region. Optional: price. */
@@ -216,7 +296,8 @@ public final class GridApi {
 
     /** Lists a day's billed rentals between unrelated parties, for an index. */
     public static Request<List<RentalTrade>> getTrades(String date) {
-        return Request.of("public/grid.get_trades", new TypeReference<List<RentalTrade>>() {}).with("date", date);
+        return Request.of("public/grid.get_trades", new TypeReference<List<RentalTrade>>() {})
+                .with("date", date);
     }
 
     /** Accepts a buyer's dispute of a lease that the account has sold. */
@@ -226,7 +307,9 @@ public final class GridApi {
 
     /** Decides a dispute. */
     public static Request<LeaseView> resolveDispute(long leaseId, boolean upheld) {
-        return Request.of("private/grid.resolve_dispute", LeaseView.class).with("lease_id", leaseId).with("upheld", upheld);
+        return Request.of("private/grid.resolve_dispute", LeaseView.class)
+                .with("lease_id", leaseId)
+                .with("upheld", upheld);
     }
 
     /** Lists the signed reports that mention a lease. Optional: count, continuation. */
@@ -236,6 +319,8 @@ public final class GridApi {
 
     /** Declares accounts related, so that rentals between them reach no index. */
     public static Request<String> setGroup(long accountId, String group) {
-        return Request.of("private/grid.set_group", String.class).with("account_id", accountId).with("group", group);
+        return Request.of("private/grid.set_group", String.class)
+                .with("account_id", accountId)
+                .with("group", group);
     }
 }

@@ -35,7 +35,11 @@ final class Namespace {
             "Methods",
             "Object",
             "Record",
-            "Request", "Price", "Mapping", "Sequence", "Array",
+            "Request",
+            "Price",
+            "Mapping",
+            "Sequence",
+            "Array",
             "String");
 
     final String name;
