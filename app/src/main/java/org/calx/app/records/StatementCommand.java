@@ -1,11 +1,15 @@
 package org.calx.app.records;
 
+import java.util.function.Consumer;
+import org.calx.identity.CustomerNames;
+import tools.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import java.util.concurrent.Callable;
+import org.calx.app.CsvText;
 import org.calx.app.ExitCode;
 import org.calx.app.StoppedNodes;
 import org.calx.app.UserError;
@@ -48,20 +52,32 @@ public final class StatementCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (VenueFolder.isVenue(folder)
-                && Deployment.inForce(new VenueFolder(folder)).isRunning()) {
-            System.out.print(written(new VenueFolder(folder)));
-            return ExitCode.OK;
-        }
-        Statement statement = read();
-        if (form.csv) {
-            StatementCsv.lines(statement, System.out::println);
-        } else if (form.json) {
-            System.out.println(StatementJson.text(statement));
-        } else {
-            StatementText.lines(statement, System.out::println);
-        }
+        VenueFolder venue = new VenueFolder(folder);
+        CustomerNames names = new CustomerNames(venue.runConfig("service-identity"));
+        boolean isRunning = VenueFolder.isVenue(folder) && Deployment.inForce(venue).isRunning();
+        System.out.print(names.insertInto(isRunning ? written(venue) : text(read(names)), this::escape));
         return ExitCode.OK;
+    }
+
+    private String text(Statement statement) {
+        StringBuilder text = new StringBuilder();
+        Consumer<String> lines = line -> text.append(line).append(System.lineSeparator());
+        if (form.csv) {
+            StatementCsv.lines(statement, lines);
+        } else if (form.json) {
+            lines.accept(StatementJson.text(statement));
+        } else {
+            StatementText.lines(statement, lines);
+        }
+        return text.toString();
+    }
+
+    private String escape(String name) {
+        if (form.json) {
+            String quoted = JsonMapper.shared().writeValueAsString(name);
+            return quoted.substring(1, quoted.length() - 1);
+        }
+        return form.csv ? CsvText.cell(name) : name;
     }
 
     /** A running node's data cannot be opened, but its day runner writes each statement after the close. */
@@ -82,10 +98,10 @@ public final class StatementCommand implements Callable<Integer> {
         }
     }
 
-    private Statement read() {
+    private Statement read(CustomerNames names) {
         int day = day();
         try (StoppedNode node = StoppedNodes.open(folder)) {
-            StatementReader reader = new StatementReader(account, day);
+            StatementReader reader = new StatementReader(account.matches("\\d{1,9}") ? account : names.idOf(account), day);
             node.tellHistory(reader.firstDay(), reader);
             return reader.finish();
         } catch (StatementException e) {

@@ -1,5 +1,6 @@
 package org.calx.cluster;
 
+import org.calx.core.snapshot.SnapshotWriter;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.SystemEpochNanoClock;
@@ -78,5 +79,10 @@ public final class InProcessExchange implements CommandLog {
     /** Digest of the exchange's state. */
     public synchronized long stateDigest() {
         return exchange.stateDigest();
+    }
+
+    /** Writes the exchange's state, as a node's snapshot would hold it. */
+    public synchronized void writeTo(SnapshotWriter writer) {
+        exchange.writeTo(writer);
     }
 }

@@ -1,5 +1,7 @@
 package org.calx.gateway.rpc;
 
+import org.calx.gateway.forward.ServiceLink;
+import java.util.Optional;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -54,6 +56,11 @@ public final class MethodRegistry {
     /** Puts another handler around that of a bound method. */
     void wrap(String name, UnaryOperator<Handler> wrapper) {
         bind(name, wrapper.apply(methods.remove(name).handler()));
+    }
+
+    /** The service in whose namespace a method is, if this gateway has it. */
+    Optional<ServiceLink> serviceOf(String method) {
+        return services == null ? Optional.empty() : services.owner(method);
     }
 
     /** The method, or null. */

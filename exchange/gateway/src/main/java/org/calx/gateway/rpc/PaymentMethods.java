@@ -33,9 +33,10 @@ final class PaymentMethods {
     }
 
     void register(MethodRegistry methods) {
-        methods.bind("private/withdraw", this::withdraw)
-                .bind("private/cancel_withdrawal", this::cancel)
-                .bind("private/get_withdrawals", this::withdrawals)
+        Destinations destinations = new Destinations(methods);
+        methods.bind("private/withdraw", call -> withdraw(call, destinations).thenCompose(answer -> destinations.restore(call, answer)))
+                .bind("private/cancel_withdrawal", call -> cancel(call).thenCompose(answer -> destinations.restore(call, answer)))
+                .bind("private/get_withdrawals", call -> withdrawals(call).thenCompose(answer -> destinations.restore(call, answer)))
                 .bind(
                         "private/get_deposits",
                         call -> transactions(call, Transaction.Kind.DEPOSIT, PaymentShape::deposit))
@@ -45,7 +46,7 @@ final class PaymentMethods {
                         call -> transactions(call, Transaction.Kind.TRANSFER, PaymentShape::transfer));
     }
 
-    private CompletionStage<JsonNode> withdraw(Call call) {
+    private CompletionStage<JsonNode> withdraw(Call call, Destinations destinations) {
         Currency currency = currency(call);
         long amountMicros = amountMicros(call.params());
         String address = call.params().text(ADDRESS).strip();
@@ -53,7 +54,12 @@ final class PaymentMethods {
             throw RpcException.invalid(ADDRESS, "must be 1 to 64 printable ASCII characters");
         }
         int accountId = call.identity().accountId();
-        return OrderCommands.send(() -> context.client().requestWithdrawal(accountId, currency, amountMicros, address))
+        return destinations.toLog(call, address)
+                .thenCompose(logged -> {
+                    // The key may have been revoked while the service was answering.
+                    context.authenticator().requireRegistered(call.identity());
+                    return OrderCommands.send(() -> context.client().requestWithdrawal(accountId, currency, amountMicros, logged));
+                })
                 .thenCompose(outcome -> answer(outcome, accountId, outcome.reference()));
     }
 

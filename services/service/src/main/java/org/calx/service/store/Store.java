@@ -63,6 +63,8 @@ public final class Store implements AutoCloseable {
         settings.setProperty("journal_mode", "WAL");
         settings.setProperty("synchronous", "FULL");
         settings.setProperty("foreign_keys", "true");
+        // Erased rows must not linger in free pages.
+        settings.setProperty("secure_delete", "true");
         String name = "the store " + file;
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());

@@ -33,6 +33,7 @@ final class ModuleRules {
             entry("gateway", List.of("model", "margin", "api", "view", "service")),
             entry("fix", List.of("model", "api", "view", "service", "gateway")),
             entry("index", List.of("model", "table", "api", "view", "service")),
+            entry("identity", List.of("model", "api", "view", "service")),
             entry("grid", List.of("model", "table", "api", "view", "service", "fleet")),
             entry("records", List.of("model", "table", "api", "view", "service", "gateway")),
             entry("pricing", List.of("model")),
@@ -41,7 +42,7 @@ final class ModuleRules {
             entry("files", List.of("model", "table", "margin", "api", "view", "service", "pricing", "risk", "index")),
             entry("fleet", List.of("table", "service")),
             entry("maker", List.of("model", "pricing", "api", "view", "service")),
-            entry("venue", List.of("model", "table", "api", "view", "service", "risk", "index", "files", "operations")),
+            entry("venue", List.of("model", "identity", "table", "api", "view", "service", "risk", "index", "files", "operations")),
             entry("operations", List.of("model", "table", "api", "view", "service"))));
 
     private static final Pattern BUILT_IN =

@@ -1,0 +1,68 @@
+package org.calx.identity;
+
+import java.util.Set;
+import org.calx.service.ServiceRuntime;
+import org.calx.service.ServiceProvider;
+import org.calx.service.method.ServiceApi;
+import org.calx.service.Service;
+import org.calx.model.Privilege;
+import java.util.List;
+import java.time.InstantSource;
+import org.calx.view.Detail;
+import org.calx.app.config.ConfigFile;
+/** Registers the identity service. */
+public final class IdentityProvider implements ServiceProvider {
+    /** The service's name. */
+    public static final String NAME = "identity";
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public String summary() {
+        return "sign people in, and keep names and bank accounts out of the log";
+    }
+
+    @Override
+    public Set<Privilege> privileges() {
+        return Set.of(Privilege.OPEN_ACCOUNT, Privilege.REGISTER_API_KEY);
+    }
+
+    @Override
+    public Detail detail() {
+        return Detail.ACCOUNTS;
+    }
+
+    @Override
+    public Set<String> configKeys() {
+        return Settings.KEYS;
+    }
+
+    @Override
+    public List<String> migrations() {
+        return List.of("""
+                CREATE TABLE vault (key_check TEXT NOT NULL, last_user INTEGER NOT NULL);
+                CREATE TABLE customer (id TEXT PRIMARY KEY, name_index TEXT NOT NULL UNIQUE, name BYTEA NOT NULL);
+                CREATE TABLE bank_account (
+                    id TEXT PRIMARY KEY, account INTEGER NOT NULL, address_index TEXT NOT NULL UNIQUE, address BYTEA NOT NULL,
+                    registered BOOLEAN NOT NULL, usable_ms BIGINT NOT NULL, added_by TEXT NOT NULL);
+                CREATE INDEX bank_account_of ON bank_account (account);
+                CREATE TABLE person (
+                    id INTEGER PRIMARY KEY, username_index TEXT NOT NULL UNIQUE, username BYTEA NOT NULL,
+                    role TEXT NOT NULL, account INTEGER NOT NULL, invited_by TEXT NOT NULL,
+                    invitation TEXT UNIQUE, invitation_ms BIGINT NOT NULL, password TEXT, subject_index TEXT UNIQUE,
+                    totp BYTEA, totp_step BIGINT NOT NULL, failures INTEGER NOT NULL, locked_ms BIGINT NOT NULL);
+                CREATE TABLE sign_in (
+                    id TEXT PRIMARY KEY, person INTEGER NOT NULL, account INTEGER NOT NULL,
+                    created_ms BIGINT NOT NULL, expires_ms BIGINT NOT NULL, address BYTEA NOT NULL);
+                CREATE INDEX sign_in_of ON sign_in (person);
+                """);
+    }
+
+    @Override
+    public Service create(ServiceRuntime runtime, ServiceApi api, ConfigFile config) {
+        return new IdentityService(runtime, api, Settings.read(config), InstantSource.system());
+    }
+}

@@ -1,0 +1,40 @@
+package org.calx.identity;
+
+import org.calx.service.store.Transaction;
+import org.calx.service.ServiceRuntime;
+import org.calx.service.method.ServiceApi;
+import org.calx.service.Service;
+import java.time.InstantSource;
+import org.calx.api.event.ExchangeEvent;
+import org.calx.model.ApiKey;
+/** Puts the service's parts together. */
+final class IdentityService implements Service {
+    private final Context context;
+    private final Sessions sessions;
+
+    /** @param clock wall time, for codes, sessions and waiting periods; they protect people, so a venue's faster clock must not shorten them */
+    IdentityService(ServiceRuntime runtime, ServiceApi api, Settings settings, InstantSource clock) {
+        context = new Context(runtime, settings, clock);
+        sessions = new Sessions(context);
+        Users users = new Users(context);
+        UserAdmin admin = new UserAdmin(context, users, sessions);
+        BankAccounts bankAccounts = new BankAccounts(context, users);
+        new SignIns(context, users, sessions).declare(api);
+        sessions.declare(api);
+        bankAccounts.declare(api);
+        new Customers(context, bankAccounts, users, admin).declare(api);
+        admin.declare(api);
+    }
+
+    @Override
+    public void onActive() {
+        context.openVault();
+    }
+
+    @Override
+    public void onEvent(Transaction transaction, long sequence, long timestampNs, ExchangeEvent event) {
+        if (event instanceof ExchangeEvent.ApiKeyRegistered(ApiKey key)) {
+            sessions.onKey(transaction, key);
+        }
+    }
+}

@@ -1,0 +1,138 @@
+package org.calx.identity;
+
+import java.net.URI;
+import java.io.IOException;
+import java.util.Base64;
+import org.calx.service.method.ApiException;
+import com.nimbusds.openid.connect.sdk.validators.IDTokenValidator;
+import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
+import com.nimbusds.openid.connect.sdk.claims.IDTokenClaimsSet;
+import com.nimbusds.openid.connect.sdk.OIDCTokenResponseParser;
+import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
+import com.nimbusds.openid.connect.sdk.Nonce;
+import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
+import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
+import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
+import com.nimbusds.oauth2.sdk.id.State;
+import com.nimbusds.oauth2.sdk.id.Issuer;
+import com.nimbusds.oauth2.sdk.id.ClientID;
+import com.nimbusds.oauth2.sdk.http.HTTPRequest;
+import com.nimbusds.oauth2.sdk.auth.Secret;
+import com.nimbusds.oauth2.sdk.auth.ClientSecretBasic;
+import com.nimbusds.oauth2.sdk.TokenResponse;
+import com.nimbusds.oauth2.sdk.TokenRequest;
+import com.nimbusds.oauth2.sdk.Scope;
+import com.nimbusds.oauth2.sdk.ResponseType;
+import com.nimbusds.oauth2.sdk.ParseException;
+import com.nimbusds.oauth2.sdk.GeneralException;
+import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
+import com.nimbusds.oauth2.sdk.AuthorizationCode;
+import com.nimbusds.jose.util.DefaultResourceRetriever;
+import com.nimbusds.jose.proc.SecurityContext;
+import com.nimbusds.jose.proc.JWSVerificationKeySelector;
+import com.nimbusds.jose.proc.BadJOSEException;
+import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
+import com.nimbusds.jose.jwk.source.JWKSource;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JOSEException;
+/**
+ * The authorization code flow with PKCE. State, nonce and verifier travel encrypted with the browser, so a flow is bound to the browser that
+ * started it and costs the service no memory. Thread-safe.
+ */
+final class Oidc {
+    private static final System.Logger LOG = System.getLogger(Oidc.class.getName());
+    private static final String FLOW = "oidc flow";
+    private static final long FLOW_MS = 600_000;
+    private static final int TIMEOUT_MS = 3_000;
+    private static final int MAX_KEY_SET_BYTES = 1 << 20;
+
+    private final Context context;
+    private final Settings.Provider provider;
+    private final ClientID client;
+    private volatile Discovered discovered;
+
+    private record Discovered(OIDCProviderMetadata metadata, IDTokenValidator validator) {}
+
+    Oidc(Context context, Settings.Provider provider) {
+        this.context = context;
+        this.provider = provider;
+        client = new ClientID(provider.clientId());
+    }
+
+    SignIns.Redirect start() {
+        State state = new State();
+        Nonce nonce = new Nonce();
+        CodeVerifier verifier = new CodeVerifier();
+        URI url = new AuthenticationRequest.Builder(ResponseType.CODE, new Scope("openid"), client, provider.redirectUri())
+                .endpointURI(discover().metadata().getAuthorizationEndpointURI())
+                .state(state)
+                .nonce(nonce)
+                .codeChallenge(verifier, CodeChallengeMethod.S256)
+                .build()
+                .toURI();
+        String flow = String.join(" ", state.getValue(), nonce.getValue(), verifier.getValue(), Long.toString(context.nowMs() + FLOW_MS));
+        return new SignIns.Redirect(url.toString(), Base64.getUrlEncoder().encodeToString(context.vault().seal(FLOW, flow)));
+    }
+
+    /** Redeems the code and validates the ID token. @return the issuer and subject, which identify the person for good */
+    String finish(String sealedFlow, String state, String code) {
+        String[] flow = open(sealedFlow);
+        if (!flow[0].equals(state) || context.nowMs() > Long.parseLong(flow[3]) || code.isBlank()) {
+            throw Errors.PROVIDER_FAILED.because("this sign-in was started elsewhere or has expired; start again");
+        }
+        try {
+            TokenResponse response = OIDCTokenResponseParser.parse(tokenRequest(code, new CodeVerifier(flow[2])).send());
+            if (!(response instanceof OIDCTokenResponse tokens) || tokens.getOIDCTokens().getIDToken() == null) {
+                String error = response.indicatesSuccess() ? "no ID token" : response.toErrorResponse().getErrorObject().getCode();
+                throw Errors.PROVIDER_FAILED.because("the provider rejected the sign-in: " + error);
+            }
+            IDTokenClaimsSet claims = discover().validator().validate(tokens.getOIDCTokens().getIDToken(), new Nonce(flow[1]));
+            return claims.getIssuer() + " " + claims.getSubject();
+        } catch (IOException | ParseException | BadJOSEException | JOSEException e) {
+            throw failed(e);
+        }
+    }
+
+    private String[] open(String sealedFlow) {
+        try {
+            return context.vault().open(FLOW, Base64.getUrlDecoder().decode(sealedFlow)).split(" ");
+        } catch (IllegalArgumentException e) {
+            throw ApiException.invalid("flow", "does not come from start_oidc");
+        }
+    }
+
+    private HTTPRequest tokenRequest(String code, CodeVerifier verifier) {
+        URI endpoint = discover().metadata().getTokenEndpointURI();
+        AuthorizationCodeGrant grant = new AuthorizationCodeGrant(new AuthorizationCode(code), provider.redirectUri(), verifier);
+        TokenRequest.Builder builder = provider.clientSecret().isEmpty()
+                ? new TokenRequest.Builder(endpoint, client, grant)
+                : new TokenRequest.Builder(endpoint, new ClientSecretBasic(client, new Secret(provider.clientSecret())), grant);
+        HTTPRequest request = builder.build().toHTTPRequest();
+        request.setConnectTimeout(TIMEOUT_MS);
+        request.setReadTimeout(TIMEOUT_MS);
+        return request;
+    }
+
+    /** On first use, so that a provider that is down does not stop the service. The validator refetches keys that it does not know. */
+    private Discovered discover() {
+        if (discovered == null) {
+            try {
+                OIDCProviderMetadata metadata = OIDCProviderMetadata.resolve(new Issuer(provider.issuer()), TIMEOUT_MS, TIMEOUT_MS);
+                JWKSource<SecurityContext> keys = JWKSourceBuilder.create(metadata.getJWKSetURI().toURL(), new DefaultResourceRetriever(TIMEOUT_MS, TIMEOUT_MS, MAX_KEY_SET_BYTES))
+                        .refreshAheadCache(false)
+                        .build();
+                // Asymmetric algorithms only: neither "none" nor a MAC proves who issued a token.
+                JWSVerificationKeySelector<SecurityContext> selector = new JWSVerificationKeySelector<>(JWSAlgorithm.Family.SIGNATURE, keys);
+                discovered = new Discovered(metadata, new IDTokenValidator(metadata.getIssuer(), client, selector, null));
+            } catch (IOException | GeneralException e) {
+                throw failed(e);
+            }
+        }
+        return discovered;
+    }
+
+    private ApiException failed(Exception cause) {
+        LOG.log(System.Logger.Level.WARNING, "sign-in at " + provider.issuer() + " failed: " + cause);
+        return Errors.PROVIDER_FAILED.because("the provider cannot be reached or its answer is invalid; the service's log says why");
+    }
+}

@@ -1,0 +1,52 @@
+package org.calx.identity;
+
+import java.net.URI;
+import java.util.Set;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.time.Duration;
+import org.calx.app.config.ConfigFile;
+/**
+ * The service's configuration.
+ *
+ * @param keyFile holds the key that encrypts the store
+ * @param venueName shown in authenticator apps
+ * @param registeredOnly whether withdrawals go only to registered bank accounts
+ * @param bankAccountWait how long a new bank account cannot be used
+ */
+record Settings(Path keyFile, String venueName, boolean registeredOnly, Duration bankAccountWait, Duration sessionLifetime, Duration invitationLifetime, Optional<Provider> oidc) {
+
+    static final Set<String> KEYS = Set.of("key-file", "venue-name", "registered-bank-accounts", "bank-account-wait", "session-lifetime", "invitation-lifetime", "oidc");
+
+    private static final Duration MIN = Duration.ofMinutes(1);
+    private static final Duration MAX = Duration.ofDays(30);
+
+    /** An OpenID Connect provider. @param clientSecret empty for a public client @param redirectUri the address of the venue's page */
+    record Provider(URI issuer, String clientId, String clientSecret, URI redirectUri) {}
+
+    static Settings read(ConfigFile config) {
+        return new Settings(
+                config.optionalPath("key-file")
+                        .or(() -> config.optionalPath("token-file").map(token -> token.resolveSibling("service-identity.key")))
+                        .orElseGet(() -> config.beside("service-identity.key")),
+                config.text("venue-name", "Calx"),
+                config.yes("registered-bank-accounts", false),
+                config.duration("bank-account-wait", Duration.ZERO, MAX, Duration.ofHours(24)),
+                config.duration("session-lifetime", MIN, MAX, Duration.ofHours(12)),
+                config.duration("invitation-lifetime", MIN, MAX, Duration.ofDays(3)),
+                config.has("oidc") ? Optional.of(provider(config)) : Optional.empty());
+    }
+
+    private static Provider provider(ConfigFile config) {
+        config.refuseUnknown("oidc", Set.of("issuer", "client-id", "client-secret", "redirect-uri"));
+        return new Provider(url(config, "oidc.issuer"), config.text("oidc.client-id"), config.text("oidc.client-secret", ""), url(config, "oidc.redirect-uri"));
+    }
+
+    private static URI url(ConfigFile config, String key) {
+        String text = config.text(key);
+        if (!text.matches("(https://[\\w.-]+|http://(localhost|127\\.0\\.0\\.1))(:[0-9]{1,5})?(/[\\w./~-]*)?")) {
+            throw config.wrong(key, "must be an https URL without a query; http is allowed only for localhost");
+        }
+        return URI.create(text);
+    }
+}

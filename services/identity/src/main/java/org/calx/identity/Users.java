@@ -1,0 +1,129 @@
+package org.calx.identity;
+
+import org.calx.service.store.Transaction;
+import org.calx.service.Secrets;
+import java.util.OptionalLong;
+import java.util.Optional;
+import java.util.List;
+import org.calx.service.method.Caller;
+import java.sql.SQLException;
+import java.sql.ResultSet;
+/** The table of people. Each method runs in a transaction on the service's thread. */
+final class Users {
+    private static final int FREE_FAILURES = 4;
+    private static final long LOCK_MS = 60_000;
+    private static final int MAX_DOUBLINGS = 10;
+    private static final int TOKEN_BYTES = 32;
+    private static final String SELECT = "SELECT id, username, role, account, invitation, invitation_ms, password, subject_index, totp, totp_step, failures, locked_ms FROM person ";
+
+    private final Context context;
+
+    /** @param password its hash, or null @param totp its secret, or null @param invitationMs when the invitation expires; 0 once it is accepted */
+    record User(int id, String username, Role role, int accountId, long invitationMs, String password, boolean usesOidc, String totp, long totpStep, int failures, long lockedMs) {}
+
+    Users(Context context) {
+        this.context = context;
+    }
+
+    private User read(ResultSet row) throws SQLException {
+        int id = row.getInt("id");
+        byte[] totp = row.getBytes("totp");
+        return new User(
+                id,
+                context.vault().open("username " + id, row.getBytes("username")),
+                Role.valueOf(row.getString("role")),
+                row.getInt("account"),
+                row.getLong("invitation_ms"),
+                row.getString("password"),
+                row.getString("subject_index") != null,
+                totp == null ? null : context.vault().open("totp " + id, totp),
+                row.getLong("totp_step"),
+                row.getInt("failures"),
+                row.getLong("locked_ms"));
+    }
+
+    List<User> all(Transaction transaction) {
+        return transaction.query(SELECT + "ORDER BY id", this::read);
+    }
+
+    List<User> ofAccount(Transaction transaction, int accountId) {
+        return transaction.query(SELECT + "WHERE account = ? ORDER BY id", this::read, accountId);
+    }
+
+    Optional<User> byId(Transaction transaction, int id) {
+        return transaction.first(SELECT + "WHERE id = ?", this::read, id);
+    }
+
+    Optional<User> byName(Transaction transaction, String username) {
+        return transaction.first(SELECT + "WHERE username_index = ?", this::read, context.nameIndex("username", username));
+    }
+
+    /** @param subject the provider's issuer and subject */
+    Optional<User> bySubject(Transaction transaction, String subject) {
+        return transaction.first(SELECT + "WHERE subject_index = ?", this::read, context.vault().index("subject", subject));
+    }
+
+    /** @throws ApiException unless the invitation is open */
+    User byInvitation(Transaction transaction, String token) {
+        return transaction.first(SELECT + "WHERE invitation = ? AND invitation_ms > ?", this::read, context.vault().index("invitation", token), context.nowMs())
+                .orElseThrow(() -> Errors.INVITATION_INVALID.because("ask the operator for a new invitation"));
+    }
+
+    /** An id that nobody has had, so that audit trails never confuse two people. */
+    int nextId(Transaction transaction) {
+        return (int) transaction.number("UPDATE vault SET last_user = last_user + 1 RETURNING last_user");
+    }
+
+    /** Creates a user without credentials, in place of any with this id. @return the invitation's token */
+    String invite(Transaction transaction, int id, String username, Role role, int accountId, Caller by) {
+        String token = Secrets.randomHex(TOKEN_BYTES);
+        remove(transaction, id);
+        transaction.update(
+                "INSERT INTO person VALUES (?, ?, ?, ?, ?, ?, ?, ?, NULL, NULL, ?, 0, 0, 0)",
+                id,
+                context.nameIndex("username", username),
+                context.vault().seal("username " + id, username),
+                role.name(),
+                accountId,
+                by.name(),
+                context.vault().index("invitation", token),
+                context.nowMs() + context.settings.invitationLifetime().toMillis(),
+                context.vault().seal("totp " + id, Totp.newSecret()));
+        return token;
+    }
+
+    void acceptWithPassword(Transaction transaction, User user, String hash) {
+        transaction.update("UPDATE person SET invitation = NULL, invitation_ms = 0, password = ? WHERE id = ?", hash, user.id());
+    }
+
+    void acceptWithProvider(Transaction transaction, User user, String subject, boolean keepsTotp) {
+        transaction.update("UPDATE person SET invitation = NULL, invitation_ms = 0, subject_index = ? WHERE id = ?", context.vault().index("subject", subject), user.id());
+        if (!keepsTotp) {
+            transaction.update("UPDATE person SET totp = NULL WHERE id = ?", user.id());
+        }
+    }
+
+    /**
+     * Checks a one-time code and uses it up. The fifth wrong code in a row locks the second factor for a minute, and each further one doubles
+     * that. It returns rather than throws, so that the failure is committed.
+     */
+    boolean useCode(Transaction transaction, User user, String code) {
+        long nowMs = context.nowMs();
+        if (user.totp() == null || nowMs < user.lockedMs()) {
+            return false;
+        }
+        OptionalLong step = Totp.verify(user.totp(), code, nowMs, user.totpStep());
+        if (step.isPresent()) {
+            transaction.update("UPDATE person SET totp_step = ?, failures = 0 WHERE id = ?", step.getAsLong(), user.id());
+        } else {
+            int excess = user.failures() - FREE_FAILURES;
+            long lockedMs = excess < 0 ? 0 : nowMs + (LOCK_MS << Math.min(excess, MAX_DOUBLINGS));
+            transaction.update("UPDATE person SET failures = failures + 1, locked_ms = ? WHERE id = ?", lockedMs, user.id());
+        }
+        return step.isPresent();
+    }
+
+    void remove(Transaction transaction, int id) {
+        transaction.update("DELETE FROM person WHERE id = ?", id);
+    }
+}

@@ -1,0 +1,184 @@
+package org.calx.identity;
+
+import java.net.URI;
+import org.calx.testkit.client.TestClient;
+import org.calx.service.store.Store;
+import org.calx.service.Standby;
+import java.nio.charset.StandardCharsets;
+import org.calx.testkit.venue.SmallVenue;
+import org.calx.service.ServiceRuntime;
+import org.calx.gateway.forward.ServiceEndpoint;
+import org.calx.service.method.ServiceApi;
+import org.calx.api.client.SequencedClient;
+import org.calx.model.SenderRole;
+import org.calx.gateway.rate.Rate;
+import org.calx.model.PublicKey;
+import org.calx.model.PrivilegeSet;
+import org.calx.testkit.process.Poll;
+import java.nio.file.Path;
+import org.calx.gateway.auth.MemoryKeyStore;
+import org.calx.gateway.auth.MasterKey;
+import java.util.List;
+import org.calx.model.KeyKind;
+import tools.jackson.databind.JsonNode;
+import java.time.InstantSource;
+import java.time.Instant;
+import java.net.InetSocketAddress;
+import java.io.IOException;
+import org.calx.gateway.GatewayServer;
+import org.calx.gateway.GatewayConfig;
+import java.nio.file.Files;
+import org.calx.api.client.ExchangeClient;
+import org.calx.testkit.client.Endpoint;
+import java.time.Duration;
+import org.calx.gateway.auth.DerivedKeys;
+import org.calx.app.config.ConfigFile;
+import org.calx.api.client.CommandLog;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.ArrayList;
+import org.calx.service.method.ApiServer;
+import org.calx.model.ApiKey;
+import org.calx.service.Connection;
+import org.calx.core.snapshot.TextSnapshotWriter;
+import org.agrona.CloseHelper;
+import java.util.concurrent.locks.LockSupport;
+import java.io.ByteArrayOutputStream;
+/** A small venue with the identity service and a gateway, whose wall clock the test moves. */
+final class IdentityVenue extends SmallVenue implements Endpoint {
+    static final String PASSWORD = "correct horse battery";
+
+    private static final int SENDER = 71;
+    private static final String TOKEN = "0123456789abcdef0123456789abcdef";
+
+    final AtomicLong nowMs = new AtomicLong(System.currentTimeMillis());
+    private final ByteArrayOutputStream log = new ByteArrayOutputStream();
+    private final List<AutoCloseable> open = new ArrayList<>();
+    private final ExchangeClient gatewayClient = new SequencedClient(GATEWAY, 1, logged(), exchange.feed(0));
+    private final GatewayServer gateway;
+    private final Thread thread;
+    private volatile boolean stopping;
+
+    /** A user who has accepted an invitation, and the first session. */
+    record Person(int id, String name, String totpSecret, JsonNode session) {}
+
+    IdentityVenue(Path folder, String settings) throws IOException {
+        IdentityProvider provider = new IdentityProvider();
+        done(operator.setPrivileges(SENDER, PrivilegeSet.of(provider.privileges())));
+        done(operator.registerSender(SENDER, SenderRole.SERVICE, 0));
+        done(operator.createApiKey(ApiKey.STAFF_ACCOUNT, ApiKey.OPERATOR, KeyKind.HMAC, PublicKey.NONE, 0, 0, "staff", ""));
+        ConfigFile config = ConfigFile.read(Files.writeString(folder.resolve("identity.conf"), settings), provider.configKeys());
+        InstantSource clock = () -> Instant.ofEpochMilli(nowMs.get());
+        Store store = Store.open(config, "store", provider.name());
+        store.migrate(provider.name(), provider.migrations());
+        ServiceRuntime runtime = new ServiceRuntime(Connection.of(logged(), exchange::feed), SENDER, null, Standby.Timing.of(Duration.ofMillis(50), Duration.ofMillis(150), false), provider.detail());
+        ServiceApi api = new ServiceApi(provider.name(), runtime);
+        runtime.start(new IdentityService(runtime, api, Settings.read(config), clock), store);
+        thread = Thread.ofPlatform().start(() -> {
+            while (!stopping) {
+                if (runtime.doWork(System.nanoTime()) == 0) {
+                    LockSupport.parkNanos(1_000_000);
+                }
+            }
+        });
+        Poll.until("the service works", runtime::isWorking);
+        ApiServer server = ApiServer.start(api, new InetSocketAddress("127.0.0.1", 0), TOKEN, () -> true);
+        MemoryKeyStore keys = new MemoryKeyStore().put(KEY, SECRET).put("staff", "staff");
+        GatewayConfig plain = GatewayConfig.local(0, new DerivedKeys(MasterKey.readOrCreate(folder.resolve("master.key")), keys));
+        Rate any = new Rate(100_000, 100_000);
+        gateway = GatewayServer.start(
+                plain.withClock(clock)
+                        .withLimits(plain.limits().withRates(any, any, any))
+                        .withServices(List.of(new ServiceEndpoint(provider.name(), List.of(URI.create("http://127.0.0.1:" + server.port())), TOKEN))),
+                gatewayClient);
+        open.addAll(List.of(gateway, gatewayClient, server, runtime, store));
+        TestClient probe = client();
+        Poll.until("the gateway knows the service", () -> probe.call("public/identity.get_options", "{}").has("result"));
+    }
+
+    /** The exchange's log, with a copy of every command. */
+    private CommandLog logged() {
+        return (buffer, offset, length) -> {
+            byte[] command = new byte[length];
+            buffer.getBytes(offset, command);
+            log.writeBytes(command);
+            return exchange.offer(buffer, offset, length);
+        };
+    }
+
+    /** What the gateway and the service have sent to the log. */
+    String commands() {
+        return log.toString(StandardCharsets.ISO_8859_1);
+    }
+
+    /** The exchange's state, as a snapshot holds it. */
+    String snapshot() {
+        TextSnapshotWriter writer = new TextSnapshotWriter();
+        exchange.writeTo(writer);
+        return writer.text();
+    }
+
+    TestClient client() {
+        TestClient client = new TestClient(this);
+        open.addFirst(client);
+        return client;
+    }
+
+    TestClient staff() {
+        return client().signIn("staff", "staff");
+    }
+
+    TestClient client(JsonNode credentials) {
+        awaitGateway();
+        return client().signIn(credentials.get("client_id").asString(), credentials.get("client_secret").asString());
+    }
+
+    /** A JSON object from its inside, with single quotes. */
+    static String json(String fields, Object... arguments) {
+        return "{" + fields.replace('\'', '"').formatted(arguments) + "}";
+    }
+
+    /** The code of the next time step, to which the clock moves. */
+    String nextCode(String totpSecret) {
+        return Totp.code(totpSecret, nowMs.addAndGet(Totp.STEP_MS) / Totp.STEP_MS);
+    }
+
+    JsonNode invite(String name, String role, int account) {
+        return staff().result("private/identity.invite", json("'username':'%s','role':'%s','account_id':%d", name, role, account));
+    }
+
+    String totpSecret(String token) {
+        return client().result("public/identity.get_invitation", json("'token':'%s'", token)).get("totp_secret").asString();
+    }
+
+    Person person(String name, String role, int account) {
+        JsonNode invitation = invite(name, role, account);
+        String token = invitation.get("token").asString();
+        String secret = totpSecret(token);
+        JsonNode session = client().result("public/identity.accept_invitation", json("'token':'%s','password':'%s','code':'%s'", token, PASSWORD, nextCode(secret)));
+        return new Person(invitation.get("user_id").asInt(), name, secret, session);
+    }
+
+    /** The name of an answer's error; empty if it has a result. */
+    static String error(JsonNode answer) {
+        return answer.at("/error/message").asString("");
+    }
+
+    @Override
+    public void awaitGateway() {
+        long last = exchange.lastEventSequence();
+        Poll.until("the gateway has every event", () -> gatewayClient.lastEventSequence() >= last);
+    }
+
+    @Override
+    public String url() {
+        return "http://127.0.0.1:" + gateway.port();
+    }
+
+    @Override
+    public void close() {
+        stopping = true;
+        Poll.until("the service has stopped", () -> !thread.isAlive());
+        CloseHelper.quietCloseAll(open);
+        super.close();
+    }
+}
