@@ -1,5 +1,6 @@
 package org.calx.app.bank;
 
+import org.calx.view.WithdrawalView;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -77,7 +78,7 @@ public final class ReconcileCommand implements Callable<Integer> {
             OperatorClient operator = connection.operator();
             List<Map<String, Object>> told = new ArrayList<>();
             for (BankStatement statement : statements) {
-                List<Match> matches = Reconciliation.of(statement, statements, operator.venue(), alsoAlike);
+                List<Match> matches = Reconciliation.of(statement, statements, operator.venue(), alsoAlike, VenueOptions.orStandard(given).identity(operator).resolve(operator.venue().payments().waiting().stream().map(WithdrawalView::address)));
                 if (!json) {
                     print(statement, matches, operator.venue());
                 }

@@ -1,5 +1,9 @@
 package org.calx.app.bank;
 
+import java.util.stream.Stream;
+import org.calx.view.AccountView;
+import org.calx.model.AccountStatus;
+import java.util.function.UnaryOperator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -40,6 +44,8 @@ public final class WithdrawalsCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print one JSON object for each pending withdrawal.")
     private boolean json;
 
+    private UnaryOperator<String> personal;
+
     @Override
     public Integer call() {
         try (VenueConnection connection =
@@ -49,6 +55,8 @@ public final class WithdrawalsCommand implements Callable<Integer> {
                 settle(operator);
             }
             VenueMirror venue = operator.venue();
+            personal = VenueOptions.orStandard(given).identity(operator).resolve(venue.payments().waiting().stream()
+                    .flatMap(withdrawal -> Stream.of(withdrawal.address(), venue.accounts().get(withdrawal.accountId()).name)));
             if (json) {
                 System.out.println(JSON.writeValueAsString(venue.payments().waiting().stream()
                         .map(withdrawal -> fields(withdrawal, venue))
@@ -73,8 +81,8 @@ public final class WithdrawalsCommand implements Callable<Integer> {
         operator.finish();
     }
 
-    private static String line(WithdrawalView withdrawal, VenueMirror venue) {
-        return "%d  %s  account %d %s  %s %s  to %s  reference %s"
+    private String line(WithdrawalView withdrawal, VenueMirror venue) {
+        return "%d  %s  account %d %s  %s %s  to %s  reference %s%s"
                 .formatted(
                         withdrawal.withdrawalId(),
                         time(withdrawal),
@@ -82,8 +90,15 @@ public final class WithdrawalsCommand implements Callable<Integer> {
                         name(withdrawal, venue),
                         BankStatement.amount(withdrawal.amountMicros()),
                         withdrawal.currency(),
-                        withdrawal.address(),
-                        PaymentReference.ofWithdrawal(withdrawal.withdrawalId()));
+personal.apply(withdrawal.address()),
+                        PaymentReference.ofWithdrawal(withdrawal.withdrawalId()),
+isStopped(withdrawal, venue) ? "  DO NOT PAY: the account is stopped" : "");
+    }
+
+    /** It was requested before the account was frozen or its kill switch pulled. */
+    private static boolean isStopped(WithdrawalView withdrawal, VenueMirror venue) {
+        AccountView account = venue.accounts().get(withdrawal.accountId());
+        return account.status() != AccountStatus.ACTIVE || account.killSwitch().isPulled();
     }
 
     private static String time(WithdrawalView withdrawal) {
@@ -91,11 +106,11 @@ public final class WithdrawalsCommand implements Callable<Integer> {
                 .toString();
     }
 
-    private static String name(WithdrawalView withdrawal, VenueMirror venue) {
-        return venue.accounts().get(withdrawal.accountId()).name;
+    private String name(WithdrawalView withdrawal, VenueMirror venue) {
+        return personal.apply(venue.accounts().get(withdrawal.accountId()).name);
     }
 
-    private static Map<String, Object> fields(WithdrawalView withdrawal, VenueMirror venue) {
+    private Map<String, Object> fields(WithdrawalView withdrawal, VenueMirror venue) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("id", withdrawal.withdrawalId());
         fields.put("requested", time(withdrawal));
@@ -103,8 +118,9 @@ public final class WithdrawalsCommand implements Callable<Integer> {
         fields.put("account", name(withdrawal, venue));
         fields.put("amount", BankStatement.amount(withdrawal.amountMicros()));
         fields.put("currency", withdrawal.currency().name());
-        fields.put("address", withdrawal.address());
+        fields.put("address", personal.apply(withdrawal.address()));
         fields.put("reference", PaymentReference.ofWithdrawal(withdrawal.withdrawalId()));
+        fields.put("stopped", isStopped(withdrawal, venue));
         return fields;
     }
 }

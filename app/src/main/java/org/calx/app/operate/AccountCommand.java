@@ -1,5 +1,10 @@
 package org.calx.app.operate;
 
+import org.calx.view.Senders;
+import org.calx.model.Privilege;
+import org.calx.operations.manual.OperatorClient;
+import org.calx.venue.IdentityClient;
+import java.util.function.UnaryOperator;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,22 +39,17 @@ final class AccountCommand {
                             names = "--name",
                             required = true,
                             paramLabel = "NAME",
-                            description =
-                                    "A unique name of 1 to 64 ASCII characters. It stays in the log permanently, so prefer a"
-                                            + " customer number to a person's name.")
+                            description = "The customer's unique name. Without the identity service it is at most 64 ASCII characters, and stays in the log permanently.")
                     String name) {
-        if (!name.matches("[!-~]([ -~]{0,62}[!-~])?")) {
-            throw new UserError(
-                    ExitCode.USAGE, "--name must be 1 to 64 printable ASCII characters, without blanks at the ends");
-        }
         return venue.run(operator -> {
+            String logged = toLog(venue, operator, name);
             Optional<AccountView> existing = operator.venue().accounts().all().stream()
-                    .filter(account -> account.name.equalsIgnoreCase(name))
+                    .filter(account -> account.name.equalsIgnoreCase(name) || account.name.equals(logged))
                     .findFirst();
             if (existing.isPresent()) {
                 throw new UserError(
                         ExitCode.CONFLICT,
-                        "account " + existing.get().accountId + " is already named " + existing.get().name);
+                        "account " + existing.get().accountId + " is already named " + name);
             }
             int id = IntStream.iterate(1, next -> next + 1)
                     .filter(next -> operator.venue().accounts().find(next).isEmpty())
@@ -57,7 +57,7 @@ final class AccountCommand {
                     .orElseThrow();
             return OperatorOptions.submit(
                     operator,
-                    new OperatorCommand.OpenAccount(id, name),
+                    new OperatorCommand.OpenAccount(id, logged),
                     new Reply(
                             "account " + id + " opened for " + name + "; its bank transfers must quote "
                                     + PaymentReference.ofDeposit(id),
@@ -65,14 +65,37 @@ final class AccountCommand {
         });
     }
 
+    /** The customer's opaque id at a venue with the identity service; otherwise the name itself. */
+    private static String toLog(OperatorOptions venue, OperatorClient operator, String name) {
+        IdentityClient identity = venue.where().identity(operator);
+        if (identity.exists()) {
+            return identity.call("store_name", Map.of("name", name)).asString();
+        }
+        Senders senders = operator.venue().senders();
+        if (venue.where().venueFolder().isEmpty()
+                && senders.all().stream().flatMap(sender -> senders.privileges(sender.senderId()).stream()).anyMatch(granted -> granted.contains(Privilege.OPEN_ACCOUNT))) {
+            throw new UserError(ExitCode.USAGE, "this venue keeps names out of its log; open the account with --dir, or on the Operate page");
+        }
+        if (!name.matches("[!-~]([ -~]{0,62}[!-~])?")) {
+            throw new UserError(ExitCode.USAGE, "--name must be 1 to 64 printable ASCII characters, without blanks at the ends");
+        }
+        return name;
+    }
+
+    @Command(name = "erase", description = "Permanently erase a closed account's name, bank accounts and users.")
+    int erase(@Mixin OperatorOptions venue, @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int id) {
+        return venue.callIdentity("erase", Map.of("account_id", id), _ -> "the personal data of account " + id + " is erased");
+    }
+
     @Command(name = "list", description = "List accounts with their cash balances.")
     int list(@Mixin OperatorOptions venue) {
         return venue.run(operator -> {
+            UnaryOperator<String> names = venue.where().identity(operator).resolve(operator.venue().accounts().all().stream().map(account -> account.name));
             List<String> lines = new ArrayList<>();
             List<Map<String, Object>> rows = new ArrayList<>();
             for (AccountView account : operator.venue().accounts().all()) {
                 Map<Currency, String> balances = new LinkedHashMap<>();
-                StringBuilder line = new StringBuilder("%-6d %-24s".formatted(account.accountId, account.name));
+                StringBuilder line = new StringBuilder("%-6d %-24s".formatted(account.accountId, names.apply(account.name)));
                 for (Currency currency : Currency.values()) {
                     if (account.has(currency)) {
                         balances.put(currency, OptionNumbers.money(account.balanceMicros(currency)));
@@ -82,8 +105,9 @@ final class AccountCommand {
                                 .append(currency);
                     }
                 }
-                lines.add(line.toString().stripTrailing());
-                rows.add(Map.of("account", account.accountId, "name", account.name, "balances", balances));
+                String status = account.status().name().toLowerCase(Locale.ROOT);
+                lines.add(line.toString().stripTrailing() + (account.status() == AccountStatus.ACTIVE ? "" : "  " + status));
+                rows.add(Map.of("account", account.accountId, "name", names.apply(account.name), "balances", balances, "status", status));
             }
             return new Reply(lines.isEmpty() ? "no accounts" : String.join("\n", lines), rows);
         });

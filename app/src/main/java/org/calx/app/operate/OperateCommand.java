@@ -31,6 +31,8 @@ import picocli.CommandLine.Spec;
             ApplyCommand.class,
             AccountCommand.class,
             KeyCommand.class,
+UserCommand.class,
+BankAccountCommand.class,
             DepositCommand.class,
             FixingCommand.class,
             OperatorsCommand.class,

@@ -1,5 +1,6 @@
 package org.calx.app.operate;
 
+import tools.jackson.databind.JsonNode;
 import java.util.Map;
 import java.util.function.Function;
 import org.calx.api.client.CommandOutcome;
@@ -36,6 +37,14 @@ final class OperatorOptions {
             print(work.apply(connection.operator()), json);
             return ExitCode.OK;
         }
+    }
+
+    /** Calls a method of the identity service and prints its answer. @return the exit code */
+    int callIdentity(String method, Map<String, ?> params, Function<JsonNode, String> text) {
+        return run(operator -> {
+            JsonNode answer = where().identity(operator).call(method, params);
+            return new Reply(text.apply(answer), answer);
+        });
     }
 
     static void print(Reply reply, boolean json) {

@@ -1,5 +1,7 @@
 package org.calx.app.operate;
 
+import org.calx.operations.manual.OperatorClient;
+import org.calx.venue.IdentityClient;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.calx.app.DataFolder;
@@ -62,6 +64,14 @@ public final class VenueOptions {
     /** The folder, if {@code calx init} has created it. */
     Optional<VenueFolder> venueFolder() {
         return Optional.ofNullable(folder).filter(VenueFolder::isVenue).map(VenueFolder::new);
+    }
+
+    /** The venue's identity service. An operator's file reaches it while the file is in the venue's {@code keys} folder. */
+    public IdentityClient identity(OperatorClient operator) {
+        return venueFolder()
+                .or(() -> configFile().map(config -> config.toAbsolutePath().resolveSibling("..")).filter(VenueFolder::isVenue).map(VenueFolder::new))
+                .map(venue -> IdentityClient.of(venue, operator.client().senderId()))
+                .orElse(IdentityClient.NONE);
     }
 
     /** The calendar in force in that folder. */

@@ -37,6 +37,7 @@ final class Customers {
     record Resolved(@Field("The name or address for each id that is known.") Map<String, String> values) {}
 
     record Search(
+            @Field(value = "Only this account.", min = 1) Optional<Integer> accountId,
             @Field(value = "An account's number, or part of its name; empty for all.", max = 140) Optional<String> query,
             @Field(value = "Max results.", min = 1, max = 1_000, byDefault = "50") int count) {}
 
@@ -72,7 +73,7 @@ final class Customers {
                 MethodSpec.query("private/identity.get_customers", Access.OPERATOR, "Finds accounts, highest number first.")
                         .params(Search.class)
                         .returnsList(Customer.class)
-                        .example(new Search(Optional.of("labs"), 50), List.of(example)),
+                        .example(new Search(Optional.empty(), Optional.of("labs"), 50), List.of(example)),
                 Context.forOperators((_, search) -> context.runtime.transact(transaction -> search(transaction, search))));
         api.method(
                 MethodSpec.query("private/identity.resolve", Access.OPERATOR, "Returns the names and bank accounts behind ids from the log.")
@@ -120,6 +121,7 @@ final class Customers {
     private List<Customer> search(Transaction transaction, Search search) {
         String query = search.query().orElse("").strip().toLowerCase(Locale.ROOT);
         return context.runtime.venue().accounts().all().stream()
+                .filter(account -> search.accountId().orElse(account.accountId) == account.accountId)
                 .sorted(Comparator.comparingInt((AccountView account) -> account.accountId).reversed())
                 .filter(account -> query.equals(Integer.toString(account.accountId))
                         || name(transaction, account.name).orElse(account.name).toLowerCase(Locale.ROOT).contains(query))

@@ -111,15 +111,18 @@ public record RegisteredService(String name, VenueSender sender, int port, int i
         }
     }
 
-    /** Writes the secret that it shares with the gateways. It derives from the master key, so every machine gets the same. */
+    /** Writes the {@link #token}. */
     void writeToken(VenueFolder folder) {
+        VenueFolder.write(folder.keys().resolve(sender.name() + ".token"), token(folder) + "\n");
+    }
+
+    /** The secret that it shares with the gateways. It derives from the master key, so every machine gets the same. */
+    String token(VenueFolder folder) {
         try {
             Mac mac = Mac.getInstance(HMAC);
             mac.init(new SecretKeySpec(Files.readAllBytes(folder.masterKey()), HMAC));
             byte[] token = mac.doFinal(("service token " + name).getBytes(StandardCharsets.UTF_8));
-            VenueFolder.write(
-                    folder.keys().resolve(sender.name() + ".token"),
-                    HexFormat.of().formatHex(token) + "\n");
+            return HexFormat.of().formatHex(token);
         } catch (IOException | GeneralSecurityException e) {
             throw new UserError(ExitCode.FAILED, folder.masterKey() + " cannot be used: " + e.getMessage(), e);
         }

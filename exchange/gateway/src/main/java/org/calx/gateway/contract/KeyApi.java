@@ -1,5 +1,6 @@
 package org.calx.gateway.contract;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
 import java.util.Optional;
 import org.calx.service.method.Access;
@@ -34,6 +35,15 @@ final class KeyApi {
                             RateClass.CANCEL,
                             "Revokes an API key at every gateway. Any key may revoke itself; revoking another needs `account:read_write`.")
                     .params(Revocation.class)
+                    .errors(Errors.NOT_FOUND),
+            MethodSpec.query("private/calx.get_account_keys", Access.OPERATOR, "Lists a customer's API keys, without their secrets.")
+                    .params(OfAccount.class)
+                    .returnsList(ApiKeyInfo.class),
+            MethodSpec.command("private/calx.create_account_key", Access.OPERATOR, "Creates an API key for a customer.")
+                    .params(NewAccountKey.class)
+                    .returns(ApiKeyInfo.class),
+            MethodSpec.of("private/calx.revoke_account_key", Access.OPERATOR, RateClass.CANCEL, "Revokes a customer's API key at every gateway.")
+                    .params(Revocation.class)
                     .errors(Errors.NOT_FOUND));
 
     private KeyApi() {}
@@ -52,6 +62,10 @@ final class KeyApi {
 
             @Field("IP addresses and CIDR ranges that may use it. Default: the calling key's, or any.")
             Optional<List<String>> ipWhitelist) {}
+
+    record OfAccount(@Field("The account.") int accountId) {}
+
+    record NewAccountKey(@Field("The account.") int accountId, @JsonUnwrapped @Field("The key.") NewKey key) {}
 
     record Rotation(
             @Field("The key's `client_id`.") String id,

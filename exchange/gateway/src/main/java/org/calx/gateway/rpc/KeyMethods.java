@@ -42,15 +42,47 @@ final class KeyMethods {
     }
 
     void register(MethodRegistry methods) {
-        methods.bind("private/create_api_key", this::create)
-                .bind("private/list_api_keys", this::list)
+        methods.bind("private/create_api_key", call -> create(call.params(), owner(call)))
+                .bind("private/list_api_keys", call -> list(call.identity().accountId()))
                 .bind("private/reset_api_key", this::rotate)
-                .bind("private/remove_api_key", this::remove);
+                .bind("private/remove_api_key", this::remove)
+                .bind("private/calx.get_account_keys", call -> list(customer(call).accountId()))
+                .bind("private/calx.create_account_key", call -> create(call.params(), customer(call)))
+                .bind("private/calx.revoke_account_key", this::removeAsOperator);
     }
 
-    private CompletionStage<ObjectNode> create(Call call) {
-        Params params = call.params();
-        KeyTerms bounds = bounds(call);
+    /** For whom a key is created, and the most that it may have. */
+    private record Issuer(int accountId, int scopes, KeyTerms bounds) {}
+
+    private Issuer owner(Call call) {
+        KeyTerms own = checks.requireLive(call.identity().keyId());
+        return new Issuer(call.identity().accountId(), call.identity().scopes(), own.kind() == KeyKind.SESSION ? KeyTerms.NONE : own);
+    }
+
+    private static Issuer customer(Call call) {
+        requireOperator(call);
+        long accountId = call.params().whole("account_id");
+        if (accountId < 1 || accountId > Integer.MAX_VALUE) {
+            throw RpcException.invalid("account_id", "must be an account's number");
+        }
+        return new Issuer((int) accountId, ApiKey.CUSTOMER_SCOPES, KeyTerms.NONE);
+    }
+
+    /** Service and emergency keys may read at the operators' methods, but not hand out keys. */
+    private static void requireOperator(Call call) {
+        if (!call.caller(Access.OPERATOR).has(Access.OPERATOR)) {
+            throw new RpcException(ErrorCode.FORBIDDEN, "needs the operator role");
+        }
+    }
+
+    private CompletionStage<JsonNode> removeAsOperator(Call call) {
+        requireOperator(call);
+        ApiKey key = context.mirror().keys().find(call.params().text("id")).orElseThrow(KeyMethods::notFound);
+        return revoke(key, call.params().flag("cancel", false)).thenApply(_ -> Json.text("ok"));
+    }
+
+    private CompletionStage<ObjectNode> create(Params params, Issuer issuer) {
+        KeyTerms bounds = issuer.bounds();
         int scopes = ScopeNames.parse(params.text(SCOPE));
         if (scopes == 0) {
             throw RpcException.invalid(SCOPE, "must name at least one right, such as trade:read");
@@ -59,7 +91,7 @@ final class KeyMethods {
         if (params.has(EXPIRES) && expiresMs <= checks.nowMs()) {
             throw RpcException.invalid(EXPIRES, "must be in the future, in milliseconds since 1970-01-01");
         }
-        return issue(call, scopes, terms(params, expiresMs, params.has(IPS) ? allowList(params) : bounds.allowedIps()));
+        return issue(issuer, scopes, terms(params, expiresMs, params.has(IPS) ? allowList(params) : bounds.allowedIps()));
     }
 
     /** The new key comes first, so that a rejection leaves the old one working. */
@@ -72,7 +104,7 @@ final class KeyMethods {
         if (terms.kind() == KeyKind.ED25519 && !call.params().has(PUBLIC_KEY)) {
             throw RpcException.invalid(PUBLIC_KEY, "is required to rotate an Ed25519 key");
         }
-        return issue(call, old.scopes(), terms(call.params(), terms.expiresMs(), terms.allowedIps()))
+        return issue(owner(call), old.scopes(), terms(call.params(), terms.expiresMs(), terms.allowedIps()))
                 .thenCompose(created -> revoke(old, false).thenApply(_ -> created));
     }
 
@@ -89,9 +121,9 @@ final class KeyMethods {
         return revoke(find(call), cancel).thenApply(_ -> Json.text("ok"));
     }
 
-    private CompletionStage<ArrayNode> list(Call call) {
+    private CompletionStage<ArrayNode> list(int accountId) {
         ArrayNode list = Json.array();
-        for (ApiKey key : context.mirror().keys().of(call.identity().accountId())) {
+        for (ApiKey key : context.mirror().keys().of(accountId)) {
             context.mirror()
                     .keys()
                     .terms(key.keyId())
@@ -101,9 +133,9 @@ final class KeyMethods {
         return CompletableFuture.completedStage(list);
     }
 
-    private CompletionStage<ObjectNode> issue(Call call, int scopes, KeyTerms terms) {
-        requireWithin(call, scopes, terms);
-        ApiKey key = new ApiKey(DerivedKeys.newId(), call.identity().accountId(), scopes);
+    private CompletionStage<ObjectNode> issue(Issuer issuer, int scopes, KeyTerms terms) {
+        requireWithin(issuer, scopes, terms);
+        ApiKey key = new ApiKey(DerivedKeys.newId(), issuer.accountId(), scopes);
         ObjectNode answer = shape(key, terms);
         if (terms.kind() == KeyKind.HMAC) {
             answer.put(
@@ -127,13 +159,13 @@ final class KeyMethods {
                 .thenApply(_ -> answer);
     }
 
-    private void requireWithin(Call call, int scopes, KeyTerms terms) {
-        KeyTerms bounds = bounds(call);
-        if ((scopes & ~call.identity().scopes()) != 0) {
+    private static void requireWithin(Issuer issuer, int scopes, KeyTerms terms) {
+        KeyTerms bounds = issuer.bounds();
+        if ((scopes & ~issuer.scopes()) != 0) {
             throw RpcException.ofParam(
                     ErrorCode.FORBIDDEN,
                     SCOPE,
-                    "exceeds the caller's " + call.identity().scopeText());
+                    "exceeds the caller's " + ScopeNames.format(issuer.scopes()));
         }
         if (bounds.expiresMs() != 0 && (terms.expiresMs() == 0 || terms.expiresMs() > bounds.expiresMs())) {
             throw RpcException.ofParam(
@@ -144,11 +176,6 @@ final class KeyMethods {
                 && (wanted.isEmpty() || !IpRanges.parse(bounds.allowedIps()).containsAll(wanted))) {
             throw RpcException.ofParam(ErrorCode.FORBIDDEN, IPS, "is wider than the caller's " + bounds.allowedIps());
         }
-    }
-
-    private KeyTerms bounds(Call call) {
-        KeyTerms own = checks.requireLive(call.identity().keyId());
-        return own.kind() == KeyKind.SESSION ? KeyTerms.NONE : own;
     }
 
     private CompletionStage<CommandOutcome> revoke(ApiKey key, boolean cancel) {

@@ -1,5 +1,6 @@
 package org.calx.app.bank;
 
+import java.util.function.UnaryOperator;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -23,6 +24,7 @@ public final class Reconciliation {
     private static final int SHORTEST_ADDRESS = 8;
 
     private final VenueMirror venue;
+    private final UnaryOperator<String> addresses;
     private final Currency currency;
     private final Set<Long> paid = new HashSet<>();
     private final List<ExchangeEvent.BankEntryBooked> fromOtherFiles;
@@ -57,8 +59,9 @@ public final class Reconciliation {
         }
     }
 
-    private Reconciliation(BankStatement statement, List<BankStatement> all, VenueMirror venue, boolean alsoAlike) {
+    private Reconciliation(BankStatement statement, List<BankStatement> all, VenueMirror venue, boolean alsoAlike, UnaryOperator<String> addresses) {
         this.venue = venue;
+        this.addresses = addresses;
         currency = statement.currency();
         reversals = new Reversals(all, currency, venue.payments());
         Set<String> own = statement.entries().stream().map(BankEntry::reference).collect(Collectors.toSet());
@@ -87,7 +90,12 @@ public final class Reconciliation {
      */
     public static List<Match> of(
             BankStatement statement, List<BankStatement> all, VenueMirror venue, boolean alsoAlike) {
-        Reconciliation reconciliation = new Reconciliation(statement, all, venue, alsoAlike);
+        return of(statement, all, venue, alsoAlike, UnaryOperator.identity());
+    }
+
+    /** The same at a venue that logs ids in place of bank accounts. @param addresses gives the bank account behind an id */
+    public static List<Match> of(BankStatement statement, List<BankStatement> all, VenueMirror venue, boolean alsoAlike, UnaryOperator<String> addresses) {
+        Reconciliation reconciliation = new Reconciliation(statement, all, venue, alsoAlike, addresses);
         List<Match> matches = new ArrayList<>();
         for (BankEntry entry : statement.entries()) {
             matches.add(reconciliation.unlessAlike(reconciliation.match(entry)));
@@ -176,7 +184,7 @@ public final class Reconciliation {
                     .orElseGet(() -> unmatched(entry, "withdrawal " + id + " does not wait"));
         }
         List<WithdrawalView> fitting = waiting.stream()
-                .filter(withdrawal -> isPaidBy(withdrawal, entry) && isTo(withdrawal.address(), entry))
+                .filter(withdrawal -> isPaidBy(withdrawal, entry) && isTo(addresses.apply(withdrawal.address()), entry))
                 .toList();
         return fitting.size() == 1
                 ? paid(entry, fitting.getFirst())
