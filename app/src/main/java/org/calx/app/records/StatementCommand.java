@@ -1,5 +1,6 @@
 package org.calx.app.records;
 
+import java.util.List;
 import java.util.function.Consumer;
 import org.calx.identity.CustomerNames;
 import tools.jackson.databind.json.JsonMapper;
@@ -77,7 +78,7 @@ public final class StatementCommand implements Callable<Integer> {
             String quoted = JsonMapper.shared().writeValueAsString(name);
             return quoted.substring(1, quoted.length() - 1);
         }
-        return form.csv ? CsvText.cell(name) : name;
+        return form.csv ? CsvText.line(List.of(name)) : name;
     }
 
     /** A running node's data cannot be opened, but its day runner writes each statement after the close. */

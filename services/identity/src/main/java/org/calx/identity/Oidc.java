@@ -43,7 +43,7 @@ final class Oidc {
     private static final System.Logger LOG = System.getLogger(Oidc.class.getName());
     private static final String FLOW = "oidc flow";
     private static final long FLOW_MS = 600_000;
-    private static final int TIMEOUT_MS = 3_000;
+    private static final int TIMEOUT_MS = 10_000;
     private static final int MAX_KEY_SET_BYTES = 1 << 20;
 
     private final Context context;

@@ -35,6 +35,9 @@ class OidcTest {
     @BeforeEach
     void open() throws IOException {
         provider.start(InetAddress.getByName("localhost"), 0);
+        // Its first answer takes longer than the service waits.
+        provider.wellKnownUrl("default").url().openConnection(Proxy.NO_PROXY).getInputStream().close();
+        provider.issueToken();
         venue = new IdentityVenue(folder, "oidc { issuer = \"%s\", client-id = calx, client-secret = secret, redirect-uri = \"https://venue.example/\" }".formatted(provider.issuerUrl("default")));
         client = venue.client();
     }
