@@ -2,11 +2,14 @@ import { createRoot } from 'react-dom/client';
 import { App } from './App';
 import { startTranslations } from './i18n';
 import { takeKeyFromAddress } from './services/account/session';
+import { takeSignInFromAddress } from './services/account/signInLinks';
 import { createExchange, exchangeUrl } from './services/exchange';
 import './styles/tokens.css';
 import './styles/base.css';
 
 takeKeyFromAddress();
+takeSignInFromAddress();
+window.addEventListener('hashchange', takeSignInFromAddress);
 await startTranslations();
 const exchange = createExchange(exchangeUrl(window.location));
 createRoot(document.getElementById('root')!).render(<App exchange={exchange} />);

@@ -62,6 +62,7 @@ export const en = {
     done: 'Done',
   },
   session: {
+    asPerson: 'Sign in as a person instead',
     logIn: 'Log in',
     logOut: 'Log out',
     signedInAs: 'Logged in as {{clientId}}',

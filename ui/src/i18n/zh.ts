@@ -63,6 +63,7 @@ export const zh: Messages = {
     done: '完成',
   },
   session: {
+    asPerson: '改用个人账号登录',
     logIn: '登录',
     logOut: '退出',
     signedInAs: '已登录：{{clientId}}',

@@ -17,6 +17,8 @@ export interface Visitor {
   /** Whether each of the venue's services is available; null until the gateway has said. */
   services: Readonly<Record<string, boolean>> | null;
   isDemo: boolean;
+  /** Whether a person has signed in, rather than an API key. */
+  isPerson?: boolean;
   hasMaker: boolean;
 }
 

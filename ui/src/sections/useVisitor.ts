@@ -1,4 +1,5 @@
 import { useStore } from 'zustand';
+import { isPersonal } from '../services/account/session';
 import { useExchange } from '../services/context';
 import type { Visitor } from './section';
 
@@ -18,6 +19,7 @@ export function useVisitor(): Visitor {
     roles: isOperator ? [...scopes, 'operator'] : scopes,
     services: useStore(services, (state) => state.available),
     isDemo: useIsDemo(),
+    isPerson: useStore(session.store, (state) => isPersonal(state.clientId ?? '')),
     hasMaker: useStore(venue.store, ({ maker }) => !!maker && (maker.demo || maker.pages.length > 0)),
   };
 }

@@ -7,14 +7,14 @@ import { HaltCover } from '../../src/screens/shared/HaltCover';
 import { encode } from '../../src/services/operate/command';
 import { h100, stubExchange } from './stubExchange';
 
-it('an operator sees each market, and the command that halts it or lets it go on', () => {
+it('an operator sees each market, and what halting or resuming it needs', () => {
   const exchange = stubExchange();
   exchange.phases({ COMPUTE: 'open', POWER: 'halted' });
   render(<MarketsPanel />, { wrapper: exchange.wrapper });
   const texts = screen.getAllByRole('listitem').map(({ textContent }) => textContent);
-  expect(texts[0]).toContain('./calx operate halt --market COMPUTE');
+  expect(texts[0]).toContain('Choose an operator key to halt it.');
   expect(texts[1]).toContain('Halted');
-  expect(texts[1]).toContain('./calx operate resume --market POWER');
+  expect(texts[1]).toContain('Choose an operator key to resume it.');
 });
 
 it('a halt covers the ticket with its time and, in the language of the page, its reason', async () => {

@@ -2,7 +2,7 @@ import { useEffect, useRef, useState, type FormEvent } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useErrorText } from '../../format/useErrorText';
-import { useIsDemo } from '../../sections/useVisitor';
+import { useIsDemo, useVisitor } from '../../sections/useVisitor';
 import { useExchange } from '../../services/context';
 import { onOwnMachine } from '../../services/ownMachine';
 import button from '../shared/button.module.css';
@@ -15,6 +15,7 @@ export function LoginDialog({ onClose }: { onClose: () => void }) {
   const error = useStore(session.store, (state) => state.error);
   const errorText = useErrorText();
   const isDemo = useIsDemo();
+  const hasPeople = useVisitor().services?.identity !== undefined;
   const dialog = useRef<HTMLDialogElement>(null);
   const [clientId, setClientId] = useState('');
   const [secret, setSecret] = useState('');
@@ -31,6 +32,11 @@ export function LoginDialog({ onClose }: { onClose: () => void }) {
     <dialog ref={dialog} className={css.dialog} aria-labelledby="login-title" onClose={onClose}>
       <form onSubmit={(event) => void submit(event)}>
         <h2 id="login-title">{t('session.title')}</h2>
+        {hasPeople && (
+          <a href="#signin" className={button.primary} onClick={() => dialog.current?.close()}>
+            {t('session.asPerson')}
+          </a>
+        )}
         <label>
           {t('session.clientId')}
           <input

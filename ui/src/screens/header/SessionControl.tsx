@@ -10,14 +10,14 @@ import { askForKey, login } from './loginStore';
 export function SessionControl() {
   const { t } = useTranslation();
   const { session } = useExchange();
-  const { status, clientId } = useStore(session.store);
+  const { status, clientId, name } = useStore(session.store);
   const { asking } = useStore(login);
 
   if (status === 'signedIn' && clientId) {
     return (
       <div className={css.session}>
         <span className={css.account} data-testid="account" title={t('session.signedInAs', { clientId })}>
-          {clientId}
+          {name ?? clientId}
         </span>
         <button type="button" className={button.plain} onClick={session.signOut}>
           {t('session.logOut')}

@@ -68,7 +68,7 @@ export function AccountsPanel({ className }: { className?: string }) {
           <button
             type="button"
             className={`${button.plain} ${button.small}`}
-            disabled={sending}
+            disabled={sending || !role}
             onClick={() => toggle(row)}
           >
             {t(row.stopped ? 'operate.letTrade' : 'operate.stop')}

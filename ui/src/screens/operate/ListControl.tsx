@@ -8,7 +8,7 @@ import { ListDialog } from './ListDialog';
 import css from './operate.module.css';
 import { useOrder } from './useOrder';
 
-/** Whose key may list contracts does it here; others read the command for it. */
+/** Lists a contract, for a key that may. */
 export function ListControl() {
   const { t } = useTranslation();
   const { operator, overview } = useExchange();
@@ -17,11 +17,7 @@ export function ListControl() {
   const [listings, setListings] = useState<Listings | null>(null);
   const [listed, setListed] = useState('');
   if (role !== 'operator' && role !== 'service') {
-    return (
-      <span className={css.command}>
-        {t('operate.toList')} <code>./calx operate list --product H100 --month 2027-01</code>
-      </span>
-    );
+    return <span className={css.command}>{t('operate.toList')}</span>;
   }
   const onClose = (symbol: string) => {
     setListings(null);

@@ -9,7 +9,7 @@ import { HaltDialog } from './HaltDialog';
 import css from './operate.module.css';
 import { useOrder } from './useOrder';
 
-/** A market with its date and phase. Who has taken out his key halts it here; others read the command for it. */
+/** A market with its date and phase. An operator with a signing key halts and resumes it here. */
 export function MarketCard({ market, phase }: { market: string; phase: string }) {
   const { t, i18n } = useTranslation();
   const format = useFormat();
@@ -46,10 +46,7 @@ export function MarketCard({ market, phase }: { market: string; phase: string })
           {t(halted ? 'operate.resume' : 'operate.halt')}
         </button>
       ) : (
-        <p>
-          {halted ? t('operate.toResume') : t('operate.toHalt')}
-          <code>{`./calx operate ${halted ? 'resume' : 'halt'} --market ${market}`}</code>
-        </p>
+        <p>{halted ? t('operate.toResume') : t('operate.toHalt')}</p>
       )}
       {fault && (
         <p className={css.fault} role="alert">

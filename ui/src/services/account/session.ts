@@ -7,7 +7,12 @@ import { isWire, num, str } from '../wire';
 export interface Key {
   clientId: string;
   secret: string;
+  /** The person's name, if the key is a session. */
+  name?: string;
 }
+
+/** Whether a client id is that of a person's session. */
+export const isPersonal = (clientId: string): boolean => clientId.startsWith('ps-');
 
 /** Each scope or role, and the words of `public/auth` that grant it. */
 const SCOPES = {
@@ -25,6 +30,7 @@ export type Scope = keyof typeof SCOPES;
 export interface SessionState {
   status: 'signedOut' | 'signingIn' | 'signedIn';
   clientId: string | null;
+  name?: string;
   /** What the key allows; kept while the connection is being restored. */
   scopes: Scope[];
   error: RpcError | null;
@@ -55,7 +61,7 @@ export function createSession(rpc: RpcClient, hub: ChannelHub, onSignedIn: () =>
         client_secret: key.secret,
       });
       const scopes = scopesOf(answer);
-      store.setState({ status: 'signedIn', clientId: key.clientId, scopes, error: null });
+      store.setState({ status: 'signedIn', clientId: key.clientId, name: key.name, scopes, error: null });
       scheduleRenewal(key, answer);
       // Staff have no account to follow.
       if (renewing || (scopes.length > 0 && !scopes.includes('read'))) return;
@@ -86,10 +92,13 @@ export function createSession(rpc: RpcClient, hub: ChannelHub, onSignedIn: () =>
       return authenticate(key);
     },
     signOut(): void {
+      const id = store.getState().clientId;
       clearTimeout(renewal);
       sessionStorage.removeItem(STORED_AS);
       store.setState({ status: 'signedOut', clientId: null, scopes: [], error: null });
-      rpc.reconnect();
+      const reconnect = () => rpc.reconnect();
+      if (id && isPersonal(id)) rpc.call('private/identity.end_session', { id }).then(reconnect, reconnect);
+      else reconnect();
     },
     /** Called when the link is open: signs in with the key of this tab, if it has one. */
     resume(): void {

@@ -23,6 +23,12 @@ export const LAYOUTS = {
     text: 'symbol',
   },
   Withdraw: { template: 10, fields: { accountId: 'int32', currency: 'uint8', amountMicros: 'int64' } },
+  BookDeposit: {
+    template: 244,
+    fields: { accountId: 'int32', currency: 'uint8', amountMicros: 'int64', bookingDay: 'int32' },
+    text: 'bankReference',
+  },
+  SetAccountStatus: { template: 332, fields: { accountId: 'int32', status: 'uint8' } },
   SetMarketPhase: { template: 15, fields: { marketId: 'int32', businessDay: 'int32', phase: 'uint8' } },
   SetKillSwitch: { template: 80, fields: { accountId: 'int32', pulled: 'uint8' } },
   SetHalt: { template: 263, fields: { subject: 'uint8', subjectNumber: 'int64', halted: 'uint8' }, text: 'reason' },

@@ -1,6 +1,5 @@
 package org.calx.app.bank;
 
-import org.calx.view.WithdrawalView;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -18,6 +17,7 @@ import org.calx.model.Currency;
 import org.calx.operations.manual.OperatorClient;
 import org.calx.view.Detail;
 import org.calx.view.VenueMirror;
+import org.calx.view.WithdrawalView;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -78,7 +78,15 @@ public final class ReconcileCommand implements Callable<Integer> {
             OperatorClient operator = connection.operator();
             List<Map<String, Object>> told = new ArrayList<>();
             for (BankStatement statement : statements) {
-                List<Match> matches = Reconciliation.of(statement, statements, operator.venue(), alsoAlike, VenueOptions.orStandard(given).identity(operator).resolve(operator.venue().payments().waiting().stream().map(WithdrawalView::address)));
+                List<Match> matches = Reconciliation.of(
+                        statement,
+                        statements,
+                        operator.venue(),
+                        alsoAlike,
+                        VenueOptions.orStandard(given)
+                                .identity(operator)
+                                .resolve(operator.venue().payments().waiting().stream()
+                                        .map(WithdrawalView::address)));
                 if (!json) {
                     print(statement, matches, operator.venue());
                 }

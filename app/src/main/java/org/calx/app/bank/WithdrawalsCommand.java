@@ -1,18 +1,18 @@
 package org.calx.app.bank;
 
-import java.util.stream.Stream;
-import org.calx.view.AccountView;
-import org.calx.model.AccountStatus;
-import java.util.function.UnaryOperator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.operate.VenueConnection;
 import org.calx.app.operate.VenueOptions;
+import org.calx.model.AccountStatus;
 import org.calx.model.PaymentReference;
 import org.calx.operations.manual.OperatorClient;
+import org.calx.view.AccountView;
 import org.calx.view.Detail;
 import org.calx.view.VenueMirror;
 import org.calx.view.WithdrawalView;
@@ -55,8 +55,11 @@ public final class WithdrawalsCommand implements Callable<Integer> {
                 settle(operator);
             }
             VenueMirror venue = operator.venue();
-            personal = VenueOptions.orStandard(given).identity(operator).resolve(venue.payments().waiting().stream()
-                    .flatMap(withdrawal -> Stream.of(withdrawal.address(), venue.accounts().get(withdrawal.accountId()).name)));
+            personal = VenueOptions.orStandard(given)
+                    .identity(operator)
+                    .resolve(venue.payments().waiting().stream()
+                            .flatMap(withdrawal -> Stream.of(
+                                    withdrawal.address(), venue.accounts().get(withdrawal.accountId()).name)));
             if (json) {
                 System.out.println(JSON.writeValueAsString(venue.payments().waiting().stream()
                         .map(withdrawal -> fields(withdrawal, venue))
@@ -90,9 +93,9 @@ public final class WithdrawalsCommand implements Callable<Integer> {
                         name(withdrawal, venue),
                         BankStatement.amount(withdrawal.amountMicros()),
                         withdrawal.currency(),
-personal.apply(withdrawal.address()),
+                        personal.apply(withdrawal.address()),
                         PaymentReference.ofWithdrawal(withdrawal.withdrawalId()),
-isStopped(withdrawal, venue) ? "  DO NOT PAY: the account is stopped" : "");
+                        isStopped(withdrawal, venue) ? "  DO NOT PAY: the account is stopped" : "");
     }
 
     /** It was requested before the account was frozen or its kill switch pulled. */

@@ -1,10 +1,5 @@
 package org.calx.app.operate;
 
-import org.calx.view.Senders;
-import org.calx.model.Privilege;
-import org.calx.operations.manual.OperatorClient;
-import org.calx.venue.IdentityClient;
-import java.util.function.UnaryOperator;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
@@ -23,8 +19,12 @@ import org.calx.model.Currency;
 import org.calx.model.FeeTier;
 import org.calx.model.OperatorCommand;
 import org.calx.model.PaymentReference;
+import org.calx.model.Privilege;
 import org.calx.model.Rating;
+import org.calx.operations.manual.OperatorClient;
+import org.calx.venue.IdentityClient;
 import org.calx.view.AccountView;
+import org.calx.view.Senders;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -39,7 +39,8 @@ final class AccountCommand {
                             names = "--name",
                             required = true,
                             paramLabel = "NAME",
-                            description = "The customer's unique name. Without the identity service it is at most 64 ASCII characters, and stays in the log permanently.")
+                            description =
+                                    "The customer's unique name. Without the identity service it is at most 64 ASCII characters, and stays in the log permanently.")
                     String name) {
         return venue.run(operator -> {
             String logged = toLog(venue, operator, name);
@@ -48,8 +49,7 @@ final class AccountCommand {
                     .findFirst();
             if (existing.isPresent()) {
                 throw new UserError(
-                        ExitCode.CONFLICT,
-                        "account " + existing.get().accountId + " is already named " + name);
+                        ExitCode.CONFLICT, "account " + existing.get().accountId + " is already named " + name);
             }
             int id = IntStream.iterate(1, next -> next + 1)
                     .filter(next -> operator.venue().accounts().find(next).isEmpty())
@@ -73,29 +73,40 @@ final class AccountCommand {
         }
         Senders senders = operator.venue().senders();
         if (venue.where().venueFolder().isEmpty()
-                && senders.all().stream().flatMap(sender -> senders.privileges(sender.senderId()).stream()).anyMatch(granted -> granted.contains(Privilege.OPEN_ACCOUNT))) {
-            throw new UserError(ExitCode.USAGE, "this venue keeps names out of its log; open the account with --dir, or on the Operate page");
+                && senders.all().stream()
+                        .flatMap(sender -> senders.privileges(sender.senderId()).stream())
+                        .anyMatch(granted -> granted.contains(Privilege.OPEN_ACCOUNT))) {
+            throw new UserError(
+                    ExitCode.USAGE,
+                    "this venue keeps names out of its log; open the account with --dir, or on the Operate page");
         }
         if (!name.matches("[!-~]([ -~]{0,62}[!-~])?")) {
-            throw new UserError(ExitCode.USAGE, "--name must be 1 to 64 printable ASCII characters, without blanks at the ends");
+            throw new UserError(
+                    ExitCode.USAGE, "--name must be 1 to 64 printable ASCII characters, without blanks at the ends");
         }
         return name;
     }
 
     @Command(name = "erase", description = "Permanently erase a closed account's name, bank accounts and users.")
-    int erase(@Mixin OperatorOptions venue, @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int id) {
-        return venue.callIdentity("erase", Map.of("account_id", id), _ -> "the personal data of account " + id + " is erased");
+    int erase(
+            @Mixin OperatorOptions venue,
+            @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int id) {
+        return venue.callIdentity(
+                "erase", Map.of("account_id", id), _ -> "the personal data of account " + id + " is erased");
     }
 
     @Command(name = "list", description = "List accounts with their cash balances.")
     int list(@Mixin OperatorOptions venue) {
         return venue.run(operator -> {
-            UnaryOperator<String> names = venue.where().identity(operator).resolve(operator.venue().accounts().all().stream().map(account -> account.name));
+            UnaryOperator<String> names = venue.where()
+                    .identity(operator)
+                    .resolve(operator.venue().accounts().all().stream().map(account -> account.name));
             List<String> lines = new ArrayList<>();
             List<Map<String, Object>> rows = new ArrayList<>();
             for (AccountView account : operator.venue().accounts().all()) {
                 Map<Currency, String> balances = new LinkedHashMap<>();
-                StringBuilder line = new StringBuilder("%-6d %-24s".formatted(account.accountId, names.apply(account.name)));
+                StringBuilder line =
+                        new StringBuilder("%-6d %-24s".formatted(account.accountId, names.apply(account.name)));
                 for (Currency currency : Currency.values()) {
                     if (account.has(currency)) {
                         balances.put(currency, OptionNumbers.money(account.balanceMicros(currency)));
@@ -106,8 +117,17 @@ final class AccountCommand {
                     }
                 }
                 String status = account.status().name().toLowerCase(Locale.ROOT);
-                lines.add(line.toString().stripTrailing() + (account.status() == AccountStatus.ACTIVE ? "" : "  " + status));
-                rows.add(Map.of("account", account.accountId, "name", names.apply(account.name), "balances", balances, "status", status));
+                lines.add(line.toString().stripTrailing()
+                        + (account.status() == AccountStatus.ACTIVE ? "" : "  " + status));
+                rows.add(Map.of(
+                        "account",
+                        account.accountId,
+                        "name",
+                        names.apply(account.name),
+                        "balances",
+                        balances,
+                        "status",
+                        status));
             }
             return new Reply(lines.isEmpty() ? "no accounts" : String.join("\n", lines), rows);
         });

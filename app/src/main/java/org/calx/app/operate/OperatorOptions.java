@@ -1,6 +1,5 @@
 package org.calx.app.operate;
 
-import tools.jackson.databind.JsonNode;
 import java.util.Map;
 import java.util.function.Function;
 import org.calx.api.client.CommandOutcome;
@@ -14,6 +13,7 @@ import org.calx.view.Detail;
 import org.calx.view.ProductView;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What the commands that onboard customers and operators share: the venue, and an answer for people or programs. */

@@ -1,15 +1,16 @@
 package org.calx.app.operate;
 
-import org.calx.identity.Role;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Mixin;
-import java.util.Map;
-import java.util.Locale;
-import tools.jackson.databind.JsonNode;
 import java.time.Instant;
+import java.util.Locale;
+import java.util.Map;
 import java.util.function.Function;
-import picocli.CommandLine.Command;
 import java.util.stream.Collectors;
+import org.calx.identity.Role;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+
 /** {@code calx operate user}. */
 @Command(name = "user", description = "Invite people, and list and end their sessions.")
 final class UserCommand {
@@ -17,36 +18,83 @@ final class UserCommand {
     @Command(name = "invite", description = "Create a user and print a one-time link.")
     int invite(
             @Mixin OperatorOptions venue,
-            @Option(names = "--name", required = true, paramLabel = "NAME", description = "The name to sign in with, such as an email address.") String name,
-            @Option(names = "--role", required = true, paramLabel = "ROLE", description = "One of trader, viewer, provider, operator, compliance and regulator.") Role role,
-            @Option(names = "--account", paramLabel = "N", description = "The account of a trader, viewer or provider.") int account,
-            @Option(names = "--reset", description = "Replace an existing user's credentials and role, and end their sessions.") boolean reset) {
+            @Option(
+                            names = "--name",
+                            required = true,
+                            paramLabel = "NAME",
+                            description = "The name to sign in with, such as an email address.")
+                    String name,
+            @Option(
+                            names = "--role",
+                            required = true,
+                            paramLabel = "ROLE",
+                            description = "One of trader, viewer, provider, operator, compliance and regulator.")
+                    Role role,
+            @Option(names = "--account", paramLabel = "N", description = "The account of a trader, viewer or provider.")
+                    int account,
+            @Option(
+                            names = "--reset",
+                            description = "Replace an existing user's credentials and role, and end their sessions.")
+                    boolean reset) {
         return venue.callIdentity(
                 "invite",
-                Map.of("username", name, "role", role.name().toLowerCase(Locale.ROOT), "account_id", account, "reset", reset),
-                invitation -> "user %d is invited. Send them the web page's address followed by this, which works once until %s:\n/#invite=%s"
-                        .formatted(invitation.get("user_id").asInt(), time(invitation, "expires_at"), invitation.get("token").asString()));
+                Map.of(
+                        "username",
+                        name,
+                        "role",
+                        role.name().toLowerCase(Locale.ROOT),
+                        "account_id",
+                        account,
+                        "reset",
+                        reset),
+                invitation ->
+                        "user %d is invited. Send them the web page's address followed by this, which works once until %s:\n/#invite=%s"
+                                .formatted(
+                                        invitation.get("user_id").asInt(),
+                                        time(invitation, "expires_at"),
+                                        invitation.get("token").asString()));
     }
 
     @Command(name = "list", description = "List users.")
     int list(@Mixin OperatorOptions venue) {
-        return venue.callIdentity("get_users", Map.of(), users -> lines(users, "no users", user -> "%-6d %-32s %-10s account %-6d %s"
-                .formatted(user.get("user_id").asInt(), user.get("username").asString(), user.get("role").asString(), user.get("account_id").asInt(), user.get("method").asString())));
+        return venue.callIdentity(
+                "get_users",
+                Map.of(),
+                users -> lines(users, "no users", user -> "%-6d %-32s %-10s account %-6d %s"
+                        .formatted(
+                                user.get("user_id").asInt(),
+                                user.get("username").asString(),
+                                user.get("role").asString(),
+                                user.get("account_id").asInt(),
+                                user.get("method").asString())));
     }
 
     @Command(name = "sessions", description = "List a user's sessions.")
-    int sessions(@Mixin OperatorOptions venue, @Option(names = "--user", required = true, paramLabel = "N", description = "The user's number.") int user) {
-        return venue.callIdentity("get_user_sessions", Map.of("user_id", user), sessions -> lines(sessions, "no sessions", session -> "%s  since %s  from %s"
-                .formatted(session.get("id").asString(), time(session, "created_at"), session.get("address").asString())));
+    int sessions(
+            @Mixin OperatorOptions venue,
+            @Option(names = "--user", required = true, paramLabel = "N", description = "The user's number.") int user) {
+        return venue.callIdentity(
+                "get_user_sessions",
+                Map.of("user_id", user),
+                sessions -> lines(sessions, "no sessions", session -> "%s  since %s  from %s"
+                        .formatted(
+                                session.get("id").asString(),
+                                time(session, "created_at"),
+                                session.get("address").asString())));
     }
 
     @Command(name = "sign-out", description = "End all of a user's sessions.")
-    int signOut(@Mixin OperatorOptions venue, @Option(names = "--user", required = true, paramLabel = "N", description = "The user's number.") int user) {
-        return venue.callIdentity("end_user_sessions", Map.of("user_id", user), _ -> "the sessions of user " + user + " are ended");
+    int signOut(
+            @Mixin OperatorOptions venue,
+            @Option(names = "--user", required = true, paramLabel = "N", description = "The user's number.") int user) {
+        return venue.callIdentity(
+                "end_user_sessions", Map.of("user_id", user), _ -> "the sessions of user " + user + " are ended");
     }
 
     @Command(name = "remove", description = "Erase a user and end their sessions. API keys that they created stay.")
-    int remove(@Mixin OperatorOptions venue, @Option(names = "--user", required = true, paramLabel = "N", description = "The user's number.") int user) {
+    int remove(
+            @Mixin OperatorOptions venue,
+            @Option(names = "--user", required = true, paramLabel = "N", description = "The user's number.") int user) {
         return venue.callIdentity("remove_user", Map.of("user_id", user), _ -> "user " + user + " is removed");
     }
 

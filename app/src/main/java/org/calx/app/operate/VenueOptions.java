@@ -1,12 +1,12 @@
 package org.calx.app.operate;
 
-import org.calx.operations.manual.OperatorClient;
-import org.calx.venue.IdentityClient;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.calx.app.DataFolder;
 import org.calx.app.config.CalendarFile;
 import org.calx.operations.calendar.VenueCalendar;
+import org.calx.operations.manual.OperatorClient;
+import org.calx.venue.IdentityClient;
 import org.calx.venue.ProcessFiles;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueSender;
@@ -69,7 +69,10 @@ public final class VenueOptions {
     /** The venue's identity service. An operator's file reaches it while the file is in the venue's {@code keys} folder. */
     public IdentityClient identity(OperatorClient operator) {
         return venueFolder()
-                .or(() -> configFile().map(config -> config.toAbsolutePath().resolveSibling("..")).filter(VenueFolder::isVenue).map(VenueFolder::new))
+                .or(() -> configFile()
+                        .map(config -> config.toAbsolutePath().resolveSibling(".."))
+                        .filter(VenueFolder::isVenue)
+                        .map(VenueFolder::new))
                 .map(venue -> IdentityClient.of(venue, operator.client().senderId()))
                 .orElse(IdentityClient.NONE);
     }

@@ -1,21 +1,20 @@
 package org.calx.app.records;
 
-import java.util.List;
-import java.util.function.Consumer;
-import org.calx.identity.CustomerNames;
-import tools.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import org.calx.app.CsvText;
 import org.calx.app.ExitCode;
 import org.calx.app.StoppedNodes;
 import org.calx.app.UserError;
 import org.calx.cluster.DamagedFileException;
 import org.calx.cluster.StoppedNode;
+import org.calx.identity.CustomerNames;
 import org.calx.venue.Deployment;
 import org.calx.venue.VenueFolder;
 import org.calx.view.records.Statement;
@@ -24,6 +23,7 @@ import org.calx.view.records.StatementReader;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.json.JsonMapper;
 
 /** {@code calx statement}. */
 @Command(
@@ -55,7 +55,8 @@ public final class StatementCommand implements Callable<Integer> {
     public Integer call() {
         VenueFolder venue = new VenueFolder(folder);
         CustomerNames names = new CustomerNames(venue.runConfig("service-identity"));
-        boolean isRunning = VenueFolder.isVenue(folder) && Deployment.inForce(venue).isRunning();
+        boolean isRunning =
+                VenueFolder.isVenue(folder) && Deployment.inForce(venue).isRunning();
         System.out.print(names.insertInto(isRunning ? written(venue) : text(read(names)), this::escape));
         return ExitCode.OK;
     }
@@ -102,7 +103,8 @@ public final class StatementCommand implements Callable<Integer> {
     private Statement read(CustomerNames names) {
         int day = day();
         try (StoppedNode node = StoppedNodes.open(folder)) {
-            StatementReader reader = new StatementReader(account.matches("\\d{1,9}") ? account : names.idOf(account), day);
+            StatementReader reader =
+                    new StatementReader(account.matches("\\d{1,9}") ? account : names.idOf(account), day);
             node.tellHistory(reader.firstDay(), reader);
             return reader.finish();
         } catch (StatementException e) {

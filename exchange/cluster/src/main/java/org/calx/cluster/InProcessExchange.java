@@ -1,6 +1,5 @@
 package org.calx.cluster;
 
-import org.calx.core.snapshot.SnapshotWriter;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.SystemEpochNanoClock;
@@ -11,6 +10,7 @@ import org.calx.api.client.SequencedClient;
 import org.calx.api.client.SigningKey;
 import org.calx.api.wire.EventDecoder;
 import org.calx.core.engine.Exchange;
+import org.calx.core.snapshot.SnapshotWriter;
 
 /**
  * The whole road of a command without a replicated log: encoded, decoded, carried out at once on the caller's thread,

@@ -1,8 +1,9 @@
 package org.calx.identity;
 
-import java.util.function.Supplier;
-import java.util.Map;
 import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+
 /** Limits failed sign-ins by client address, in windows of a minute. A wrong password never locks its user out. Thread-safe. */
 final class Attempts {
     private static final int MAX_FAILURES = 10;

@@ -1,22 +1,23 @@
 package org.calx.identity;
 
-import org.calx.service.store.Transaction;
-import org.calx.service.method.ServiceApi;
-import org.calx.service.Secrets;
-import java.util.Optional;
-import org.calx.service.method.NoParams;
-import org.calx.service.method.MethodSpec;
-import java.util.Locale;
-import java.util.List;
-import java.time.Instant;
-import org.calx.service.method.Field;
-import java.util.stream.Collectors;
-import org.calx.service.method.Caller;
 import java.math.BigInteger;
-import org.calx.service.method.ApiException;
-import org.calx.service.method.Access;
-import java.sql.SQLException;
 import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.calx.service.Secrets;
+import org.calx.service.method.Access;
+import org.calx.service.method.ApiException;
+import org.calx.service.method.Caller;
+import org.calx.service.method.Field;
+import org.calx.service.method.MethodSpec;
+import org.calx.service.method.NoParams;
+import org.calx.service.method.ServiceApi;
+import org.calx.service.store.Transaction;
+
 /** Where withdrawals go. The log has only a bank account's random id. A removed one is kept, so that past withdrawals still name it. */
 final class BankAccounts {
     static final String PREFIX = "ba-";
@@ -25,25 +26,40 @@ final class BankAccounts {
     private static final int MAX_PER_ACCOUNT = 1_000;
     private static final BigInteger IBAN_MODULUS = BigInteger.valueOf(97);
     private static final String ADDRESS = "An IBAN, or any other description of the bank account in printable ASCII.";
-    private static final BankAccount EXAMPLE = new BankAccount("ba-3f9a0c5e7b1d24680ace1357", "DE02120300000000202051", true, 1_798_761_600_000L);
+    private static final BankAccount EXAMPLE =
+            new BankAccount("ba-3f9a0c5e7b1d24680ace1357", "DE02120300000000202051", true, 1_798_761_600_000L);
 
     private final Context context;
     private final Users users;
 
     record BankAccount(
-            @Field("Its opaque id, which the log holds instead of the address.") String id,
+            @Field("Its opaque id, which the log holds instead of the address.")
+            String id,
+
             @Field(ADDRESS) String address,
-            @Field("False if it was removed, or only ever used without registration.") boolean registered,
-            @Field(value = "When its waiting period ends.", unit = "ms since 1970-01-01") long usableAt) {}
 
-    record Registration(@Field(value = ADDRESS, min = 1, max = 64) String address, @Field(value = "A fresh one-time code.", max = 16) String code) {}
+            @Field("False if it was removed, or only ever used without registration.")
+            boolean registered,
 
-    record Address(@Field(value = "The bank account's address or id.", min = 1, max = 64) String address) {}
+            @Field(value = "When its waiting period ends.", unit = "ms since 1970-01-01")
+            long usableAt) {}
+
+    record Registration(
+            @Field(value = ADDRESS, min = 1, max = 64) String address,
+
+            @Field(value = "A fresh one-time code.", max = 16)
+            String code) {}
+
+    record Address(
+            @Field(value = "The bank account's address or id.", min = 1, max = 64)
+            String address) {}
 
     record Change(
             @Field(value = "The account.", min = 1) int accountId,
             @Field(value = ADDRESS, min = 1, max = 64) String address,
-            @Field("Register it with the waiting period, register it for immediate use, or remove it.") Action action) {}
+
+            @Field("Register it with the waiting period, register it for immediate use, or remove it.")
+            Action action) {}
 
     /** What an operator does with a customer's bank account. */
     enum Action {
@@ -60,46 +76,89 @@ final class BankAccounts {
     void declare(ServiceApi api) {
         Address address = new Address(EXAMPLE.address());
         api.method(
-                MethodSpec.query("private/identity.get_bank_accounts", Access.READ, "Lists the account's bank accounts, removed ones included.")
+                MethodSpec.query(
+                                "private/identity.get_bank_accounts",
+                                Access.READ,
+                                "Lists the account's bank accounts, removed ones included.")
                         .returnsList(BankAccount.class)
                         .example(new NoParams(), List.of(EXAMPLE)),
                 (caller, _) -> context.runtime.transact(transaction -> of(transaction, caller.accountId())));
         api.method(
-                command("add_bank_account", Access.WITHDRAW, "Registers a bank account, which can be used after the waiting period.", new Registration(EXAMPLE.address(), "287082"), Registration.class)
+                command(
+                                "add_bank_account",
+                                Access.WITHDRAW,
+                                "Registers a bank account, which can be used after the waiting period.",
+                                new Registration(EXAMPLE.address(), "287082"),
+                                Registration.class)
                         .errors(Errors.SECOND_FACTOR, Errors.CONFLICT),
                 this::addOwn);
         api.method(
-                command("remove_bank_account", Access.WITHDRAW, "Removes a bank account. Pending withdrawals to it stay.", address, Address.class).errors(Errors.NOT_FOUND),
-                (caller, given) -> context.runtime.transact(transaction -> remove(transaction, caller.accountId(), given.address())));
+                command(
+                                "remove_bank_account",
+                                Access.WITHDRAW,
+                                "Removes a bank account. Pending withdrawals to it stay.",
+                                address,
+                                Address.class)
+                        .errors(Errors.NOT_FOUND),
+                (caller, given) -> context.runtime.transact(
+                        transaction -> remove(transaction, caller.accountId(), given.address())));
         api.method(
-                command("check_destination", Access.WITHDRAW, "Checks where a withdrawal may go. `private/withdraw` calls it.", address, Address.class)
+                command(
+                                "check_destination",
+                                Access.WITHDRAW,
+                                "Checks where a withdrawal may go. `private/withdraw` calls it.",
+                                address,
+                                Address.class)
                         .errors(Errors.NOT_REGISTERED, Errors.STILL_WAITING, Errors.CONFLICT),
-                (caller, given) -> context.runtime.transact(transaction -> destination(transaction, caller, given.address())));
+                (caller, given) ->
+                        context.runtime.transact(transaction -> destination(transaction, caller, given.address())));
         api.method(
-                command("set_bank_account", Access.OPERATOR, "Registers or removes a customer's bank account, which the operator has verified.", new Change(1, EXAMPLE.address(), Action.ADD), Change.class)
+                command(
+                                "set_bank_account",
+                                Access.OPERATOR,
+                                "Registers or removes a customer's bank account, which the operator has verified.",
+                                new Change(1, EXAMPLE.address(), Action.ADD),
+                                Change.class)
                         .errors(Errors.NOT_FOUND, Errors.CONFLICT),
-                Context.forOperators((caller, change) -> context.runtime.transact(transaction -> change(transaction, caller, change))));
+                Context.forOperators((caller, change) ->
+                        context.runtime.transact(transaction -> change(transaction, caller, change))));
     }
 
-    private static <P extends Record> MethodSpec<P, BankAccount> command(String name, Access access, String description, P example, Class<P> params) {
-        return MethodSpec.command("private/identity." + name, access, description).params(params).returns(BankAccount.class).example(example, EXAMPLE);
+    private static <P extends Record> MethodSpec<P, BankAccount> command(
+            String name, Access access, String description, P example, Class<P> params) {
+        return MethodSpec.command("private/identity." + name, access, description)
+                .params(params)
+                .returns(BankAccount.class)
+                .example(example, EXAMPLE);
     }
 
     private BankAccount read(ResultSet row) throws SQLException {
         String id = row.getString("id");
-        return new BankAccount(id, context.vault().open(id, row.getBytes("address")), row.getBoolean("registered"), row.getLong("usable_ms"));
+        return new BankAccount(
+                id,
+                context.vault().open(id, row.getBytes("address")),
+                row.getBoolean("registered"),
+                row.getLong("usable_ms"));
     }
 
     List<BankAccount> of(Transaction transaction, int accountId) {
-        return transaction.query("SELECT * FROM bank_account WHERE account = ? ORDER BY usable_ms, id", this::read, accountId);
+        return transaction.query(
+                "SELECT * FROM bank_account WHERE account = ? ORDER BY usable_ms, id", this::read, accountId);
     }
 
     Optional<String> address(Transaction transaction, String id) {
-        return transaction.first("SELECT * FROM bank_account WHERE id = ?", this::read, id).map(BankAccount::address);
+        return transaction
+                .first("SELECT * FROM bank_account WHERE id = ?", this::read, id)
+                .map(BankAccount::address);
     }
 
     private Optional<BankAccount> find(Transaction transaction, int accountId, String address) {
-        return transaction.first("SELECT * FROM bank_account WHERE account = ? AND (id = ? OR address_index = ?)", this::read, accountId, address, index(accountId, address));
+        return transaction.first(
+                "SELECT * FROM bank_account WHERE account = ? AND (id = ? OR address_index = ?)",
+                this::read,
+                accountId,
+                address,
+                index(accountId, address));
     }
 
     private String index(int accountId, String address) {
@@ -113,12 +172,14 @@ final class BankAccounts {
     private BankAccount addOwn(Caller caller, Registration registration) {
         check(registration.address());
         long usableMs = context.nowMs() + context.settings.bankAccountWait().toMillis();
-        return context.runtime.transact(transaction -> users.byId(transaction, caller.personId())
+        return context.runtime
+                .transact(transaction -> users.byId(transaction, caller.personId())
                         .filter(user -> users.useCode(transaction, user, registration.code()))
                         .map(_ -> put(transaction, caller, caller.accountId(), registration.address(), true, usableMs)))
-                .orElseThrow(() -> Errors.SECOND_FACTOR.because(caller.personId() == 0
-                        ? "an API key cannot register a bank account; sign in as a person, or ask the operator"
-                        : "the code is wrong or was already used, or you have no second factor"));
+                .orElseThrow(() -> Errors.SECOND_FACTOR.because(
+                        caller.personId() == 0
+                                ? "an API key cannot register a bank account; sign in as a person, or ask the operator"
+                                : "the code is wrong or was already used, or you have no second factor"));
     }
 
     private BankAccount change(Transaction transaction, Caller caller, Change change) {
@@ -127,27 +188,46 @@ final class BankAccounts {
             return remove(transaction, accountId, change.address());
         }
         check(change.address());
-        long waitMs = change.action() == Action.ADD ? context.settings.bankAccountWait().toMillis() : 0;
+        long waitMs = change.action() == Action.ADD
+                ? context.settings.bankAccountWait().toMillis()
+                : 0;
         return put(transaction, caller, accountId, change.address(), true, context.nowMs() + waitMs);
     }
 
     /** Registering again never prolongs the wait. */
-    private BankAccount put(Transaction transaction, Caller by, int accountId, String address, boolean registered, long usableMs) {
+    private BankAccount put(
+            Transaction transaction, Caller by, int accountId, String address, boolean registered, long usableMs) {
         Optional<BankAccount> known = find(transaction, accountId, address);
         if (known.isPresent()) {
-            long fromMs = known.get().registered() ? Math.min(usableMs, known.get().usableAt()) : usableMs;
-            transaction.update("UPDATE bank_account SET registered = ?, usable_ms = ?, added_by = ? WHERE id = ?", registered, fromMs, by.name(), known.get().id());
-        } else if (transaction.number("SELECT COUNT(*) FROM bank_account WHERE account = ?", accountId) >= MAX_PER_ACCOUNT) {
+            long fromMs =
+                    known.get().registered() ? Math.min(usableMs, known.get().usableAt()) : usableMs;
+            transaction.update(
+                    "UPDATE bank_account SET registered = ?, usable_ms = ?, added_by = ? WHERE id = ?",
+                    registered,
+                    fromMs,
+                    by.name(),
+                    known.get().id());
+        } else if (transaction.number("SELECT COUNT(*) FROM bank_account WHERE account = ?", accountId)
+                >= MAX_PER_ACCOUNT) {
             throw Errors.CONFLICT.because("an account can have " + MAX_PER_ACCOUNT + " bank accounts");
         } else {
             String id = PREFIX + Secrets.randomHex(ID_BYTES);
-            transaction.update("INSERT INTO bank_account VALUES (?, ?, ?, ?, ?, ?, ?)", id, accountId, index(accountId, address), context.vault().seal(id, address.strip()), registered, usableMs, by.name());
+            transaction.update(
+                    "INSERT INTO bank_account VALUES (?, ?, ?, ?, ?, ?, ?)",
+                    id,
+                    accountId,
+                    index(accountId, address),
+                    context.vault().seal(id, address.strip()),
+                    registered,
+                    usableMs,
+                    by.name());
         }
         return find(transaction, accountId, address).orElseThrow();
     }
 
     private BankAccount remove(Transaction transaction, int accountId, String address) {
-        BankAccount known = find(transaction, accountId, address).orElseThrow(() -> Errors.NOT_FOUND.because("the account has no such bank account"));
+        BankAccount known = find(transaction, accountId, address)
+                .orElseThrow(() -> Errors.NOT_FOUND.because("the account has no such bank account"));
         transaction.update("UPDATE bank_account SET registered = ? WHERE id = ?", false, known.id());
         return new BankAccount(known.id(), known.address(), false, known.usableAt());
     }
@@ -158,7 +238,8 @@ final class BankAccounts {
             return known.orElseGet(() -> put(transaction, caller, caller.accountId(), address, false, 0));
         }
         BankAccount registered = known.filter(BankAccount::registered)
-                .orElseThrow(() -> Errors.NOT_REGISTERED.because("register the bank account on the web page, or ask the operator to"));
+                .orElseThrow(() -> Errors.NOT_REGISTERED.because(
+                        "register the bank account on the web page, or ask the operator to"));
         if (context.nowMs() < registered.usableAt()) {
             throw Errors.STILL_WAITING.because("it can be used from " + Instant.ofEpochMilli(registered.usableAt()));
         }
@@ -172,7 +253,8 @@ final class BankAccounts {
             throw ApiException.invalid("address", "must be printable ASCII");
         }
         if (compact.matches("[A-Z]{2}[0-9]{2}[A-Z0-9]{11,30}")) {
-            String digits = (compact.substring(4) + compact.substring(0, 4)).chars()
+            String digits = (compact.substring(4) + compact.substring(0, 4))
+                    .chars()
                     .mapToObj(letter -> Integer.toString(Character.digit(letter, Character.MAX_RADIX)))
                     .collect(Collectors.joining());
             if (!new BigInteger(digits).mod(IBAN_MODULUS).equals(BigInteger.ONE)) {

@@ -1,22 +1,23 @@
 package org.calx.identity;
 
-import org.calx.service.store.Transaction;
-import java.util.concurrent.TimeUnit;
-import org.calx.service.ServiceRuntime;
-import org.calx.service.method.ServiceApi;
-import java.util.Locale;
-import java.time.InstantSource;
-import java.util.function.Function;
-import org.calx.api.client.ExchangeClient;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletableFuture;
-import org.calx.api.client.CommandOutcome;
-import org.calx.service.method.ApiException;
-import org.calx.service.method.ApiError;
-import org.calx.view.AccountView;
-import org.calx.model.AccountStatus;
-import org.calx.service.method.Access;
 import java.text.Normalizer;
+import java.time.InstantSource;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.calx.api.client.CommandOutcome;
+import org.calx.api.client.ExchangeClient;
+import org.calx.model.AccountStatus;
+import org.calx.service.ServiceRuntime;
+import org.calx.service.method.Access;
+import org.calx.service.method.ApiError;
+import org.calx.service.method.ApiException;
+import org.calx.service.method.ServiceApi;
+import org.calx.service.store.Transaction;
+import org.calx.view.AccountView;
+
 /** What the service's parts share. */
 final class Context {
     private static final long TIMEOUT_SECONDS = 10;
@@ -54,7 +55,8 @@ final class Context {
 
     /** Sends a command from the service's thread, for a blocking handler, and waits until the exchange has accepted it. */
     void sendAndWait(Function<ExchangeClient, CompletableFuture<CommandOutcome>> command) {
-        CommandOutcome outcome = await(CompletableFuture.supplyAsync(() -> command.apply(runtime.client()), runtime).thenCompose(sent -> sent));
+        CommandOutcome outcome = await(CompletableFuture.supplyAsync(() -> command.apply(runtime.client()), runtime)
+                .thenCompose(sent -> sent));
         if (!outcome.accepted()) {
             throw Errors.CONFLICT.because(outcome.reason().text());
         }
@@ -69,7 +71,10 @@ final class Context {
     }
 
     AccountView account(int accountId) {
-        return runtime.venue().accounts().find(accountId).orElseThrow(() -> Errors.NOT_FOUND.because("there is no account " + accountId));
+        return runtime.venue()
+                .accounts()
+                .find(accountId)
+                .orElseThrow(() -> Errors.NOT_FOUND.because("there is no account " + accountId));
     }
 
     /** As {@link #account}, for one that is not closed. */
@@ -101,7 +106,9 @@ final class Context {
     }
 
     static String normalName(String text) {
-        return Normalizer.normalize(text, Normalizer.Form.NFC).replaceAll("\\h+", " ").strip();
+        return Normalizer.normalize(text, Normalizer.Form.NFC)
+                .replaceAll("\\h+", " ")
+                .strip();
     }
 
     /** The digest by which a name is found, whatever its case. */

@@ -1,16 +1,17 @@
 package org.calx.identity;
 
-import org.calx.service.store.Transaction;
-import org.calx.service.store.Store;
-import java.util.regex.Pattern;
-import java.nio.file.Path;
-import java.util.Optional;
-import java.util.Locale;
 import java.nio.file.Files;
-import org.calx.app.config.ConfigFile;
-import java.util.regex.MatchResult;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.calx.app.config.ConfigFile;
+import org.calx.service.store.Store;
+import org.calx.service.store.Transaction;
+
 /** Reads customers' names straight from the service's store, for commands on its machine that also work while the venue is stopped. */
 public final class CustomerNames {
     private static final Pattern ID = Pattern.compile("\\bc-[0-9a-f]{16}\\b");
@@ -25,14 +26,21 @@ public final class CustomerNames {
     /** The id that the log has for a name; the name itself if it is not known. */
     public String idOf(String name) {
         String wanted = Context.normalName(name).toLowerCase(Locale.ROOT);
-        return read((vault, transaction) -> transaction.first("SELECT id FROM customer WHERE name_index = ?", row -> row.getString(1), vault.index("customer", wanted)))
+        return read((vault, transaction) -> transaction.first(
+                        "SELECT id FROM customer WHERE name_index = ?",
+                        row -> row.getString(1),
+                        vault.index("customer", wanted)))
                 .orElse(name);
     }
 
     /** The text with its first customer id replaced, everywhere, by the name. @param escape makes a name safe in the text's format */
     public String insertInto(String text, UnaryOperator<String> escape) {
-        return ID.matcher(text).results().findFirst().map(MatchResult::group)
-                .flatMap(id -> read((vault, transaction) -> transaction.first("SELECT name FROM customer WHERE id = ?", row -> vault.open(id, row.getBytes(1)), id))
+        return ID.matcher(text)
+                .results()
+                .findFirst()
+                .map(MatchResult::group)
+                .flatMap(id -> read((vault, transaction) -> transaction.first(
+                                "SELECT name FROM customer WHERE id = ?", row -> vault.open(id, row.getBytes(1)), id))
                         .map(name -> text.replace(id, escape.apply(name))))
                 .orElse(text);
     }

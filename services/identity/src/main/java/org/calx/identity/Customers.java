@@ -1,21 +1,22 @@
 package org.calx.identity;
 
-import java.util.TreeMap;
-import org.calx.service.store.Transaction;
-import org.calx.service.method.ServiceApi;
-import org.calx.service.Secrets;
-import org.calx.model.PaymentReference;
-import java.util.Optional;
-import org.calx.service.method.MethodSpec;
-import java.util.Map;
-import java.util.Locale;
-import java.util.List;
-import java.util.stream.IntStream;
-import org.calx.service.method.Field;
 import java.util.Comparator;
-import org.calx.view.AccountView;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.calx.model.AccountStatus;
+import org.calx.model.PaymentReference;
+import org.calx.service.Secrets;
 import org.calx.service.method.Access;
+import org.calx.service.method.Field;
+import org.calx.service.method.MethodSpec;
+import org.calx.service.method.ServiceApi;
+import org.calx.service.store.Transaction;
+import org.calx.view.AccountView;
+
 /** Customers' names. An account's name in the log is a random customer id, which only this table connects to a name. */
 final class Customers {
     private static final String PREFIX = "c-";
@@ -28,24 +29,40 @@ final class Customers {
     private final Users users;
     private final UserAdmin admin;
 
-    record Name(@Field(value = "The customer's name, unique whatever its case.", min = 1, max = 140) String name) {}
+    record Name(
+            @Field(value = "The customer's name, unique whatever its case.", min = 1, max = 140)
+            String name) {}
 
     record AccountId(@Field(value = "The account.", min = 1) int accountId) {}
 
-    record Ids(@Field(value = "Customer ids and bank account ids from the log.", max = 1_000) List<String> ids) {}
+    record Ids(
+            @Field(value = "Customer ids and bank account ids from the log.", max = 1_000)
+            List<String> ids) {}
 
-    record Resolved(@Field("The name or address for each id that is known.") Map<String, String> values) {}
+    record Resolved(
+            @Field("The name or address for each id that is known.")
+            Map<String, String> values) {}
 
     record Search(
             @Field(value = "Only this account.", min = 1) Optional<Integer> accountId,
-            @Field(value = "An account's number, or part of its name; empty for all.", max = 140) Optional<String> query,
-            @Field(value = "Max results.", min = 1, max = 1_000, byDefault = "50") int count) {}
+
+            @Field(value = "An account's number, or part of its name; empty for all.", max = 140)
+            Optional<String> query,
+
+            @Field(value = "Max results.", min = 1, max = 1_000, byDefault = "50")
+            int count) {}
 
     record Customer(
             @Field("The account's number.") int accountId,
-            @Field("The customer's name; the id from the log once it is erased.") String name,
+
+            @Field("The customer's name; the id from the log once it is erased.")
+            String name,
+
             @Field("What the account may do.") AccountStatus status,
-            @Field("What the customer's bank transfers must quote.") String depositReference,
+
+            @Field("What the customer's bank transfers must quote.")
+            String depositReference,
+
             @Field("Its registered bank accounts.") List<BankAccounts.BankAccount> bankAccounts) {}
 
     Customers(Context context, BankAccounts bankAccounts, Users users, UserAdmin admin) {
@@ -56,45 +73,71 @@ final class Customers {
     }
 
     void declare(ServiceApi api) {
-        Customer example = new Customer(1, EXAMPLE_NAME, AccountStatus.ACTIVE, PaymentReference.ofDeposit(1), List.of());
+        Customer example =
+                new Customer(1, EXAMPLE_NAME, AccountStatus.ACTIVE, PaymentReference.ofDeposit(1), List.of());
         api.method(
-                MethodSpec.command("private/identity.store_name", Access.OPERATOR, "Stores a name and returns the id under which to open its account. The same name gives the same id.")
+                MethodSpec.command(
+                                "private/identity.store_name",
+                                Access.OPERATOR,
+                                "Stores a name and returns the id under which to open its account. The same name gives the same id.")
                         .params(Name.class)
                         .example(new Name(EXAMPLE_NAME), EXAMPLE_ID),
-                Context.forOperators((_, name) -> context.runtime.transact(transaction -> store(transaction, name.name()))));
+                Context.forOperators(
+                        (_, name) -> context.runtime.transact(transaction -> store(transaction, name.name()))));
         api.blockingMethod(
-                MethodSpec.command("private/identity.open_account", Access.OPERATOR, "Opens an account under the lowest free number.")
+                MethodSpec.command(
+                                "private/identity.open_account",
+                                Access.OPERATOR,
+                                "Opens an account under the lowest free number.")
                         .params(Name.class)
                         .returns(Customer.class)
                         .errors(Errors.CONFLICT)
                         .example(new Name(EXAMPLE_NAME), example),
                 Context.forOperators((_, name) -> open(name.name())));
         api.method(
-                MethodSpec.query("private/identity.get_customers", Access.OPERATOR, "Finds accounts, highest number first.")
+                MethodSpec.query(
+                                "private/identity.get_customers",
+                                Access.OPERATOR,
+                                "Finds accounts, highest number first.")
                         .params(Search.class)
                         .returnsList(Customer.class)
                         .example(new Search(Optional.empty(), Optional.of("labs"), 50), List.of(example)),
-                Context.forOperators((_, search) -> context.runtime.transact(transaction -> search(transaction, search))));
+                Context.forOperators(
+                        (_, search) -> context.runtime.transact(transaction -> search(transaction, search))));
         api.method(
-                MethodSpec.query("private/identity.resolve", Access.OPERATOR, "Returns the names and bank accounts behind ids from the log.")
+                MethodSpec.query(
+                                "private/identity.resolve",
+                                Access.OPERATOR,
+                                "Returns the names and bank accounts behind ids from the log.")
                         .params(Ids.class)
                         .returns(Resolved.class)
                         .example(new Ids(List.of(EXAMPLE_ID)), new Resolved(Map.of(EXAMPLE_ID, EXAMPLE_NAME))),
-                Context.forOperators((_, ids) -> context.runtime.transact(transaction -> resolve(transaction, ids.ids()))));
+                Context.forOperators(
+                        (_, ids) -> context.runtime.transact(transaction -> resolve(transaction, ids.ids()))));
         api.method(
-                MethodSpec.command("private/identity.erase", Access.OPERATOR, "Permanently erases a closed account's name, bank accounts and users.")
+                MethodSpec.command(
+                                "private/identity.erase",
+                                Access.OPERATOR,
+                                "Permanently erases a closed account's name, bank accounts and users.")
                         .params(AccountId.class)
                         .errors(Errors.NOT_FOUND, Errors.CONFLICT)
                         .example(new AccountId(1), "ok"),
-                Context.forOperators((_, account) -> context.runtime.transact(transaction -> erase(transaction, account.accountId()))));
+                Context.forOperators((_, account) ->
+                        context.runtime.transact(transaction -> erase(transaction, account.accountId()))));
     }
 
     private String store(Transaction transaction, String given) {
         String name = Context.cleanName("name", given);
         String id = PREFIX + Secrets.randomHex(ID_BYTES);
         String index = context.nameIndex("customer", name);
-        transaction.update("INSERT INTO customer VALUES (?, ?, ?) ON CONFLICT (name_index) DO NOTHING", id, index, context.vault().seal(id, name));
-        return transaction.first("SELECT id FROM customer WHERE name_index = ?", row -> row.getString(1), index).orElseThrow();
+        transaction.update(
+                "INSERT INTO customer VALUES (?, ?, ?) ON CONFLICT (name_index) DO NOTHING",
+                id,
+                index,
+                context.vault().seal(id, name));
+        return transaction
+                .first("SELECT id FROM customer WHERE name_index = ?", row -> row.getString(1), index)
+                .orElseThrow();
     }
 
     /** One at a time, since each takes the lowest free number. */
@@ -104,27 +147,39 @@ final class Customers {
             named(id).ifPresent(account -> {
                 throw Errors.CONFLICT.because("account " + account.accountId + " already has this name");
             });
-            int free = IntStream.iterate(1, next -> next + 1).filter(next -> context.runtime.venue().accounts().find(next).isEmpty()).findFirst().orElseThrow();
+            int free = IntStream.iterate(1, next -> next + 1)
+                    .filter(next ->
+                            context.runtime.venue().accounts().find(next).isEmpty())
+                    .findFirst()
+                    .orElseThrow();
             return client.openAccount(free, id);
         });
-        return context.transactAndWait(transaction -> customer(transaction, named(id).orElseThrow()));
+        return context.transactAndWait(
+                transaction -> customer(transaction, named(id).orElseThrow()));
     }
 
     private Optional<AccountView> named(String id) {
-        return context.runtime.venue().accounts().all().stream().filter(account -> account.name.equals(id)).findFirst();
+        return context.runtime.venue().accounts().all().stream()
+                .filter(account -> account.name.equals(id))
+                .findFirst();
     }
 
     private Optional<String> name(Transaction transaction, String id) {
-        return transaction.first("SELECT name FROM customer WHERE id = ?", row -> context.vault().open(id, row.getBytes(1)), id);
+        return transaction.first(
+                "SELECT name FROM customer WHERE id = ?", row -> context.vault().open(id, row.getBytes(1)), id);
     }
 
     private List<Customer> search(Transaction transaction, Search search) {
         String query = search.query().orElse("").strip().toLowerCase(Locale.ROOT);
         return context.runtime.venue().accounts().all().stream()
                 .filter(account -> search.accountId().orElse(account.accountId) == account.accountId)
-                .sorted(Comparator.comparingInt((AccountView account) -> account.accountId).reversed())
+                .sorted(Comparator.comparingInt((AccountView account) -> account.accountId)
+                        .reversed())
                 .filter(account -> query.equals(Integer.toString(account.accountId))
-                        || name(transaction, account.name).orElse(account.name).toLowerCase(Locale.ROOT).contains(query))
+                        || name(transaction, account.name)
+                                .orElse(account.name)
+                                .toLowerCase(Locale.ROOT)
+                                .contains(query))
                 .limit(search.count())
                 .map(account -> customer(transaction, account))
                 .toList();
@@ -136,13 +191,16 @@ final class Customers {
                 name(transaction, account.name).orElse(account.name),
                 account.status(),
                 PaymentReference.ofDeposit(account.accountId),
-                bankAccounts.of(transaction, account.accountId).stream().filter(BankAccounts.BankAccount::registered).toList());
+                bankAccounts.of(transaction, account.accountId).stream()
+                        .filter(BankAccounts.BankAccount::registered)
+                        .toList());
     }
 
     private Resolved resolve(Transaction transaction, List<String> ids) {
         Map<String, String> values = new TreeMap<>();
         for (String id : ids) {
-            (id.startsWith(BankAccounts.PREFIX) ? bankAccounts.address(transaction, id) : name(transaction, id)).ifPresent(value -> values.put(id, value));
+            (id.startsWith(BankAccounts.PREFIX) ? bankAccounts.address(transaction, id) : name(transaction, id))
+                    .ifPresent(value -> values.put(id, value));
         }
         return new Resolved(values);
     }

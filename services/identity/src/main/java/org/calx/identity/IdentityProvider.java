@@ -1,15 +1,16 @@
 package org.calx.identity;
 
-import java.util.Set;
-import org.calx.service.ServiceRuntime;
-import org.calx.service.ServiceProvider;
-import org.calx.service.method.ServiceApi;
-import org.calx.service.Service;
-import org.calx.model.Privilege;
-import java.util.List;
 import java.time.InstantSource;
-import org.calx.view.Detail;
+import java.util.List;
+import java.util.Set;
 import org.calx.app.config.ConfigFile;
+import org.calx.model.Privilege;
+import org.calx.service.Service;
+import org.calx.service.ServiceProvider;
+import org.calx.service.ServiceRuntime;
+import org.calx.service.method.ServiceApi;
+import org.calx.view.Detail;
+
 /** Registers the identity service. */
 public final class IdentityProvider implements ServiceProvider {
     /** The service's name. */

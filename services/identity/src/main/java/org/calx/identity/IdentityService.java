@@ -1,12 +1,13 @@
 package org.calx.identity;
 
-import org.calx.service.store.Transaction;
-import org.calx.service.ServiceRuntime;
-import org.calx.service.method.ServiceApi;
-import org.calx.service.Service;
 import java.time.InstantSource;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.model.ApiKey;
+import org.calx.service.Service;
+import org.calx.service.ServiceRuntime;
+import org.calx.service.method.ServiceApi;
+import org.calx.service.store.Transaction;
+
 /** Puts the service's parts together. */
 final class IdentityService implements Service {
     private final Context context;

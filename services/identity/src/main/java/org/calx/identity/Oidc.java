@@ -1,40 +1,41 @@
 package org.calx.identity;
 
-import java.net.URI;
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.jwk.source.JWKSource;
+import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
+import com.nimbusds.jose.proc.BadJOSEException;
+import com.nimbusds.jose.proc.JWSVerificationKeySelector;
+import com.nimbusds.jose.proc.SecurityContext;
+import com.nimbusds.jose.util.DefaultResourceRetriever;
+import com.nimbusds.oauth2.sdk.AuthorizationCode;
+import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
+import com.nimbusds.oauth2.sdk.GeneralException;
+import com.nimbusds.oauth2.sdk.ParseException;
+import com.nimbusds.oauth2.sdk.ResponseType;
+import com.nimbusds.oauth2.sdk.Scope;
+import com.nimbusds.oauth2.sdk.TokenRequest;
+import com.nimbusds.oauth2.sdk.TokenResponse;
+import com.nimbusds.oauth2.sdk.auth.ClientSecretBasic;
+import com.nimbusds.oauth2.sdk.auth.Secret;
+import com.nimbusds.oauth2.sdk.http.HTTPRequest;
+import com.nimbusds.oauth2.sdk.id.ClientID;
+import com.nimbusds.oauth2.sdk.id.Issuer;
+import com.nimbusds.oauth2.sdk.id.State;
+import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
+import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
+import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
+import com.nimbusds.openid.connect.sdk.Nonce;
+import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
+import com.nimbusds.openid.connect.sdk.OIDCTokenResponseParser;
+import com.nimbusds.openid.connect.sdk.claims.IDTokenClaimsSet;
+import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
+import com.nimbusds.openid.connect.sdk.validators.IDTokenValidator;
 import java.io.IOException;
+import java.net.URI;
 import java.util.Base64;
 import org.calx.service.method.ApiException;
-import com.nimbusds.openid.connect.sdk.validators.IDTokenValidator;
-import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
-import com.nimbusds.openid.connect.sdk.claims.IDTokenClaimsSet;
-import com.nimbusds.openid.connect.sdk.OIDCTokenResponseParser;
-import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
-import com.nimbusds.openid.connect.sdk.Nonce;
-import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
-import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
-import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
-import com.nimbusds.oauth2.sdk.id.State;
-import com.nimbusds.oauth2.sdk.id.Issuer;
-import com.nimbusds.oauth2.sdk.id.ClientID;
-import com.nimbusds.oauth2.sdk.http.HTTPRequest;
-import com.nimbusds.oauth2.sdk.auth.Secret;
-import com.nimbusds.oauth2.sdk.auth.ClientSecretBasic;
-import com.nimbusds.oauth2.sdk.TokenResponse;
-import com.nimbusds.oauth2.sdk.TokenRequest;
-import com.nimbusds.oauth2.sdk.Scope;
-import com.nimbusds.oauth2.sdk.ResponseType;
-import com.nimbusds.oauth2.sdk.ParseException;
-import com.nimbusds.oauth2.sdk.GeneralException;
-import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
-import com.nimbusds.oauth2.sdk.AuthorizationCode;
-import com.nimbusds.jose.util.DefaultResourceRetriever;
-import com.nimbusds.jose.proc.SecurityContext;
-import com.nimbusds.jose.proc.JWSVerificationKeySelector;
-import com.nimbusds.jose.proc.BadJOSEException;
-import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
-import com.nimbusds.jose.jwk.source.JWKSource;
-import com.nimbusds.jose.JWSAlgorithm;
-import com.nimbusds.jose.JOSEException;
+
 /**
  * The authorization code flow with PKCE. State, nonce and verifier travel encrypted with the browser, so a flow is bound to the browser that
  * started it and costs the service no memory. Thread-safe.
@@ -63,15 +64,19 @@ final class Oidc {
         State state = new State();
         Nonce nonce = new Nonce();
         CodeVerifier verifier = new CodeVerifier();
-        URI url = new AuthenticationRequest.Builder(ResponseType.CODE, new Scope("openid"), client, provider.redirectUri())
+        URI url = new AuthenticationRequest.Builder(
+                        ResponseType.CODE, new Scope("openid"), client, provider.redirectUri())
                 .endpointURI(discover().metadata().getAuthorizationEndpointURI())
                 .state(state)
                 .nonce(nonce)
                 .codeChallenge(verifier, CodeChallengeMethod.S256)
                 .build()
                 .toURI();
-        String flow = String.join(" ", state.getValue(), nonce.getValue(), verifier.getValue(), Long.toString(context.nowMs() + FLOW_MS));
-        return new SignIns.Redirect(url.toString(), Base64.getUrlEncoder().encodeToString(context.vault().seal(FLOW, flow)));
+        String flow = String.join(
+                " ", state.getValue(), nonce.getValue(), verifier.getValue(), Long.toString(context.nowMs() + FLOW_MS));
+        return new SignIns.Redirect(
+                url.toString(),
+                Base64.getUrlEncoder().encodeToString(context.vault().seal(FLOW, flow)));
     }
 
     /** Redeems the code and validates the ID token. @return the issuer and subject, which identify the person for good */
@@ -81,12 +86,17 @@ final class Oidc {
             throw Errors.PROVIDER_FAILED.because("this sign-in was started elsewhere or has expired; start again");
         }
         try {
-            TokenResponse response = OIDCTokenResponseParser.parse(tokenRequest(code, new CodeVerifier(flow[2])).send());
-            if (!(response instanceof OIDCTokenResponse tokens) || tokens.getOIDCTokens().getIDToken() == null) {
-                String error = response.indicatesSuccess() ? "no ID token" : response.toErrorResponse().getErrorObject().getCode();
+            TokenResponse response = OIDCTokenResponseParser.parse(
+                    tokenRequest(code, new CodeVerifier(flow[2])).send());
+            if (!(response instanceof OIDCTokenResponse tokens)
+                    || tokens.getOIDCTokens().getIDToken() == null) {
+                String error = response.indicatesSuccess()
+                        ? "no ID token"
+                        : response.toErrorResponse().getErrorObject().getCode();
                 throw Errors.PROVIDER_FAILED.because("the provider rejected the sign-in: " + error);
             }
-            IDTokenClaimsSet claims = discover().validator().validate(tokens.getOIDCTokens().getIDToken(), new Nonce(flow[1]));
+            IDTokenClaimsSet claims =
+                    discover().validator().validate(tokens.getOIDCTokens().getIDToken(), new Nonce(flow[1]));
             return claims.getIssuer() + " " + claims.getSubject();
         } catch (IOException | ParseException | BadJOSEException | JOSEException e) {
             throw failed(e);
@@ -95,7 +105,9 @@ final class Oidc {
 
     private String[] open(String sealedFlow) {
         try {
-            return context.vault().open(FLOW, Base64.getUrlDecoder().decode(sealedFlow)).split(" ");
+            return context.vault()
+                    .open(FLOW, Base64.getUrlDecoder().decode(sealedFlow))
+                    .split(" ");
         } catch (IllegalArgumentException e) {
             throw ApiException.invalid("flow", "does not come from start_oidc");
         }
@@ -103,10 +115,12 @@ final class Oidc {
 
     private HTTPRequest tokenRequest(String code, CodeVerifier verifier) {
         URI endpoint = discover().metadata().getTokenEndpointURI();
-        AuthorizationCodeGrant grant = new AuthorizationCodeGrant(new AuthorizationCode(code), provider.redirectUri(), verifier);
+        AuthorizationCodeGrant grant =
+                new AuthorizationCodeGrant(new AuthorizationCode(code), provider.redirectUri(), verifier);
         TokenRequest.Builder builder = provider.clientSecret().isEmpty()
                 ? new TokenRequest.Builder(endpoint, client, grant)
-                : new TokenRequest.Builder(endpoint, new ClientSecretBasic(client, new Secret(provider.clientSecret())), grant);
+                : new TokenRequest.Builder(
+                        endpoint, new ClientSecretBasic(client, new Secret(provider.clientSecret())), grant);
         HTTPRequest request = builder.build().toHTTPRequest();
         request.setConnectTimeout(TIMEOUT_MS);
         request.setReadTimeout(TIMEOUT_MS);
@@ -117,13 +131,18 @@ final class Oidc {
     private Discovered discover() {
         if (discovered == null) {
             try {
-                OIDCProviderMetadata metadata = OIDCProviderMetadata.resolve(new Issuer(provider.issuer()), TIMEOUT_MS, TIMEOUT_MS);
-                JWKSource<SecurityContext> keys = JWKSourceBuilder.create(metadata.getJWKSetURI().toURL(), new DefaultResourceRetriever(TIMEOUT_MS, TIMEOUT_MS, MAX_KEY_SET_BYTES))
+                OIDCProviderMetadata metadata =
+                        OIDCProviderMetadata.resolve(new Issuer(provider.issuer()), TIMEOUT_MS, TIMEOUT_MS);
+                JWKSource<SecurityContext> keys = JWKSourceBuilder.create(
+                                metadata.getJWKSetURI().toURL(),
+                                new DefaultResourceRetriever(TIMEOUT_MS, TIMEOUT_MS, MAX_KEY_SET_BYTES))
                         .refreshAheadCache(false)
                         .build();
                 // Asymmetric algorithms only: neither "none" nor a MAC proves who issued a token.
-                JWSVerificationKeySelector<SecurityContext> selector = new JWSVerificationKeySelector<>(JWSAlgorithm.Family.SIGNATURE, keys);
-                discovered = new Discovered(metadata, new IDTokenValidator(metadata.getIssuer(), client, selector, null));
+                JWSVerificationKeySelector<SecurityContext> selector =
+                        new JWSVerificationKeySelector<>(JWSAlgorithm.Family.SIGNATURE, keys);
+                discovered =
+                        new Discovered(metadata, new IDTokenValidator(metadata.getIssuer(), client, selector, null));
             } catch (IOException | GeneralException e) {
                 throw failed(e);
             }
@@ -133,6 +152,7 @@ final class Oidc {
 
     private ApiException failed(Exception cause) {
         LOG.log(System.Logger.Level.WARNING, "sign-in at " + provider.issuer() + " failed: " + cause);
-        return Errors.PROVIDER_FAILED.because("the provider cannot be reached or its answer is invalid; the service's log says why");
+        return Errors.PROVIDER_FAILED.because(
+                "the provider cannot be reached or its answer is invalid; the service's log says why");
     }
 }

@@ -1,13 +1,14 @@
 package org.calx.identity;
 
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
-import java.util.concurrent.Semaphore;
-import org.calx.service.method.ApiError;
-import java.text.Normalizer;
-import com.password4j.types.Argon2;
 import com.password4j.Argon2Function;
 import com.password4j.Password;
+import com.password4j.types.Argon2;
+import java.text.Normalizer;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.calx.service.method.ApiError;
+
 /** Argon2id with 19 MiB, two passes and one lane. Thread-safe; only two hashes run at a time, so sign-ins cannot exhaust the heap. */
 final class Passwords {
     private static final int MEMORY_KIB = 19_456;

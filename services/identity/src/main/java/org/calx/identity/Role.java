@@ -1,6 +1,7 @@
 package org.calx.identity;
 
 import org.calx.model.ApiKey;
+
 /** What a person may do. */
 public enum Role {
     /** Trades an account, withdraws from it, and manages its keys and bank accounts. */

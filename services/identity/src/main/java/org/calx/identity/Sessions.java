@@ -1,18 +1,19 @@
 package org.calx.identity;
 
-import org.calx.service.store.Transaction;
-import java.util.function.Supplier;
-import org.calx.service.method.ServiceApi;
-import org.calx.service.Secrets;
-import org.calx.model.PublicKey;
-import org.calx.service.method.NoParams;
-import org.calx.service.method.MethodSpec;
 import java.util.List;
-import org.calx.model.KeyKind;
-import org.calx.service.method.Field;
-import org.calx.service.method.Caller;
+import java.util.function.Supplier;
 import org.calx.model.ApiKey;
+import org.calx.model.KeyKind;
+import org.calx.model.PublicKey;
+import org.calx.service.Secrets;
 import org.calx.service.method.Access;
+import org.calx.service.method.Caller;
+import org.calx.service.method.Field;
+import org.calx.service.method.MethodSpec;
+import org.calx.service.method.NoParams;
+import org.calx.service.method.ServiceApi;
+import org.calx.service.store.Transaction;
+
 /** People's sessions. Each is a key in the core that expires; the log holds only the digest of its secret. */
 final class Sessions {
     private static final int MAX_PER_USER = 8;
@@ -23,59 +24,94 @@ final class Sessions {
     private final Context context;
 
     record Credentials(
-            @Field("Sign in with it at `public/auth`. A gateway may need some milliseconds to learn of it.") String clientId,
+            @Field("Sign in with it at `public/auth`. A gateway may need some milliseconds to learn of it.")
+            String clientId,
+
             @Field("Its secret.") String clientSecret,
-            @Field(value = "When the session ends.", unit = "ms since 1970-01-01") long expiresAt,
+
+            @Field(value = "When the session ends.", unit = "ms since 1970-01-01")
+            long expiresAt,
+
             @Field("The user's name.") String username,
             @Field("The user's role.") Role role) {
-        static final Credentials EXAMPLE = new Credentials(EXAMPLE_ID, "9c1e…", 1_798_761_600_000L, "trader@example.com", Role.TRADER);
+        static final Credentials EXAMPLE =
+                new Credentials(EXAMPLE_ID, "9c1e…", 1_798_761_600_000L, "trader@example.com", Role.TRADER);
     }
 
     record Session(
             @Field("The session's `client_id`.") String id,
             @Field("Whose it is.") int userId,
-            @Field(value = "When the user signed in.", unit = "ms since 1970-01-01") long createdAt,
-            @Field(value = "When it ends.", unit = "ms since 1970-01-01") long expiresAt,
-            @Field("The IP address from which the user signed in.") String address) {}
 
-    record SessionId(@Field(value = "The session's `client_id`.", max = 32) String id) {}
+            @Field(value = "When the user signed in.", unit = "ms since 1970-01-01")
+            long createdAt,
 
-    record UserId(@Field(value = "The user's number.", min = 1) int userId) {}
+            @Field(value = "When it ends.", unit = "ms since 1970-01-01")
+            long expiresAt,
+
+            @Field("The IP address from which the user signed in.")
+            String address) {}
+
+    record SessionId(
+            @Field(value = "The session's `client_id`.", max = 32)
+            String id) {}
+
+    record UserId(
+            @Field(value = "The user's number.", min = 1) int userId) {}
 
     Sessions(Context context) {
         this.context = context;
     }
 
     void declare(ServiceApi api) {
-        List<Session> example = List.of(new Session(EXAMPLE_ID, 1, 1_798_718_400_000L, 1_798_761_600_000L, "192.0.2.7"));
+        List<Session> example =
+                List.of(new Session(EXAMPLE_ID, 1, 1_798_718_400_000L, 1_798_761_600_000L, "192.0.2.7"));
         api.method(
-                MethodSpec.query("private/identity.get_sessions", Access.SIGNED_IN, "Lists the caller's sessions, newest first; an API key has none.")
+                MethodSpec.query(
+                                "private/identity.get_sessions",
+                                Access.SIGNED_IN,
+                                "Lists the caller's sessions, newest first; an API key has none.")
                         .returnsList(Session.class)
                         .example(new NoParams(), example),
                 (caller, _) -> context.runtime.transact(transaction -> of(transaction, caller.personId())));
         api.method(
-                MethodSpec.query("private/identity.get_user_sessions", Access.OPERATOR, "Lists a user's sessions, newest first.")
+                MethodSpec.query(
+                                "private/identity.get_user_sessions",
+                                Access.OPERATOR,
+                                "Lists a user's sessions, newest first.")
                         .params(UserId.class)
                         .returnsList(Session.class)
                         .example(new UserId(1), example),
-                Context.forOperators((_, user) -> context.runtime.transact(transaction -> of(transaction, user.userId()))));
+                Context.forOperators(
+                        (_, user) -> context.runtime.transact(transaction -> of(transaction, user.userId()))));
         api.method(
-                MethodSpec.command("private/identity.end_session", Access.SIGNED_IN, "Ends one of the caller's sessions at every gateway.")
+                MethodSpec.command(
+                                "private/identity.end_session",
+                                Access.SIGNED_IN,
+                                "Ends one of the caller's sessions at every gateway.")
                         .params(SessionId.class)
                         .errors(Errors.NOT_FOUND)
                         .example(new SessionId(EXAMPLE_ID), "ok"),
                 this::endOwn);
         api.method(
-                MethodSpec.command("private/identity.end_user_sessions", Access.OPERATOR, "Ends all of a user's sessions at every gateway.")
+                MethodSpec.command(
+                                "private/identity.end_user_sessions",
+                                Access.OPERATOR,
+                                "Ends all of a user's sessions at every gateway.")
                         .params(UserId.class)
                         .example(new UserId(1), "ok"),
-                Context.forOperators((_, user) -> context.runtime.transact(transaction -> endAll(transaction, user.userId()))));
+                Context.forOperators(
+                        (_, user) -> context.runtime.transact(transaction -> endAll(transaction, user.userId()))));
     }
 
     private List<Session> of(Transaction transaction, int userId) {
         return transaction.query(
                 "SELECT id, created_ms, expires_ms, address FROM sign_in WHERE person = ? AND expires_ms > ? ORDER BY created_ms DESC, id",
-                row -> new Session(row.getString(1), userId, row.getLong(2), row.getLong(3), context.vault().open(row.getString(1), row.getBytes(4))),
+                row -> new Session(
+                        row.getString(1),
+                        userId,
+                        row.getLong(2),
+                        row.getLong(3),
+                        context.vault().open(row.getString(1), row.getBytes(4))),
                 userId,
                 context.nowMs());
     }
@@ -92,17 +128,26 @@ final class Sessions {
         String secret = Secrets.randomHex(SECRET_BYTES);
         transaction.update("DELETE FROM sign_in WHERE expires_ms <= ?", nowMs);
         of(transaction, user.id()).stream().skip(MAX_PER_USER - 1L).forEach(old -> end(transaction, old.id()));
-        transaction.update("INSERT INTO sign_in VALUES (?, ?, ?, ?, ?, ?)", id, user.id(), user.accountId(), nowMs, expiresMs, context.vault().seal(id, address));
+        transaction.update(
+                "INSERT INTO sign_in VALUES (?, ?, ?, ?, ?, ?)",
+                id,
+                user.id(),
+                user.accountId(),
+                nowMs,
+                expiresMs,
+                context.vault().seal(id, address));
         return () -> {
             PublicKey digest = PublicKey.of(Secrets.sha256(secret));
-            context.sendAndWait(client -> client.createApiKey(user.accountId(), user.role().scopes(), KeyKind.SESSION, digest, expiresMs, user.id(), id, ""));
+            context.sendAndWait(client -> client.createApiKey(
+                    user.accountId(), user.role().scopes(), KeyKind.SESSION, digest, expiresMs, user.id(), id, ""));
             return new Credentials(id, secret, expiresMs, user.username(), user.role());
         };
     }
 
     private String endOwn(Caller caller, SessionId session) {
         return context.runtime.transact(transaction -> {
-            if (of(transaction, caller.personId()).stream().noneMatch(own -> own.id().equals(session.id()))) {
+            if (of(transaction, caller.personId()).stream()
+                    .noneMatch(own -> own.id().equals(session.id()))) {
                 throw Errors.NOT_FOUND.because("you have no such session");
             }
             end(transaction, session.id());
@@ -111,7 +156,9 @@ final class Sessions {
     }
 
     String endAll(Transaction transaction, int userId) {
-        transaction.query("SELECT id FROM sign_in WHERE person = ?", row -> row.getString(1), userId).forEach(id -> end(transaction, id));
+        transaction
+                .query("SELECT id FROM sign_in WHERE person = ?", row -> row.getString(1), userId)
+                .forEach(id -> end(transaction, id));
         return "ok";
     }
 
@@ -127,7 +174,12 @@ final class Sessions {
     void onKey(Transaction transaction, ApiKey key) {
         if (key.isRevoked()) {
             transaction.update("DELETE FROM sign_in WHERE id = ?", key.keyId());
-        } else if (context.runtime.venue().keys().terms(key.keyId()).filter(terms -> terms.kind() == KeyKind.SESSION).isPresent()
+        } else if (context.runtime
+                        .venue()
+                        .keys()
+                        .terms(key.keyId())
+                        .filter(terms -> terms.kind() == KeyKind.SESSION)
+                        .isPresent()
                 && transaction.number("SELECT COUNT(*) FROM sign_in WHERE id = ?", key.keyId()) == 0) {
             revoke(transaction, key.accountId(), key.keyId());
         }

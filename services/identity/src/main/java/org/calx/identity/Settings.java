@@ -1,11 +1,12 @@
 package org.calx.identity;
 
 import java.net.URI;
-import java.util.Set;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
 import org.calx.app.config.ConfigFile;
+
 /**
  * The service's configuration.
  *
@@ -14,9 +15,23 @@ import org.calx.app.config.ConfigFile;
  * @param registeredOnly whether withdrawals go only to registered bank accounts
  * @param bankAccountWait how long a new bank account cannot be used
  */
-record Settings(Path keyFile, String venueName, boolean registeredOnly, Duration bankAccountWait, Duration sessionLifetime, Duration invitationLifetime, Optional<Provider> oidc) {
+record Settings(
+        Path keyFile,
+        String venueName,
+        boolean registeredOnly,
+        Duration bankAccountWait,
+        Duration sessionLifetime,
+        Duration invitationLifetime,
+        Optional<Provider> oidc) {
 
-    static final Set<String> KEYS = Set.of("key-file", "venue-name", "registered-bank-accounts", "bank-account-wait", "session-lifetime", "invitation-lifetime", "oidc");
+    static final Set<String> KEYS = Set.of(
+            "key-file",
+            "venue-name",
+            "registered-bank-accounts",
+            "bank-account-wait",
+            "session-lifetime",
+            "invitation-lifetime",
+            "oidc");
 
     private static final Duration MIN = Duration.ofMinutes(1);
     private static final Duration MAX = Duration.ofDays(30);
@@ -27,7 +42,8 @@ record Settings(Path keyFile, String venueName, boolean registeredOnly, Duration
     static Settings read(ConfigFile config) {
         return new Settings(
                 config.optionalPath("key-file")
-                        .or(() -> config.optionalPath("token-file").map(token -> token.resolveSibling("service-identity.key")))
+                        .or(() -> config.optionalPath("token-file")
+                                .map(token -> token.resolveSibling("service-identity.key")))
                         .orElseGet(() -> config.beside("service-identity.key")),
                 config.text("venue-name", "Calx"),
                 config.yes("registered-bank-accounts", false),
@@ -39,7 +55,11 @@ record Settings(Path keyFile, String venueName, boolean registeredOnly, Duration
 
     private static Provider provider(ConfigFile config) {
         config.refuseUnknown("oidc", Set.of("issuer", "client-id", "client-secret", "redirect-uri"));
-        return new Provider(url(config, "oidc.issuer"), config.text("oidc.client-id"), config.text("oidc.client-secret", ""), url(config, "oidc.redirect-uri"));
+        return new Provider(
+                url(config, "oidc.issuer"),
+                config.text("oidc.client-id"),
+                config.text("oidc.client-secret", ""),
+                url(config, "oidc.redirect-uri"));
     }
 
     private static URI url(ConfigFile config, String key) {

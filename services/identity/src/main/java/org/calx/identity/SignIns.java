@@ -1,13 +1,14 @@
 package org.calx.identity;
 
-import org.calx.service.store.Transaction;
-import org.calx.service.method.ServiceApi;
 import java.util.Optional;
-import org.calx.service.method.NoParams;
-import org.calx.service.method.MethodSpec;
 import java.util.function.Function;
-import org.calx.service.method.Field;
 import org.calx.service.method.Access;
+import org.calx.service.method.Field;
+import org.calx.service.method.MethodSpec;
+import org.calx.service.method.NoParams;
+import org.calx.service.method.ServiceApi;
+import org.calx.service.store.Transaction;
+
 /** The public methods by which people accept an invitation and sign in. They hash and wait on their callers' threads. */
 final class SignIns {
     private static final String TOKEN = "The invitation's token.";
@@ -21,37 +22,64 @@ final class SignIns {
     private final Optional<Oidc> oidc;
 
     record Options(
-            @Field("Whether people can sign in with OpenID Connect.") boolean oidc,
-            @Field("Whether withdrawals go only to registered bank accounts.") boolean registeredBankAccounts) {}
+            @Field("Whether people can sign in with OpenID Connect.")
+            boolean oidc,
+
+            @Field("Whether withdrawals go only to registered bank accounts.")
+            boolean registeredBankAccounts) {}
 
     record Token(@Field(value = TOKEN, max = 128) String token) {}
 
     record Invited(
             @Field("The user's name.") String username,
             @Field("The user's role.") Role role,
-            @Field("The TOTP secret in Base32, for an authenticator app.") String totpSecret,
+
+            @Field("The TOTP secret in Base32, for an authenticator app.")
+            String totpSecret,
+
             @Field("The same as an `otpauth` link.") String totpUri) {}
 
     record Acceptance(
             @Field(value = TOKEN, max = 128) String token,
-            @Field(value = "The new password.", min = 12, max = 256) String password,
+
+            @Field(value = "The new password.", min = 12, max = 256)
+            String password,
+
             @Field(value = CODE, max = 16) String code) {}
 
     record Login(
-            @Field(value = "The user's name.", min = 1, max = 140) String username,
-            @Field(value = "The password.", min = 1, max = 256) String password,
+            @Field(value = "The user's name.", min = 1, max = 140)
+            String username,
+
+            @Field(value = "The password.", min = 1, max = 256)
+            String password,
+
             @Field(value = CODE, max = 16) String code) {}
 
     record Redirect(
             @Field("Where to send the browser.") String url,
-            @Field("Keep it in the browser for `finish_oidc`, for up to ten minutes.") String flow) {}
+
+            @Field("Keep it in the browser for `finish_oidc`, for up to ten minutes.")
+            String flow) {}
 
     record Callback(
-            @Field(value = "From `start_oidc`.", max = 1_024) String flow,
-            @Field(value = "From the provider's redirect.", max = 256) String state,
-            @Field(value = "From the provider's redirect.", min = 1, max = 4_096) String code,
-            @Field(value = "An invitation's token, which links its user to this identity.", max = 128) Optional<String> token,
-            @Field(value = "With an invitation: a code that enrols the second factor, which registering a bank account needs.", max = 16) Optional<String> totpCode) {}
+            @Field(value = "From `start_oidc`.", max = 1_024)
+            String flow,
+
+            @Field(value = "From the provider's redirect.", max = 256)
+            String state,
+
+            @Field(value = "From the provider's redirect.", min = 1, max = 4_096)
+            String code,
+
+            @Field(value = "An invitation's token, which links its user to this identity.", max = 128)
+            Optional<String> token,
+
+            @Field(
+                    value =
+                            "With an invitation: a code that enrols the second factor, which registering a bank account needs.",
+                    max = 16)
+            Optional<String> totpCode) {}
 
     SignIns(Context context, Users users, Sessions sessions) {
         this.context = context;
@@ -62,54 +90,91 @@ final class SignIns {
 
     void declare(ServiceApi api) {
         api.method(
-                MethodSpec.query("public/identity.get_options", Access.PUBLIC, "Says how people sign in and withdraw at this venue.")
+                MethodSpec.query(
+                                "public/identity.get_options",
+                                Access.PUBLIC,
+                                "Says how people sign in and withdraw at this venue.")
                         .returns(Options.class)
                         .example(new NoParams(), new Options(false, true)),
                 (_, _) -> new Options(oidc.isPresent(), context.settings.registeredOnly()));
         api.method(
-                MethodSpec.query("public/identity.get_invitation", Access.PUBLIC, "Shows an open invitation and its TOTP secret.")
+                MethodSpec.query(
+                                "public/identity.get_invitation",
+                                Access.PUBLIC,
+                                "Shows an open invitation and its TOTP secret.")
                         .params(Token.class)
                         .returns(Invited.class)
                         .errors(Errors.INVITATION_INVALID)
-                        .example(new Token("5be0…"), new Invited("trader@example.com", Role.TRADER, "GEZD…", "otpauth://totp/…")),
-                (_, token) -> invited(context.runtime.transact(transaction -> users.byInvitation(transaction, token.token()))));
+                        .example(
+                                new Token("5be0…"),
+                                new Invited("trader@example.com", Role.TRADER, "GEZD…", "otpauth://totp/…")),
+                (_, token) -> invited(
+                        context.runtime.transact(transaction -> users.byInvitation(transaction, token.token()))));
         api.blockingMethod(
-                signIn("accept_invitation", "Sets the password, enrols the second factor and starts a session.", Acceptance.class, new Acceptance("5be0…", "a long passphrase", "287082")),
+                signIn(
+                        "accept_invitation",
+                        "Sets the password, enrols the second factor and starts a session.",
+                        Acceptance.class,
+                        new Acceptance("5be0…", "a long passphrase", "287082")),
                 limited(this::accept));
         api.blockingMethod(
-                signIn("sign_in", "Starts a session with a password and a one-time code.", Login.class, new Login("trader@example.com", "a long passphrase", "287082")),
+                signIn(
+                        "sign_in",
+                        "Starts a session with a password and a one-time code.",
+                        Login.class,
+                        new Login("trader@example.com", "a long passphrase", "287082")),
                 limited(this::login));
         api.blockingMethod(
-                MethodSpec.command("public/identity.start_oidc", Access.PUBLIC, "Starts a sign-in at the OpenID Connect provider.")
+                MethodSpec.command(
+                                "public/identity.start_oidc",
+                                Access.PUBLIC,
+                                "Starts a sign-in at the OpenID Connect provider.")
                         .returns(Redirect.class)
                         .errors(Errors.PROVIDER_FAILED)
                         .example(new NoParams(), new Redirect("https://login.example.com/authorize?…", "b7Qx…")),
                 (_, _) -> provider().start());
         api.blockingMethod(
-                signIn("finish_oidc", "Starts a session from the provider's redirect.", Callback.class, new Callback("b7Qx…", "af0i…", "Splx…", Optional.empty(), Optional.empty())),
+                signIn(
+                        "finish_oidc",
+                        "Starts a session from the provider's redirect.",
+                        Callback.class,
+                        new Callback("b7Qx…", "af0i…", "Splx…", Optional.empty(), Optional.empty())),
                 limited(this::finishOidc));
     }
 
-    private static <P extends Record> MethodSpec<P, Sessions.Credentials> signIn(String name, String description, Class<P> params, P example) {
+    private static <P extends Record> MethodSpec<P, Sessions.Credentials> signIn(
+            String name, String description, Class<P> params, P example) {
         return MethodSpec.command("public/identity." + name, Access.PUBLIC, description)
                 .params(params)
                 .returns(Sessions.Credentials.class)
-                .errors(Errors.SIGN_IN_FAILED, Errors.TOO_MANY_ATTEMPTS, Errors.INVITATION_INVALID, Errors.PROVIDER_FAILED, Errors.CONFLICT)
+                .errors(
+                        Errors.SIGN_IN_FAILED,
+                        Errors.TOO_MANY_ATTEMPTS,
+                        Errors.INVITATION_INVALID,
+                        Errors.PROVIDER_FAILED,
+                        Errors.CONFLICT)
                 .example(example, Sessions.Credentials.EXAMPLE);
     }
 
     /** @param authenticate does the slow work, then returns the check that finds the user in the transaction that stores the session */
-    private <P> ServiceApi.Handler<P, Sessions.Credentials> limited(Function<P, Function<Transaction, Optional<Users.User>>> authenticate) {
+    private <P> ServiceApi.Handler<P, Sessions.Credentials> limited(
+            Function<P, Function<Transaction, Optional<Users.User>>> authenticate) {
         return (caller, params) -> attempts.limit(caller.address(), context.nowMs(), () -> {
             Function<Transaction, Optional<Users.User>> check = authenticate.apply(params);
-            return context.transactAndWait(transaction -> check.apply(transaction).map(user -> sessions.begin(transaction, user, caller.address())))
-                    .orElseThrow(() -> Errors.SIGN_IN_FAILED.because("wrong name, password or code; a code works only once"))
+            return context.transactAndWait(transaction ->
+                            check.apply(transaction).map(user -> sessions.begin(transaction, user, caller.address())))
+                    .orElseThrow(
+                            () -> Errors.SIGN_IN_FAILED.because("wrong name, password or code; a code works only once"))
                     .get();
         });
     }
 
     private Invited invited(Users.User user) {
-        return new Invited(user.username(), user.role(), user.totp(), Totp.uri(context.settings.venueName(), user.username(), user.totp()));
+        return new Invited(
+                user.username(),
+                user.role(),
+                user.totp(),
+                Totp.uri(context.settings.venueName(), user.username(), user.totp()));
     }
 
     private Function<Transaction, Optional<Users.User>> accept(Acceptance acceptance) {
@@ -127,10 +192,13 @@ final class SignIns {
 
     private Function<Transaction, Optional<Users.User>> login(Login login) {
         String username = Context.cleanName("username", login.username());
-        String hash = context.transactAndWait(transaction -> users.byName(transaction, username)).map(Users.User::password).orElse(null);
+        String hash = context.transactAndWait(transaction -> users.byName(transaction, username))
+                .map(Users.User::password)
+                .orElse(null);
         boolean matches = passwords.matches(login.password(), hash);
         return transaction -> users.byName(transaction, username)
-                .filter(user -> matches && hash.equals(user.password()) && users.useCode(transaction, user, login.code()));
+                .filter(user ->
+                        matches && hash.equals(user.password()) && users.useCode(transaction, user, login.code()));
     }
 
     private Function<Transaction, Optional<Users.User>> finishOidc(Callback callback) {
@@ -138,16 +206,20 @@ final class SignIns {
         return transaction -> {
             Optional<Users.User> known = users.bySubject(transaction, subject);
             if (callback.token().isEmpty()) {
-                return Optional.of(known.orElseThrow(() -> Errors.SIGN_IN_FAILED.because("nobody here has this identity; open your invitation link first")));
+                return Optional.of(known.orElseThrow(() -> Errors.SIGN_IN_FAILED.because(
+                        "nobody here has this identity; open your invitation link first")));
             }
             Users.User user = users.byInvitation(transaction, callback.token().get());
             if (known.isPresent()) {
                 throw Errors.CONFLICT.because("this identity already belongs to another user");
             }
-            if (callback.totpCode().filter(code -> !users.useCode(transaction, user, code)).isPresent()) {
+            if (callback.totpCode()
+                    .filter(code -> !users.useCode(transaction, user, code))
+                    .isPresent()) {
                 return Optional.empty();
             }
-            users.acceptWithProvider(transaction, user, subject, callback.totpCode().isPresent());
+            users.acceptWithProvider(
+                    transaction, user, subject, callback.totpCode().isPresent());
             return Optional.of(user);
         };
     }

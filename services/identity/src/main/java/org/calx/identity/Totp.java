@@ -1,16 +1,17 @@
 package org.calx.identity;
 
 import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
-import org.calx.service.Secrets;
-import javax.crypto.spec.SecretKeySpec;
-import java.util.OptionalLong;
-import java.security.MessageDigest;
-import javax.crypto.Mac;
-import java.util.Locale;
-import java.security.GeneralSecurityException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.util.Locale;
+import java.util.OptionalLong;
 import java.util.stream.LongStream;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.calx.service.Secrets;
+
 /** Time-based one-time passwords (RFC 6238) as authenticator apps make them: HMAC-SHA1, six digits, 30 seconds. */
 final class Totp {
     static final long STEP_MS = 30_000;
@@ -52,7 +53,8 @@ final class Totp {
         try {
             Mac mac = Mac.getInstance("HmacSHA1");
             mac.init(new SecretKeySpec(decode(secret), "HmacSHA1"));
-            byte[] hash = mac.doFinal(ByteBuffer.allocate(Long.BYTES).putLong(step).array());
+            byte[] hash =
+                    mac.doFinal(ByteBuffer.allocate(Long.BYTES).putLong(step).array());
             int number = ByteBuffer.wrap(hash).getInt(hash[hash.length - 1] & 0xF) & Integer.MAX_VALUE;
             return String.format(Locale.ROOT, "%06d", number % 1_000_000);
         } catch (GeneralSecurityException e) {

@@ -1,16 +1,17 @@
 package org.calx.identity;
 
-import org.calx.service.store.Transaction;
-import org.calx.service.method.ServiceApi;
-import java.util.Optional;
-import org.calx.service.method.NoParams;
-import org.calx.service.method.MethodSpec;
 import java.util.List;
-import org.calx.service.method.Field;
-import org.calx.service.method.Caller;
+import java.util.Optional;
 import org.calx.model.ApiKey;
-import org.calx.service.method.ApiException;
 import org.calx.service.method.Access;
+import org.calx.service.method.ApiException;
+import org.calx.service.method.Caller;
+import org.calx.service.method.Field;
+import org.calx.service.method.MethodSpec;
+import org.calx.service.method.NoParams;
+import org.calx.service.method.ServiceApi;
+import org.calx.service.store.Transaction;
+
 /** The operators' methods for users. */
 final class UserAdmin {
     private final Context context;
@@ -18,15 +19,30 @@ final class UserAdmin {
     private final Sessions sessions;
 
     record Invite(
-            @Field(value = "The name to sign in with, such as an email address. Case does not matter.", min = 1, max = 140) String username,
+            @Field(
+                    value = "The name to sign in with, such as an email address. Case does not matter.",
+                    min = 1,
+                    max = 140)
+            String username,
+
             @Field("What the user may do.") Role role,
-            @Field(value = "The account of a trader, viewer or provider; 0 for staff.", min = 0, byDefault = "0") int accountId,
-            @Field(value = "Replace an existing user's credentials, role and account, and end their sessions.", byDefault = "false") boolean reset) {}
+
+            @Field(value = "The account of a trader, viewer or provider; 0 for staff.", min = 0, byDefault = "0")
+            int accountId,
+
+            @Field(
+                    value = "Replace an existing user's credentials, role and account, and end their sessions.",
+                    byDefault = "false")
+            boolean reset) {}
 
     record Invitation(
             @Field("The user's number.") int userId,
-            @Field("Works once, as `#invite=TOKEN` after the page's address.") String token,
-            @Field(value = "When the token expires.", unit = "ms since 1970-01-01") long expiresAt) {}
+
+            @Field("Works once, as `#invite=TOKEN` after the page's address.")
+            String token,
+
+            @Field(value = "When the token expires.", unit = "ms since 1970-01-01")
+            long expiresAt) {}
 
     /** How a user signs in. */
     enum Method {
@@ -40,7 +56,9 @@ final class UserAdmin {
             @Field("The user's name.") String username,
             @Field("What the user may do.") Role role,
             @Field("The user's account; 0 for staff.") int accountId,
-            @Field("How the user signs in; `invited` until the invitation is accepted.") Method method) {}
+
+            @Field("How the user signs in; `invited` until the invitation is accepted.")
+            Method method) {}
 
     UserAdmin(Context context, Users users, Sessions sessions) {
         this.context = context;
@@ -50,41 +68,56 @@ final class UserAdmin {
 
     void declare(ServiceApi api) {
         api.method(
-                MethodSpec.command("private/identity.invite", Access.OPERATOR, "Creates a user and a one-time invitation.")
+                MethodSpec.command(
+                                "private/identity.invite", Access.OPERATOR, "Creates a user and a one-time invitation.")
                         .params(Invite.class)
                         .returns(Invitation.class)
                         .errors(Errors.NOT_FOUND, Errors.CONFLICT)
-                        .example(new Invite("trader@example.com", Role.TRADER, 1, false), new Invitation(1, "5be0…", 1_798_761_600_000L)),
-                Context.forOperators((caller, invite) -> context.runtime.transact(transaction -> invite(transaction, caller, invite))));
+                        .example(
+                                new Invite("trader@example.com", Role.TRADER, 1, false),
+                                new Invitation(1, "5be0…", 1_798_761_600_000L)),
+                Context.forOperators((caller, invite) ->
+                        context.runtime.transact(transaction -> invite(transaction, caller, invite))));
         api.method(
                 MethodSpec.query("private/identity.get_users", Access.OPERATOR, "Lists all users.")
                         .returnsList(UserInfo.class)
-                        .example(new NoParams(), List.of(new UserInfo(1, "trader@example.com", Role.TRADER, 1, Method.PASSWORD))),
-                Context.forOperators((_, _) -> context.runtime.transact(users::all).stream().map(UserAdmin::info).toList()));
+                        .example(
+                                new NoParams(),
+                                List.of(new UserInfo(1, "trader@example.com", Role.TRADER, 1, Method.PASSWORD))),
+                Context.forOperators((_, _) -> context.runtime.transact(users::all).stream()
+                        .map(UserAdmin::info)
+                        .toList()));
         api.method(
-                MethodSpec.command("private/identity.remove_user", Access.OPERATOR, "Erases a user and ends their sessions. API keys that they created stay.")
+                MethodSpec.command(
+                                "private/identity.remove_user",
+                                Access.OPERATOR,
+                                "Erases a user and ends their sessions. API keys that they created stay.")
                         .params(Sessions.UserId.class)
                         .errors(Errors.NOT_FOUND)
                         .example(new Sessions.UserId(1), "ok"),
-                Context.forOperators((_, user) -> context.runtime.transact(transaction -> remove(transaction, user.userId()))));
+                Context.forOperators(
+                        (_, user) -> context.runtime.transact(transaction -> remove(transaction, user.userId()))));
     }
 
     private Invitation invite(Transaction transaction, Caller caller, Invite invite) {
         String username = Context.cleanName("username", invite.username());
         if (invite.role().isStaff() != (invite.accountId() == ApiKey.STAFF_ACCOUNT)) {
-            throw ApiException.invalid("account_id", "is needed for a trader, viewer or provider, and not allowed for staff");
+            throw ApiException.invalid(
+                    "account_id", "is needed for a trader, viewer or provider, and not allowed for staff");
         }
         if (!invite.role().isStaff()) {
             context.openAccount(invite.accountId());
         }
         Optional<Users.User> existing = users.byName(transaction, username);
         if (existing.isPresent() && !invite.reset()) {
-            throw Errors.CONFLICT.because("user " + existing.get().id() + " already has this name; reset replaces their credentials");
+            throw Errors.CONFLICT.because(
+                    "user " + existing.get().id() + " already has this name; reset replaces their credentials");
         }
         int id = existing.map(Users.User::id).orElseGet(() -> users.nextId(transaction));
         sessions.endAll(transaction, id);
         String token = users.invite(transaction, id, username, invite.role(), invite.accountId(), caller);
-        return new Invitation(id, token, users.byId(transaction, id).orElseThrow().invitationMs());
+        return new Invitation(
+                id, token, users.byId(transaction, id).orElseThrow().invitationMs());
     }
 
     String remove(Transaction transaction, int id) {
@@ -97,6 +130,11 @@ final class UserAdmin {
 
     private static UserInfo info(Users.User user) {
         Method accepted = user.usesOidc() ? Method.OIDC : Method.PASSWORD;
-        return new UserInfo(user.id(), user.username(), user.role(), user.accountId(), user.invitationMs() != 0 ? Method.INVITED : accepted);
+        return new UserInfo(
+                user.id(),
+                user.username(),
+                user.role(),
+                user.accountId(),
+                user.invitationMs() != 0 ? Method.INVITED : accepted);
     }
 }

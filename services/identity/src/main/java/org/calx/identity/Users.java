@@ -1,25 +1,38 @@
 package org.calx.identity;
 
-import org.calx.service.store.Transaction;
-import org.calx.service.Secrets;
-import java.util.OptionalLong;
-import java.util.Optional;
-import java.util.List;
-import org.calx.service.method.Caller;
-import java.sql.SQLException;
 import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.calx.service.Secrets;
+import org.calx.service.method.Caller;
+import org.calx.service.store.Transaction;
+
 /** The table of people. Each method runs in a transaction on the service's thread. */
 final class Users {
     private static final int FREE_FAILURES = 4;
     private static final long LOCK_MS = 60_000;
     private static final int MAX_DOUBLINGS = 10;
     private static final int TOKEN_BYTES = 32;
-    private static final String SELECT = "SELECT id, username, role, account, invitation, invitation_ms, password, subject_index, totp, totp_step, failures, locked_ms FROM person ";
+    private static final String SELECT =
+            "SELECT id, username, role, account, invitation, invitation_ms, password, subject_index, totp, totp_step, failures, locked_ms FROM person ";
 
     private final Context context;
 
     /** @param password its hash, or null @param totp its secret, or null @param invitationMs when the invitation expires; 0 once it is accepted */
-    record User(int id, String username, Role role, int accountId, long invitationMs, String password, boolean usesOidc, String totp, long totpStep, int failures, long lockedMs) {}
+    record User(
+            int id,
+            String username,
+            Role role,
+            int accountId,
+            long invitationMs,
+            String password,
+            boolean usesOidc,
+            String totp,
+            long totpStep,
+            int failures,
+            long lockedMs) {}
 
     Users(Context context) {
         this.context = context;
@@ -55,17 +68,24 @@ final class Users {
     }
 
     Optional<User> byName(Transaction transaction, String username) {
-        return transaction.first(SELECT + "WHERE username_index = ?", this::read, context.nameIndex("username", username));
+        return transaction.first(
+                SELECT + "WHERE username_index = ?", this::read, context.nameIndex("username", username));
     }
 
     /** @param subject the provider's issuer and subject */
     Optional<User> bySubject(Transaction transaction, String subject) {
-        return transaction.first(SELECT + "WHERE subject_index = ?", this::read, context.vault().index("subject", subject));
+        return transaction.first(
+                SELECT + "WHERE subject_index = ?", this::read, context.vault().index("subject", subject));
     }
 
     /** @throws ApiException unless the invitation is open */
     User byInvitation(Transaction transaction, String token) {
-        return transaction.first(SELECT + "WHERE invitation = ? AND invitation_ms > ?", this::read, context.vault().index("invitation", token), context.nowMs())
+        return transaction
+                .first(
+                        SELECT + "WHERE invitation = ? AND invitation_ms > ?",
+                        this::read,
+                        context.vault().index("invitation", token),
+                        context.nowMs())
                 .orElseThrow(() -> Errors.INVITATION_INVALID.because("ask the operator for a new invitation"));
     }
 
@@ -93,11 +113,15 @@ final class Users {
     }
 
     void acceptWithPassword(Transaction transaction, User user, String hash) {
-        transaction.update("UPDATE person SET invitation = NULL, invitation_ms = 0, password = ? WHERE id = ?", hash, user.id());
+        transaction.update(
+                "UPDATE person SET invitation = NULL, invitation_ms = 0, password = ? WHERE id = ?", hash, user.id());
     }
 
     void acceptWithProvider(Transaction transaction, User user, String subject, boolean keepsTotp) {
-        transaction.update("UPDATE person SET invitation = NULL, invitation_ms = 0, subject_index = ? WHERE id = ?", context.vault().index("subject", subject), user.id());
+        transaction.update(
+                "UPDATE person SET invitation = NULL, invitation_ms = 0, subject_index = ? WHERE id = ?",
+                context.vault().index("subject", subject),
+                user.id());
         if (!keepsTotp) {
             transaction.update("UPDATE person SET totp = NULL WHERE id = ?", user.id());
         }
@@ -114,11 +138,13 @@ final class Users {
         }
         OptionalLong step = Totp.verify(user.totp(), code, nowMs, user.totpStep());
         if (step.isPresent()) {
-            transaction.update("UPDATE person SET totp_step = ?, failures = 0 WHERE id = ?", step.getAsLong(), user.id());
+            transaction.update(
+                    "UPDATE person SET totp_step = ?, failures = 0 WHERE id = ?", step.getAsLong(), user.id());
         } else {
             int excess = user.failures() - FREE_FAILURES;
             long lockedMs = excess < 0 ? 0 : nowMs + (LOCK_MS << Math.min(excess, MAX_DOUBLINGS));
-            transaction.update("UPDATE person SET failures = failures + 1, locked_ms = ? WHERE id = ?", lockedMs, user.id());
+            transaction.update(
+                    "UPDATE person SET failures = failures + 1, locked_ms = ? WHERE id = ?", lockedMs, user.id());
         }
         return step.isPresent();
     }

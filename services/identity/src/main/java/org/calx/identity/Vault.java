@@ -1,23 +1,24 @@
 package org.calx.identity;
 
-import org.calx.app.UserError;
-import org.calx.service.store.Transaction;
-import java.nio.charset.StandardCharsets;
-import org.calx.service.Secrets;
-import javax.crypto.spec.SecretKeySpec;
-import java.nio.file.Path;
-import java.util.Optional;
-import javax.crypto.Mac;
 import java.io.IOException;
-import java.util.HexFormat;
-import java.security.GeneralSecurityException;
-import javax.crypto.spec.GCMParameterSpec;
-import java.nio.file.Files;
-import org.calx.app.ExitCode;
-import javax.crypto.Cipher;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.security.GeneralSecurityException;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.Optional;
+import javax.crypto.Cipher;
+import javax.crypto.Mac;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.service.Secrets;
+import org.calx.service.store.Transaction;
+
 /** Encrypts personal data with AES-256-GCM, and makes keyed digests by which it can be looked up. Thread-safe. */
 final class Vault {
     private static final int KEY_BYTES = 32;
@@ -46,7 +47,10 @@ final class Vault {
             }
             vault = new Vault(HexFormat.of().parseHex(hex));
         } catch (IOException e) {
-            throw new UserError(ExitCode.FAILED, "the identity store's key " + keyFile + " cannot be used; restore it from a backup", e);
+            throw new UserError(
+                    ExitCode.FAILED,
+                    "the identity store's key " + keyFile + " cannot be used; restore it from a backup",
+                    e);
         }
         if (check.isEmpty()) {
             transaction.update("INSERT INTO vault VALUES (?, 0)", vault.index("check", ""));
@@ -59,7 +63,8 @@ final class Vault {
     private static void create(Path keyFile) throws IOException {
         // A temporary file is readable by its owner alone.
         Path fresh = Files.createTempFile(keyFile.toAbsolutePath().getParent(), ".identity", null);
-        Files.writeString(fresh, Secrets.randomHex(KEY_BYTES) + "\n", StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+        Files.writeString(
+                fresh, Secrets.randomHex(KEY_BYTES) + "\n", StandardOpenOption.WRITE, StandardOpenOption.SYNC);
         Files.move(fresh, keyFile);
     }
 
@@ -67,7 +72,10 @@ final class Vault {
     byte[] seal(String place, String text) {
         byte[] nonce = Secrets.randomBytes(NONCE_BYTES);
         byte[] sealed = crypt(Cipher.ENCRYPT_MODE, place, nonce, text.getBytes(StandardCharsets.UTF_8));
-        return ByteBuffer.allocate(NONCE_BYTES + sealed.length).put(nonce).put(sealed).array();
+        return ByteBuffer.allocate(NONCE_BYTES + sealed.length)
+                .put(nonce)
+                .put(sealed)
+                .array();
     }
 
     /** @throws IllegalArgumentException unless this vault sealed it for this place */
@@ -76,7 +84,8 @@ final class Vault {
             throw new IllegalArgumentException(place + " is cut short");
         }
         byte[] text = Arrays.copyOfRange(sealed, NONCE_BYTES, sealed.length);
-        return new String(crypt(Cipher.DECRYPT_MODE, place, Arrays.copyOf(sealed, NONCE_BYTES), text), StandardCharsets.UTF_8);
+        return new String(
+                crypt(Cipher.DECRYPT_MODE, place, Arrays.copyOf(sealed, NONCE_BYTES), text), StandardCharsets.UTF_8);
     }
 
     /** A digest that is equal for equal texts of one kind, and says nothing without the key. */

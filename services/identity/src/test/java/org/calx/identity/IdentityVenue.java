@@ -1,48 +1,50 @@
 package org.calx.identity;
 
-import java.net.URI;
-import org.calx.testkit.client.TestClient;
-import org.calx.service.store.Store;
-import org.calx.service.Standby;
-import java.nio.charset.StandardCharsets;
-import org.calx.testkit.venue.SmallVenue;
-import org.calx.service.ServiceRuntime;
-import org.calx.gateway.forward.ServiceEndpoint;
-import org.calx.service.method.ServiceApi;
-import org.calx.api.client.SequencedClient;
-import org.calx.model.SenderRole;
-import org.calx.gateway.rate.Rate;
-import org.calx.model.PublicKey;
-import org.calx.model.PrivilegeSet;
-import org.calx.testkit.process.Poll;
-import java.nio.file.Path;
-import org.calx.gateway.auth.MemoryKeyStore;
-import org.calx.gateway.auth.MasterKey;
-import java.util.List;
-import org.calx.model.KeyKind;
-import tools.jackson.databind.JsonNode;
-import java.time.InstantSource;
-import java.time.Instant;
-import java.net.InetSocketAddress;
-import java.io.IOException;
-import org.calx.gateway.GatewayServer;
-import org.calx.gateway.GatewayConfig;
-import java.nio.file.Files;
-import org.calx.api.client.ExchangeClient;
-import org.calx.testkit.client.Endpoint;
-import java.time.Duration;
-import org.calx.gateway.auth.DerivedKeys;
-import org.calx.app.config.ConfigFile;
-import org.calx.api.client.CommandLog;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.ArrayList;
-import org.calx.service.method.ApiServer;
-import org.calx.model.ApiKey;
-import org.calx.service.Connection;
-import org.calx.core.snapshot.TextSnapshotWriter;
-import org.agrona.CloseHelper;
-import java.util.concurrent.locks.LockSupport;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import org.agrona.CloseHelper;
+import org.calx.api.client.CommandLog;
+import org.calx.api.client.ExchangeClient;
+import org.calx.api.client.SequencedClient;
+import org.calx.app.config.ConfigFile;
+import org.calx.core.snapshot.TextSnapshotWriter;
+import org.calx.gateway.GatewayConfig;
+import org.calx.gateway.GatewayServer;
+import org.calx.gateway.auth.DerivedKeys;
+import org.calx.gateway.auth.MasterKey;
+import org.calx.gateway.auth.MemoryKeyStore;
+import org.calx.gateway.forward.ServiceEndpoint;
+import org.calx.gateway.rate.Rate;
+import org.calx.gateway.session.GatewayLimits;
+import org.calx.model.ApiKey;
+import org.calx.model.KeyKind;
+import org.calx.model.PrivilegeSet;
+import org.calx.model.PublicKey;
+import org.calx.model.SenderRole;
+import org.calx.service.Connection;
+import org.calx.service.ServiceRuntime;
+import org.calx.service.Standby;
+import org.calx.service.method.ApiServer;
+import org.calx.service.method.ServiceApi;
+import org.calx.service.store.Store;
+import org.calx.testkit.client.Endpoint;
+import org.calx.testkit.client.TestClient;
+import org.calx.testkit.process.Poll;
+import org.calx.testkit.venue.SmallVenue;
+import tools.jackson.databind.JsonNode;
+
 /** A small venue with the identity service and a gateway, whose wall clock the test moves. */
 final class IdentityVenue extends SmallVenue implements Endpoint {
     static final String PASSWORD = "correct horse battery";
@@ -65,12 +67,19 @@ final class IdentityVenue extends SmallVenue implements Endpoint {
         IdentityProvider provider = new IdentityProvider();
         done(operator.setPrivileges(SENDER, PrivilegeSet.of(provider.privileges())));
         done(operator.registerSender(SENDER, SenderRole.SERVICE, 0));
-        done(operator.createApiKey(ApiKey.STAFF_ACCOUNT, ApiKey.OPERATOR, KeyKind.HMAC, PublicKey.NONE, 0, 0, "staff", ""));
-        ConfigFile config = ConfigFile.read(Files.writeString(folder.resolve("identity.conf"), settings), provider.configKeys());
+        done(operator.createApiKey(
+                ApiKey.STAFF_ACCOUNT, ApiKey.OPERATOR, KeyKind.HMAC, PublicKey.NONE, 0, 0, "staff", ""));
+        ConfigFile config =
+                ConfigFile.read(Files.writeString(folder.resolve("identity.conf"), settings), provider.configKeys());
         InstantSource clock = () -> Instant.ofEpochMilli(nowMs.get());
         Store store = Store.open(config, "store", provider.name());
         store.migrate(provider.name(), provider.migrations());
-        ServiceRuntime runtime = new ServiceRuntime(Connection.of(logged(), exchange::feed), SENDER, null, Standby.Timing.of(Duration.ofMillis(50), Duration.ofMillis(150), false), provider.detail());
+        ServiceRuntime runtime = new ServiceRuntime(
+                Connection.of(logged(), exchange::feed),
+                SENDER,
+                null,
+                Standby.Timing.of(Duration.ofMillis(50), Duration.ofMillis(150), false),
+                provider.detail());
         ServiceApi api = new ServiceApi(provider.name(), runtime);
         runtime.start(new IdentityService(runtime, api, Settings.read(config), clock), store);
         thread = Thread.ofPlatform().start(() -> {
@@ -83,16 +92,31 @@ final class IdentityVenue extends SmallVenue implements Endpoint {
         Poll.until("the service works", runtime::isWorking);
         ApiServer server = ApiServer.start(api, new InetSocketAddress("127.0.0.1", 0), TOKEN, () -> true);
         MemoryKeyStore keys = new MemoryKeyStore().put(KEY, SECRET).put("staff", "staff");
-        GatewayConfig plain = GatewayConfig.local(0, new DerivedKeys(MasterKey.readOrCreate(folder.resolve("master.key")), keys));
+        GatewayConfig plain =
+                GatewayConfig.local(0, new DerivedKeys(MasterKey.readOrCreate(folder.resolve("master.key")), keys));
         Rate any = new Rate(100_000, 100_000);
         gateway = GatewayServer.start(
                 plain.withClock(clock)
-                        .withLimits(plain.limits().withRates(any, any, any))
-                        .withServices(List.of(new ServiceEndpoint(provider.name(), List.of(URI.create("http://127.0.0.1:" + server.port())), TOKEN))),
+                        .withLimits(new GatewayLimits(
+                                1 << 16,
+                                256,
+                                16,
+                                256,
+                                1 << 20,
+                                16,
+                                Duration.ofMinutes(1),
+                                Duration.ofDays(1),
+                                Duration.ofMinutes(1),
+                                any,
+                                any,
+                                any))
+                        .withServices(List.of(new ServiceEndpoint(
+                                provider.name(), List.of(URI.create("http://127.0.0.1:" + server.port())), TOKEN))),
                 gatewayClient);
         open.addAll(List.of(gateway, gatewayClient, server, runtime, store));
         TestClient probe = client();
-        Poll.until("the gateway knows the service", () -> probe.call("public/identity.get_options", "{}").has("result"));
+        Poll.until("the gateway knows the service", () -> probe.call("public/identity.get_options", "{}")
+                .has("result"));
     }
 
     /** The exchange's log, with a copy of every command. */
@@ -129,7 +153,9 @@ final class IdentityVenue extends SmallVenue implements Endpoint {
 
     TestClient client(JsonNode credentials) {
         awaitGateway();
-        return client().signIn(credentials.get("client_id").asString(), credentials.get("client_secret").asString());
+        return client().signIn(
+                        credentials.get("client_id").asString(),
+                        credentials.get("client_secret").asString());
     }
 
     /** A JSON object from its inside, with single quotes. */
@@ -143,18 +169,24 @@ final class IdentityVenue extends SmallVenue implements Endpoint {
     }
 
     JsonNode invite(String name, String role, int account) {
-        return staff().result("private/identity.invite", json("'username':'%s','role':'%s','account_id':%d", name, role, account));
+        return staff().result(
+                        "private/identity.invite",
+                        json("'username':'%s','role':'%s','account_id':%d", name, role, account));
     }
 
     String totpSecret(String token) {
-        return client().result("public/identity.get_invitation", json("'token':'%s'", token)).get("totp_secret").asString();
+        return client().result("public/identity.get_invitation", json("'token':'%s'", token))
+                .get("totp_secret")
+                .asString();
     }
 
     Person person(String name, String role, int account) {
         JsonNode invitation = invite(name, role, account);
         String token = invitation.get("token").asString();
         String secret = totpSecret(token);
-        JsonNode session = client().result("public/identity.accept_invitation", json("'token':'%s','password':'%s','code':'%s'", token, PASSWORD, nextCode(secret)));
+        JsonNode session = client().result(
+                        "public/identity.accept_invitation",
+                        json("'token':'%s','password':'%s','code':'%s'", token, PASSWORD, nextCode(secret)));
         return new Person(invitation.get("user_id").asInt(), name, secret, session);
     }
 

@@ -1,19 +1,21 @@
 package org.calx.identity;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.calx.testkit.client.TestClient;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.calx.testkit.venue.SmallVenue;
-import java.nio.file.Path;
-import tools.jackson.databind.JsonNode;
-import java.util.stream.IntStream;
-import java.io.IOException;
-import java.time.Duration;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.AfterEach;
 import static org.calx.identity.IdentityVenue.error;
 import static org.calx.identity.IdentityVenue.json;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.IntStream;
+import org.calx.testkit.client.TestClient;
+import org.calx.testkit.venue.SmallVenue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
 /** Invitations, sign-in, roles and sessions. */
 class PeopleTest {
     private static final int ACCOUNT = SmallVenue.TRADER_ACCOUNT;
@@ -35,34 +37,48 @@ class PeopleTest {
     }
 
     private JsonNode signIn(String name, String password, String code) {
-        return venue.client().call("public/identity.sign_in", json("'username':'%s','password':'%s','code':'%s'", name, password, code));
+        return venue.client()
+                .call(
+                        "public/identity.sign_in",
+                        json("'username':'%s','password':'%s','code':'%s'", name, password, code));
     }
 
     @Test
     void anInvitationWorksOnceAndASignInNeedsBothFactors() {
-        String token = venue.invite("Zoë@example.com", "trader", ACCOUNT).get("token").asString();
+        String token =
+                venue.invite("Zoë@example.com", "trader", ACCOUNT).get("token").asString();
         String secret = venue.totpSecret(token);
         String accept = "'token':'%s','password':'%s','code':'%s'";
         TestClient client = venue.client();
         String method = "public/identity.accept_invitation";
-        assertThat(error(client.call(method, json(accept, token, "short", venue.nextCode(secret))))).isEqualTo("invalid_params");
-        assertThat(error(client.call(method, json(accept, token, IdentityVenue.PASSWORD, "x")))).isEqualTo("sign_in_failed");
+        assertThat(error(client.call(method, json(accept, token, "short", venue.nextCode(secret)))))
+                .isEqualTo("invalid_params");
+        assertThat(error(client.call(method, json(accept, token, IdentityVenue.PASSWORD, "x"))))
+                .isEqualTo("sign_in_failed");
         client.result(method, json(accept, token, IdentityVenue.PASSWORD, venue.nextCode(secret)));
-        assertThat(error(client.call(method, json(accept, token, "another password", venue.nextCode(secret))))).isEqualTo("invitation_invalid");
+        assertThat(error(client.call(method, json(accept, token, "another password", venue.nextCode(secret)))))
+                .isEqualTo("invitation_invalid");
 
         String code = venue.nextCode(secret);
         JsonNode wrongPassword = signIn("zoë@example.com", "wrong", code).get("error");
         assertThat(signIn("nobody", "wrong", code).get("error")).isEqualTo(wrongPassword);
-        assertThat(signIn("zoë@example.com", IdentityVenue.PASSWORD, "x").get("error")).isEqualTo(wrongPassword);
-        venue.client(signIn("ZOË@example.com", IdentityVenue.PASSWORD, code).get("result")).result("private/buy", BUY);
-        assertThat(error(signIn("zoë@example.com", IdentityVenue.PASSWORD, code))).as("a used code").isEqualTo("sign_in_failed");
+        assertThat(signIn("zoë@example.com", IdentityVenue.PASSWORD, "x").get("error"))
+                .isEqualTo(wrongPassword);
+        venue.client(signIn("ZOË@example.com", IdentityVenue.PASSWORD, code).get("result"))
+                .result("private/buy", BUY);
+        assertThat(error(signIn("zoë@example.com", IdentityVenue.PASSWORD, code)))
+                .as("a used code")
+                .isEqualTo("sign_in_failed");
     }
 
     @Test
     void rolesBoundWhatASessionMayDo() {
-        TestClient viewer = venue.client(venue.person("viewer", "viewer", ACCOUNT).session());
-        TestClient compliance = venue.client(venue.person("compliance", "compliance", 0).session());
-        TestClient operator = venue.client(venue.person("operator", "operator", 0).session());
+        TestClient viewer =
+                venue.client(venue.person("viewer", "viewer", ACCOUNT).session());
+        TestClient compliance =
+                venue.client(venue.person("compliance", "compliance", 0).session());
+        TestClient operator =
+                venue.client(venue.person("operator", "operator", 0).session());
 
         viewer.result("private/get_positions", "{}");
         assertThat(error(viewer.call("private/buy", BUY))).isEqualTo("forbidden");
@@ -78,10 +94,12 @@ class PeopleTest {
     void aSessionEndsByItsOwnerByRemovalAndByTime() {
         IdentityVenue.Person person = venue.person("trader", "trader", ACCOUNT);
         TestClient first = venue.client(person.session());
-        TestClient second = venue.client(signIn("trader", IdentityVenue.PASSWORD, venue.nextCode(person.totpSecret())).get("result"));
+        TestClient second = venue.client(signIn("trader", IdentityVenue.PASSWORD, venue.nextCode(person.totpSecret()))
+                .get("result"));
         TestClient other = venue.client(venue.person("other", "trader", ACCOUNT).session());
         String firstId = json("'id':'%s'", person.session().get("client_id").asString());
-        assertThat(second.result("private/identity.get_sessions", "{}").findValuesAsString("address")).containsExactly("127.0.0.1", "127.0.0.1");
+        assertThat(second.result("private/identity.get_sessions", "{}").findValuesAsString("address"))
+                .containsExactly("127.0.0.1", "127.0.0.1");
         assertThat(error(other.call("private/identity.end_session", firstId))).isEqualTo("identity_not_found");
 
         second.result("private/identity.end_session", firstId);
@@ -99,9 +117,11 @@ class PeopleTest {
         for (int i = 0; i < 5; i++) {
             signIn("trader", IdentityVenue.PASSWORD, "x");
         }
-        assertThat(error(signIn("trader", IdentityVenue.PASSWORD, venue.nextCode(person.totpSecret())))).isEqualTo("sign_in_failed");
+        assertThat(error(signIn("trader", IdentityVenue.PASSWORD, venue.nextCode(person.totpSecret()))))
+                .isEqualTo("sign_in_failed");
         venue.nowMs.addAndGet(60_000);
-        assertThat(error(signIn("trader", IdentityVenue.PASSWORD, venue.nextCode(person.totpSecret())))).isEmpty();
+        assertThat(error(signIn("trader", IdentityVenue.PASSWORD, venue.nextCode(person.totpSecret()))))
+                .isEmpty();
 
         String guess = json("'token':'guess','password':'%s','code':'x'", IdentityVenue.PASSWORD);
         TestClient client = venue.client();

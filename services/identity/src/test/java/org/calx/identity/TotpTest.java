@@ -1,8 +1,10 @@
 package org.calx.identity;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.params.provider.CsvSource;
+
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 class TotpTest {
     /** "12345678901234567890", the SHA-1 secret of RFC 6238, appendix B. */
     private static final String SECRET = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";

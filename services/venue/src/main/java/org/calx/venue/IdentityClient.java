@@ -1,26 +1,27 @@
 package org.calx.venue;
 
-import org.calx.service.method.Wire;
-import org.calx.app.UserError;
-import java.net.URI;
-import java.util.stream.Stream;
-import java.util.Optional;
-import java.util.Map;
-import tools.jackson.databind.JsonNode;
-import org.calx.identity.IdentityProvider;
 import java.io.IOException;
-import java.util.HashMap;
-import org.calx.app.ExitCode;
-import java.time.Duration;
-import org.calx.service.method.Caller;
-import org.calx.service.method.ApiJson;
-import java.util.stream.Gatherers;
-import java.util.function.UnaryOperator;
-import java.util.concurrent.locks.LockSupport;
 import java.io.InputStream;
 import java.net.ConnectException;
-import java.net.Proxy;
 import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.identity.IdentityProvider;
+import org.calx.service.method.ApiJson;
+import org.calx.service.method.Caller;
+import org.calx.service.method.Wire;
+import tools.jackson.databind.JsonNode;
+
 /** Calls a venue's identity service as its operator, with the token that the venue's folder holds. */
 public final class IdentityClient {
     /** For a venue without the service: every id stands for itself. */
@@ -46,7 +47,10 @@ public final class IdentityClient {
         return VenueFile.read(folder).services().stream()
                 .filter(service -> service.name().equals(IdentityProvider.NAME))
                 .findFirst()
-                .map(service -> new IdentityClient(URI.create("http://" + service.api(Deployment.inForce(folder)) + Wire.CALL_PATH), service.token(folder), operatorId))
+                .map(service -> new IdentityClient(
+                        URI.create("http://" + service.api(Deployment.inForce(folder)) + Wire.CALL_PATH),
+                        service.token(folder),
+                        operatorId))
                 .orElse(NONE);
     }
 
@@ -59,16 +63,23 @@ public final class IdentityClient {
         if (!exists()) {
             throw new UserError(ExitCode.USAGE, "this needs --dir with a venue whose venue.conf has services.identity");
         }
-        byte[] body = ApiJson.MAPPER.writeValueAsBytes(new Wire.Call("private/identity." + method, Caller.operator(operatorId, "operator"), ApiJson.MAPPER.valueToTree(params)));
+        byte[] body = ApiJson.MAPPER.writeValueAsBytes(new Wire.Call(
+                "private/identity." + method,
+                Caller.operator(operatorId, "operator"),
+                ApiJson.MAPPER.valueToTree(params)));
         long endNs = System.nanoTime() + STARTUP.toNanos();
         Optional<Wire.Reply> reply = post(body);
         while (reply.isEmpty() && System.nanoTime() - endNs < 0) {
             LockSupport.parkNanos(RETRY.toNanos());
             reply = post(body);
         }
-        Wire.Reply answer = reply.orElseThrow(() -> new UserError(ExitCode.UNAVAILABLE, "the identity service does not answer at " + url.getAuthority() + "; see calx status"));
+        Wire.Reply answer = reply.orElseThrow(() -> new UserError(
+                ExitCode.UNAVAILABLE,
+                "the identity service does not answer at " + url.getAuthority() + "; see calx status"));
         answer.error().ifPresent(error -> {
-            throw new UserError(error.param().isPresent() ? ExitCode.USAGE : ExitCode.FAILED, error.param().map(param -> param + " ").orElse("") + error.reason());
+            throw new UserError(
+                    error.param().isPresent() ? ExitCode.USAGE : ExitCode.FAILED,
+                    error.param().map(param -> param + " ").orElse("") + error.reason());
         });
         return answer.result();
     }
@@ -100,7 +111,10 @@ public final class IdentityClient {
         Map<String, String> values = new HashMap<>();
         if (exists()) {
             ids.distinct().gather(Gatherers.windowFixed(MAX_IDS)).forEach(some -> call("resolve", Map.of("ids", some))
-                    .get("values").properties().forEach(entry -> values.put(entry.getKey(), entry.getValue().asString())));
+                    .get("values")
+                    .properties()
+                    .forEach(
+                            entry -> values.put(entry.getKey(), entry.getValue().asString())));
         }
         return id -> values.getOrDefault(id, id);
     }

@@ -33,16 +33,23 @@ final class KeyApi {
                             "private/remove_api_key",
                             Access.SIGNED_IN,
                             RateClass.CANCEL,
-                            "Revokes an API key at every gateway. Any key may revoke itself; revoking another needs `account:read_write`.")
+                            "Revokes an API key at every gateway. A customer's key may revoke itself; revoking another needs `account:read_write`.")
                     .params(Revocation.class)
                     .errors(Errors.NOT_FOUND),
-            MethodSpec.query("private/calx.get_account_keys", Access.OPERATOR, "Lists a customer's API keys, without their secrets.")
+            MethodSpec.query(
+                            "private/calx.get_account_keys",
+                            Access.OPERATOR,
+                            "Lists a customer's API keys, without their secrets.")
                     .params(OfAccount.class)
                     .returnsList(ApiKeyInfo.class),
             MethodSpec.command("private/calx.create_account_key", Access.OPERATOR, "Creates an API key for a customer.")
                     .params(NewAccountKey.class)
                     .returns(ApiKeyInfo.class),
-            MethodSpec.of("private/calx.revoke_account_key", Access.OPERATOR, RateClass.CANCEL, "Revokes a customer's API key at every gateway.")
+            MethodSpec.of(
+                            "private/calx.revoke_account_key",
+                            Access.OPERATOR,
+                            RateClass.CANCEL,
+                            "Revokes a customer's API key at every gateway.")
                     .params(Revocation.class)
                     .errors(Errors.NOT_FOUND));
 
@@ -65,7 +72,9 @@ final class KeyApi {
 
     record OfAccount(@Field("The account.") int accountId) {}
 
-    record NewAccountKey(@Field("The account.") int accountId, @JsonUnwrapped @Field("The key.") NewKey key) {}
+    record NewAccountKey(
+            @Field("The account.") int accountId,
+            @JsonUnwrapped @Field("The key.") NewKey key) {}
 
     record Rotation(
             @Field("The key's `client_id`.") String id,

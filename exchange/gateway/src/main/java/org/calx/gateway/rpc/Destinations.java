@@ -1,14 +1,15 @@
 package org.calx.gateway.rpc;
 
-import tools.jackson.databind.node.ObjectNode;
-import java.util.Map;
-import tools.jackson.databind.JsonNode;
-import org.calx.gateway.json.Json;
 import java.util.HashMap;
-import java.util.concurrent.CompletionStage;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import org.calx.service.method.Wire;
+import java.util.concurrent.CompletionStage;
+import org.calx.gateway.json.Json;
 import org.calx.service.method.Access;
+import org.calx.service.method.Wire;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
 /**
  * Keeps bank accounts out of the log. At a venue with the identity service, that service decides where a withdrawal may go and gives the
  * opaque id to log. While it is down, no withdrawal can be requested.
@@ -27,7 +28,10 @@ final class Destinations {
     /** What to log in place of the address. */
     CompletionStage<String> toLog(Call call, String address) {
         return methods.serviceOf(CHECK)
-                .map(link -> link.call(new Wire.Call(CHECK, call.caller(Access.WITHDRAW), Json.object().put(ADDRESS, address)))
+                .map(link -> link.call(new Wire.Call(
+                                CHECK,
+                                call.caller(Access.WITHDRAW),
+                                Json.object().put(ADDRESS, address)))
                         .thenApply(account -> account.get("id").asString()))
                 .orElseGet(() -> CompletableFuture.completedFuture(address));
     }
@@ -42,7 +46,8 @@ final class Destinations {
 
     private static <T extends JsonNode> T replace(T answer, JsonNode accounts) {
         Map<String, String> addresses = new HashMap<>();
-        accounts.forEach(account -> addresses.put(account.get("id").asString(), account.get(ADDRESS).asString()));
+        accounts.forEach(account ->
+                addresses.put(account.get("id").asString(), account.get(ADDRESS).asString()));
         for (JsonNode withdrawal : answer.findParents(ADDRESS)) {
             String logged = withdrawal.get(ADDRESS).asString();
             ((ObjectNode) withdrawal).put(ADDRESS, addresses.getOrDefault(logged, logged));

@@ -46,7 +46,9 @@ final class KeyMethods {
                 .bind("private/list_api_keys", call -> list(call.identity().accountId()))
                 .bind("private/reset_api_key", this::rotate)
                 .bind("private/remove_api_key", this::remove)
-                .bind("private/calx.get_account_keys", call -> list(customer(call).accountId()))
+                .bind(
+                        "private/calx.get_account_keys",
+                        call -> list(customer(call).accountId()))
                 .bind("private/calx.create_account_key", call -> create(call.params(), customer(call)))
                 .bind("private/calx.revoke_account_key", this::removeAsOperator);
     }
@@ -56,7 +58,10 @@ final class KeyMethods {
 
     private Issuer owner(Call call) {
         KeyTerms own = checks.requireLive(call.identity().keyId());
-        return new Issuer(call.identity().accountId(), call.identity().scopes(), own.kind() == KeyKind.SESSION ? KeyTerms.NONE : own);
+        return new Issuer(
+                call.identity().accountId(),
+                call.identity().scopes(),
+                own.kind() == KeyKind.SESSION ? KeyTerms.NONE : own);
     }
 
     private static Issuer customer(Call call) {
@@ -91,7 +96,8 @@ final class KeyMethods {
         if (params.has(EXPIRES) && expiresMs <= checks.nowMs()) {
             throw RpcException.invalid(EXPIRES, "must be in the future, in milliseconds since 1970-01-01");
         }
-        return issue(issuer, scopes, terms(params, expiresMs, params.has(IPS) ? allowList(params) : bounds.allowedIps()));
+        return issue(
+                issuer, scopes, terms(params, expiresMs, params.has(IPS) ? allowList(params) : bounds.allowedIps()));
     }
 
     /** The new key comes first, so that a rejection leaves the old one working. */
@@ -163,9 +169,7 @@ final class KeyMethods {
         KeyTerms bounds = issuer.bounds();
         if ((scopes & ~issuer.scopes()) != 0) {
             throw RpcException.ofParam(
-                    ErrorCode.FORBIDDEN,
-                    SCOPE,
-                    "exceeds the caller's " + ScopeNames.format(issuer.scopes()));
+                    ErrorCode.FORBIDDEN, SCOPE, "exceeds the caller's " + ScopeNames.format(issuer.scopes()));
         }
         if (bounds.expiresMs() != 0 && (terms.expiresMs() == 0 || terms.expiresMs() > bounds.expiresMs())) {
             throw RpcException.ofParam(

@@ -1,16 +1,16 @@
 package org.calx.gateway.rpc;
 
-import org.calx.gateway.forward.ServiceLink;
-import java.util.Optional;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.calx.gateway.contract.Declarations;
+import org.calx.gateway.forward.ServiceLink;
 import org.calx.gateway.forward.Services;
 import org.calx.gateway.rpc.Method.Access;
 import org.calx.gateway.rpc.Method.Handler;

@@ -34,9 +34,12 @@ final class PaymentMethods {
 
     void register(MethodRegistry methods) {
         Destinations destinations = new Destinations(methods);
-        methods.bind("private/withdraw", call -> withdraw(call, destinations).thenCompose(answer -> destinations.restore(call, answer)))
-                .bind("private/cancel_withdrawal", call -> cancel(call).thenCompose(answer -> destinations.restore(call, answer)))
-                .bind("private/get_withdrawals", call -> withdrawals(call).thenCompose(answer -> destinations.restore(call, answer)))
+        methods.bind("private/withdraw", call -> withdraw(call, destinations)
+                        .thenCompose(answer -> destinations.restore(call, answer)))
+                .bind("private/cancel_withdrawal", call -> cancel(call)
+                        .thenCompose(answer -> destinations.restore(call, answer)))
+                .bind("private/get_withdrawals", call -> withdrawals(call)
+                        .thenCompose(answer -> destinations.restore(call, answer)))
                 .bind(
                         "private/get_deposits",
                         call -> transactions(call, Transaction.Kind.DEPOSIT, PaymentShape::deposit))
@@ -54,11 +57,13 @@ final class PaymentMethods {
             throw RpcException.invalid(ADDRESS, "must be 1 to 64 printable ASCII characters");
         }
         int accountId = call.identity().accountId();
-        return destinations.toLog(call, address)
+        return destinations
+                .toLog(call, address)
                 .thenCompose(logged -> {
                     // The key may have been revoked while the service was answering.
                     context.authenticator().requireRegistered(call.identity());
-                    return OrderCommands.send(() -> context.client().requestWithdrawal(accountId, currency, amountMicros, logged));
+                    return OrderCommands.send(
+                            () -> context.client().requestWithdrawal(accountId, currency, amountMicros, logged));
                 })
                 .thenCompose(outcome -> answer(outcome, accountId, outcome.reference()));
     }

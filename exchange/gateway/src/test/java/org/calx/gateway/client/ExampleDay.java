@@ -357,7 +357,12 @@ final class ExampleDay {
         api.each("private/calx.get_proposals", "private/calx.get_senders");
         api.each("private/calx.get_listings", "private/calx.get_processes");
         String customer = "'account_id':%d".formatted(TRADER_ACCOUNT);
-        String id = api.call("private/calx.create_account_key", customer + ",'max_scope':'trade:read','public_key':'%s'", key.publicKey().hex()).get("id").asString();
+        String id = api.call(
+                        "private/calx.create_account_key",
+                        customer + ",'max_scope':'trade:read','public_key':'%s'",
+                        key.publicKey().hex())
+                .get("id")
+                .asString();
         api.call("private/calx.get_account_keys", customer);
         api.call("private/calx.revoke_account_key", "'id':'%s'", id);
     }

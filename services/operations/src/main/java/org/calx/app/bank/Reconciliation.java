@@ -1,12 +1,12 @@
 package org.calx.app.bank;
 
-import java.util.function.UnaryOperator;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
@@ -59,7 +59,12 @@ public final class Reconciliation {
         }
     }
 
-    private Reconciliation(BankStatement statement, List<BankStatement> all, VenueMirror venue, boolean alsoAlike, UnaryOperator<String> addresses) {
+    private Reconciliation(
+            BankStatement statement,
+            List<BankStatement> all,
+            VenueMirror venue,
+            boolean alsoAlike,
+            UnaryOperator<String> addresses) {
         this.venue = venue;
         this.addresses = addresses;
         currency = statement.currency();
@@ -94,7 +99,12 @@ public final class Reconciliation {
     }
 
     /** The same at a venue that logs ids in place of bank accounts. @param addresses gives the bank account behind an id */
-    public static List<Match> of(BankStatement statement, List<BankStatement> all, VenueMirror venue, boolean alsoAlike, UnaryOperator<String> addresses) {
+    public static List<Match> of(
+            BankStatement statement,
+            List<BankStatement> all,
+            VenueMirror venue,
+            boolean alsoAlike,
+            UnaryOperator<String> addresses) {
         Reconciliation reconciliation = new Reconciliation(statement, all, venue, alsoAlike, addresses);
         List<Match> matches = new ArrayList<>();
         for (BankEntry entry : statement.entries()) {

@@ -42,7 +42,19 @@ final class ModuleRules {
             entry("files", List.of("model", "table", "margin", "api", "view", "service", "pricing", "risk", "index")),
             entry("fleet", List.of("table", "service")),
             entry("maker", List.of("model", "pricing", "api", "view", "service")),
-            entry("venue", List.of("model", "identity", "table", "api", "view", "service", "risk", "index", "files", "operations")),
+            entry(
+                    "venue",
+                    List.of(
+                            "model",
+                            "identity",
+                            "table",
+                            "api",
+                            "view",
+                            "service",
+                            "risk",
+                            "index",
+                            "files",
+                            "operations")),
             entry("operations", List.of("model", "table", "api", "view", "service"))));
 
     private static final Pattern BUILT_IN =

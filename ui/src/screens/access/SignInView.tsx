@@ -1,0 +1,128 @@
+import { useCallback, useEffect, useState } from 'react';
+import { keepSignIn, pendingSignIn } from '../../services/account/signInLinks';
+import { useExchange } from '../../services/context';
+import { Panel } from '../shared/Panel';
+import css from './access.module.css';
+import { Form } from './parts';
+import { useTexts } from './texts';
+import { useAction } from './useAction';
+
+interface Credentials {
+  client_id: string;
+  client_secret: string;
+  username: string;
+  role: string;
+}
+
+interface Invited {
+  username: string;
+  totp_secret: string;
+  totp_uri: string;
+}
+
+const HOME: Record<string, string> = { trader: '#trade', viewer: '#trade', operator: '#operate' };
+const TRIES = 4;
+const RETRY_MS = 250;
+
+/** Signs a person in, with a password or at the venue's provider, and accepts invitations. */
+export function SignInView() {
+  const texts = useTexts();
+  const { api, session } = useExchange();
+  const { run, busy, fault } = useAction();
+  const [hasOidc, setHasOidc] = useState(false);
+  const [invited, setInvited] = useState<Invited | null>(null);
+
+  const start = useCallback(
+    async (method: string, params: object) => {
+      const answer = await api.call<Credentials>(`public/identity.${method}`, params);
+      keepSignIn({});
+      // The gateway may read the new session a moment after the service has.
+      for (let left = TRIES; left > 0; left--) {
+        await session.signIn({ clientId: answer.client_id, secret: answer.client_secret, name: answer.username });
+        if (session.store.getState().status === 'signedIn') {
+          window.location.replace(HOME[answer.role] ?? '#security');
+          return;
+        }
+        await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+      }
+      throw session.store.getState().error ?? new Error();
+    },
+    [api, session],
+  );
+
+  useEffect(() => {
+    const load = async () => {
+      const pending = pendingSignIn();
+      const { token } = pending;
+      // A provider's code works once, and an invitation is kept only while it is open.
+      keepSignIn({});
+      setHasOidc((await api.call<{ oidc: boolean }>('public/identity.get_options')).oidc);
+      if (token) {
+        setInvited(await api.call<Invited>('public/identity.get_invitation', { token }));
+        keepSignIn({ token });
+      }
+      if (pending.code) await start('finish_oidc', pending);
+    };
+    const timer = setTimeout(() => void run(load));
+    return () => clearTimeout(timer);
+  }, [api, run, start]);
+
+  const toProvider = ({ code }: { code?: string }) =>
+    run(async () => {
+      const { url, flow } = await api.call<{ url: string; flow: string }>('public/identity.start_oidc');
+      keepSignIn({ token: pendingSignIn().token, totp_code: code || undefined, flow });
+      if (/^https?:/.test(url)) window.location.assign(url);
+    });
+  const code = { name: 'code', label: texts.code, inputMode: 'numeric', autoComplete: 'one-time-code' } as const;
+
+  return (
+    <main className={`${css.page} ${css.narrow}`}>
+      <Panel title={invited ? `${texts.accept}: ${invited.username}` : texts.signIn}>
+        {invited ? (
+          <>
+            <p className={css.note}>
+              {texts.enrol}
+              <code>{invited.totp_secret}</code>
+              <a href={invited.totp_uri}>{texts.openApp}</a>
+            </p>
+            <Form
+              fields={[
+                {
+                  name: 'password',
+                  label: texts.newPassword,
+                  type: 'password',
+                  minLength: 12,
+                  autoComplete: 'new-password',
+                },
+                code,
+              ]}
+              submit={texts.accept}
+              busy={busy}
+              onSubmit={(values) => run(() => start('accept_invitation', { ...values, token: pendingSignIn().token }))}
+            />
+          </>
+        ) : (
+          <Form
+            fields={[
+              { name: 'username', label: texts.username, autoComplete: 'username' },
+              { name: 'password', label: texts.password, type: 'password', autoComplete: 'current-password' },
+              code,
+            ]}
+            submit={texts.signIn}
+            busy={busy}
+            onSubmit={(values) => run(() => start('sign_in', values))}
+          />
+        )}
+        {hasOidc && (
+          <Form
+            fields={invited ? [{ ...code, label: texts.ssoCode, required: false }] : []}
+            submit={texts.sso}
+            busy={busy}
+            onSubmit={toProvider}
+          />
+        )}
+        {fault}
+      </Panel>
+    </main>
+  );
+}

@@ -1,0 +1,83 @@
+import { useState } from 'react';
+import { useExchange } from '../../services/context';
+import { Panel } from '../shared/Panel';
+import { Table, type Column } from '../shared/Table';
+import { Form, RowButton, ShownOnce } from './parts';
+import { useTexts } from './texts';
+import { useRows } from './useAction';
+
+const CUSTOMER_ROLES = ['trader', 'viewer', 'provider'] as const;
+const STAFF_ROLES = ['operator', 'compliance', 'regulator'] as const;
+
+interface User {
+  user_id: number;
+  username: string;
+  role: (typeof CUSTOMER_ROLES | typeof STAFF_ROLES)[number];
+  account_id: number;
+  method: 'invited' | 'password' | 'oidc';
+}
+
+/** The users of an account, or the staff for account 0. */
+export function UsersPanel({ accountId }: { accountId: number }) {
+  const texts = useTexts();
+  const { api } = useExchange();
+  const { rows, run, busy, fault } = useRows<User>('private/identity.get_users');
+  const [links, setLinks] = useState<string[]>([]);
+  const title = accountId === 0 ? texts.staff : texts.users;
+
+  const invite = (username: string, role: string, reset: boolean) =>
+    run(async () => {
+      const params = { username, role, account_id: accountId, reset };
+      const { token } = await api.call<{ token: string }>('private/identity.invite', params);
+      setLinks([`${location.origin}${location.pathname}#invite=${token}`]);
+    });
+  const act = (method: string, user: User) => run(() => api.call(method, { user_id: user.user_id }));
+
+  const columns: Column<User>[] = [
+    { key: 'name', head: texts.username, start: true, cell: (user) => user.username },
+    { key: 'role', head: texts.role, start: true, cell: (user) => texts[user.role] },
+    { key: 'method', head: texts.method, start: true, cell: (user) => texts[user.method] },
+    {
+      key: 'act',
+      head: texts.actions,
+      cell: (user) => (
+        <>
+          <RowButton text={texts.signOut} onClick={() => act('private/identity.end_user_sessions', user)} />
+          <RowButton
+            text={texts.reset}
+            confirm={texts.confirmReset}
+            onClick={() => invite(user.username, user.role, true)}
+          />
+          <RowButton
+            text={texts.remove}
+            confirm={texts.confirmRemove}
+            onClick={() => act('private/identity.remove_user', user)}
+          />
+        </>
+      ),
+    },
+  ];
+  const roles = Object.fromEntries((accountId === 0 ? STAFF_ROLES : CUSTOMER_ROLES).map((role) => [role, texts[role]]));
+
+  return (
+    <Panel title={title}>
+      <Table
+        label={title}
+        columns={columns}
+        rows={rows.filter((user) => user.account_id === accountId)}
+        rowKey={(user) => user.username}
+      />
+      <Form
+        fields={[
+          { name: 'username', label: texts.username, maxLength: 140 },
+          { name: 'role', label: texts.role, options: roles },
+        ]}
+        submit={texts.invite}
+        busy={busy}
+        onSubmit={({ username, role }) => invite(username, role, false)}
+      />
+      <ShownOnce values={links} />
+      {fault}
+    </Panel>
+  );
+}

@@ -1,0 +1,28 @@
+/** What a sign-in keeps in this tab while the browser is at the OpenID Connect provider, or follows an invitation. */
+export interface PendingSignIn {
+  token?: string;
+  totp_code?: string;
+  flow?: string;
+  state?: string;
+  code?: string;
+}
+
+const STORED_AS = 'calx.signIn';
+
+export const pendingSignIn = (): PendingSignIn =>
+  JSON.parse(sessionStorage.getItem(STORED_AS) ?? '{}') as PendingSignIn;
+
+export const keepSignIn = (pending: PendingSignIn): void => sessionStorage.setItem(STORED_AS, JSON.stringify(pending));
+
+/** Keeps an invitation or a provider's answer from the address, wipes it from the history and opens the sign-in. */
+export function takeSignInFromAddress(): void {
+  const token = /^#invite=(\w+)$/.exec(window.location.hash)?.[1];
+  const query = new URLSearchParams(window.location.search);
+  const pending = pendingSignIn();
+  const state = query.get('state');
+  if (token) keepSignIn({ token });
+  else if (state && pending.flow) keepSignIn({ ...pending, state, code: query.get('code') ?? undefined });
+  else return;
+  window.history.replaceState(null, '', window.location.pathname);
+  window.location.replace('#signin');
+}
