@@ -34,6 +34,7 @@ fill() {
   ln -s bin/calx "$1/calx"
   cp "$commands" "$root/packaging/launcher/common.sh" "$1/launcher/"
   cp -R "$root/packaging/systemd" "$1/systemd"
+  cp -R "$root/packaging/monitoring" "$1/monitoring"
   cp "$root/LICENSE" "$1/"
   cp "$root"/packaging/legal/* "$1/legal/"
   if [ -f "$page/index.html" ]; then

@@ -4,17 +4,9 @@ import { statementOf } from '../../services/account/statement';
 import { statementCsv, transactionsCsv } from '../../services/account/transactionsCsv';
 import { useExchange } from '../../services/context';
 import button from '../shared/button.module.css';
+import { save } from '../shared/save';
 import { shownLog } from './logStore';
 import { useAct } from './useAct';
-
-/** Hands a text to the browser as a file to keep. */
-function save(name: string, text: string): void {
-  const link = document.createElement('a');
-  link.href = URL.createObjectURL(new Blob([text], { type: 'text/csv' }));
-  link.download = name;
-  link.click();
-  URL.revokeObjectURL(link.href);
-}
 
 /** The whole log as a file, or the statement of the date that is shown. */
 export function SaveLog() {

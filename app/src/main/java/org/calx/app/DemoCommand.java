@@ -22,6 +22,7 @@ import org.calx.lab.demo.DemoConfig;
 import org.calx.lab.demo.DemoGuests;
 import org.calx.lab.demo.KeyFile;
 import org.calx.lab.grid.GridDemo;
+import org.calx.lab.run.DemoRecords;
 import org.calx.lab.run.DemoRun;
 import org.calx.lab.run.DemoService;
 import org.calx.lab.run.DemoSettings;
@@ -128,6 +129,7 @@ final class DemoCommand implements Callable<Integer> {
         List<DemoService> services = new ArrayList<>();
         services.add(new GridDemo(Optional.ofNullable(provider)
                 .map(_ -> (url, token, folder) -> Provider.startLocal(url, token, folder, LOCAL_CORE_PRICE))));
+        services.add(new DemoRecords());
         return services;
     }
 

@@ -131,6 +131,7 @@ final class GatewayCommand implements Callable<Integer> {
                 .counter("calx.gateway.events", "Number of the last event read", client::lastEventSequence);
         fix.ifPresent(acceptor -> metrics.gauge(
                 "calx.gateway.fix.connections", "FIX sessions that are logged on", acceptor::connections));
+        gateway.measure(metrics);
         SessionCounts sessions = gateway.sessions();
         metrics.gauge("calx.gateway.sessions", "Sessions held: connections that are guarded", sessions::held)
                 .counter("calx.gateway.sessions.opened", "Sessions begun", sessions::opened)

@@ -15,10 +15,11 @@ final class KeepingOrders {
         this.node = node;
     }
 
-    /** Adds {@code POST /snapshot} and {@code POST /prune?snapshots=N&eventBytes=N}. */
+    /** Adds {@code POST /snapshot} and {@code POST /prune?snapshots=N&eventBytes=N}, and {@code GET /extent} for backups. */
     static void add(OpsServer ops, ClusterNode node) {
         KeepingOrders orders = new KeepingOrders(node);
         ops.order("/snapshot", orders::snapshot).order("/prune", orders::prune);
+        ops.json("/extent", () -> Map.of("extent", node.extent()));
     }
 
     private Map<String, Object> snapshot(Map<String, String> arguments) {

@@ -27,7 +27,9 @@ import org.calx.app.risk.StressCommand;
 import org.calx.app.risk.VarCommand;
 import org.calx.app.risk.VolatilityCommand;
 import org.calx.app.risk.WaterfallCommand;
+import org.calx.app.venue.BackupCommand;
 import org.calx.app.venue.InitCommand;
+import org.calx.app.venue.RestoreCommand;
 import org.calx.app.venue.UpCommand;
 import org.calx.app.venue.VenueStatusCommand;
 import org.calx.lab.LabException;
@@ -55,6 +57,8 @@ public final class Main implements Runnable {
             InitCommand.class,
             UpCommand.class,
             VenueStatusCommand.class,
+            BackupCommand.class,
+            RestoreCommand.class,
             RunCommand.class,
             DigestCommand.class,
             ExportCommand.class,

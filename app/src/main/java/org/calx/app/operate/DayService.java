@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import org.calx.app.ops.Metrics;
 import org.calx.model.RejectReason;
 import org.calx.operations.calendar.VenueCalendar;
 import org.calx.operations.day.DayEnd;
@@ -14,10 +15,12 @@ import org.calx.operations.day.DayListener;
 import org.calx.operations.day.DayPlan;
 import org.calx.operations.day.DayRunner;
 import org.calx.operations.day.DayStep;
+import org.calx.operations.day.EventHold;
 import org.calx.operations.day.HeldExpiry;
 import org.calx.operations.day.Liquidator;
 import org.calx.operations.day.VenueTime;
 import org.calx.operations.duty.DutyTiers;
+import org.calx.operations.manual.BusinessMetrics;
 import org.calx.operations.manual.StatusQuery;
 import org.calx.service.Service;
 import org.calx.service.ServiceRuntime;
@@ -32,7 +35,9 @@ final class DayService implements Service, DayListener {
     private final VenueCalendar calendar;
     private final Supplier<DayEnd> dayEnd;
     private final Optional<Liquidator> liquidator;
+    private final BusinessMetrics business;
     private DayRunner runner;
+    private EventHold hold;
 
     /**
      * @param dayEnd asked once, when the venue is known; it may check the venue and throw
@@ -42,6 +47,8 @@ final class DayService implements Service, DayListener {
         this.runtime = runtime;
         this.calendar = calendar;
         this.dayEnd = dayEnd;
+        business = new BusinessMetrics(runtime.venue(), calendar, runtime::isWorking);
+        runtime.client().addReader(business);
         liquidator = grace.map(time -> new Liquidator(
                 runtime.client(),
                 runtime.venue(),
@@ -55,7 +62,9 @@ final class DayService implements Service, DayListener {
             return;
         }
         VenueMirror venue = runtime.venue();
-        DayPlan plan = new DayPlan(venue, calendar, new DutyTiers(venue, runtime.connection()::feed), dayEnd.get());
+        DayEnd end = dayEnd.get();
+        DayPlan plan = new DayPlan(venue, calendar, new DutyTiers(venue, runtime.connection()::feedOfKept), end);
+        hold = EventHold.start(runtime.client(), venue, end);
         runner = new DayRunner(runtime.client(), venue, plan, new VenueTime(venue)::now, this);
         System.out.println("runs the days of "
                 + String.join(", ", new TreeSet<>(calendar.markets().keySet())));
@@ -63,7 +72,15 @@ final class DayService implements Service, DayListener {
 
     @Override
     public int doWork(long nowNs) {
-        return (liquidator.isPresent() ? liquidator.get().doWork(nowNs) : 0) + runner.doWork(nowNs);
+        business.refresh(nowNs);
+        return hold.doWork(nowNs)
+                + (liquidator.isPresent() ? liquidator.get().doWork(nowNs) : 0)
+                + runner.doWork(nowNs);
+    }
+
+    @Override
+    public void addMetrics(Metrics metrics) {
+        business.addTo(metrics);
     }
 
     @Override

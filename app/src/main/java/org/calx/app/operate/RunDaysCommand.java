@@ -85,7 +85,8 @@ final class RunDaysCommand implements Callable<Integer> {
         check(calendar, runtime.venue().listings());
         return dayEnd == null
                 ? DayEnd.NONE
-                : DayEndGates.of(dayEnd, ClearingOptions.checked(runtime.venue()), runtime.connection()::feed, BESIDE);
+                : DayEndGates.of(
+                        dayEnd, ClearingOptions.checked(runtime.venue()), runtime.connection()::feedOfKept, BESIDE);
     }
 
     private DayEndFile dayEnd(VenueCalendar calendar) {

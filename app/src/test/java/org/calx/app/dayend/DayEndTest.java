@@ -1,5 +1,8 @@
 package org.calx.app.dayend;
 
+import org.calx.view.records.StatementReader;
+import org.calx.app.records.StatementText;
+import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -132,6 +135,31 @@ class DayEndTest {
         assertThat(folder.resolve("out/2026-12-23/1.txt")).content().containsPattern("closing balance +10400.00");
         assertThat(folder.resolve("out/2026-12-24/1.txt")).content().containsPattern("opening balance +10400.00");
         assertThat(folder.resolve("out/2026-12-24/2.csv")).content().contains("H100-31DEC26,-10");
+    }
+
+    @Test
+    void theTightestPruningChangesNoStatement() throws IOException {
+        venue.pruneTightly();
+        venue.publishFixings(LocalDate.of(2026, 12, 1), LocalDate.of(2026, 12, 22));
+        start("statements = out");
+        for (LocalDate date = DATE; date.isBefore(LocalDate.of(2027, 1, 7)); date = date.plusDays(1)) {
+            venue.runUntil(date + "T15:00:00Z");
+            venue.publishFixings(date, date);
+            venue.done(operator.deposit(ALICE, Currency.USD, USD));
+            venue.startRunner();
+        }
+
+        assertThat(venue.refused).isEmpty();
+        assertThat(venue.prunedThrough).as("December is released").isGreaterThan(venue.exchange.lastEventSequence() / 3);
+        for (LocalDate date : List.of(LocalDate.of(2026, 12, 31), LocalDate.of(2027, 1, 4))) {
+            StatementReader whole = new StatementReader("1", (int) date.toEpochDay());
+            try (EventFeed feed = venue.exchange.feed(0)) {
+                feed.poll(whole, Integer.MAX_VALUE);
+            }
+            List<String> lines = new ArrayList<>();
+            StatementText.lines(whole.finish(), lines::add);
+            assertThat(Files.readAllLines(folder.resolve("out/" + date + "/1.txt"))).isEqualTo(lines);
+        }
     }
 
     @Test

@@ -1,5 +1,8 @@
 package org.calx.app.dayend;
 
+import org.calx.operations.day.EventHold;
+import org.calx.api.client.EventFeed;
+import org.calx.api.event.ExchangeEvent;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,6 +59,11 @@ final class DayEndVenue extends ClockedVenue implements DayListener {
     private ExchangeClient client;
     private DayRunner runner;
     private DayEndFile dayEnd;
+    private EventHold hold;
+    private boolean prunes;
+
+    /** The last event that runners can no longer read. */
+    long prunedThrough;
 
     DayEndVenue(Instant now, LocalDate firstDate) {
         super(now, firstDate);
@@ -65,6 +73,20 @@ final class DayEndVenue extends ClockedVenue implements DayListener {
     void endDaysBy(DayEndFile file) {
         done(operator.registerSender(SECOND_OPERATOR, SenderRole.OPERATOR, 0));
         dayEnd = file;
+    }
+
+    /** Runners started from now on hold the events that they need, and all others are pruned at once. */
+    void pruneTightly() {
+        prunes = true;
+        operator.addReader((_, _, _, event) -> {
+            if (event instanceof ExchangeEvent.EventsRetained retained) {
+                prunedThrough = Math.max(prunedThrough, retained.afterSequence());
+            }
+        });
+    }
+
+    private EventFeed kept(long afterSequence) {
+        return exchange.feed(Math.max(afterSequence, prunedThrough));
     }
 
     /** Approves, as the runner's operator, what the first operator has proposed. */
@@ -81,8 +103,9 @@ final class DayEndVenue extends ClockedVenue implements DayListener {
         client = new SequencedClient(sender, ++epoch, exchange, exchange.feed(exchange.lastEventSequence()));
         VenueMirror venue = new VenueMirror(Detail.ORDERS);
         OperatorClient.open(client, venue);
-        DayEnd end = dayEnd == null ? DayEnd.NONE : DayEndGates.of(dayEnd, venue, exchange::feed, Runnable::run);
-        DayPlan plan = new DayPlan(venue, CALENDAR, new DutyTiers(venue, exchange::feed), end);
+        DayEnd end = dayEnd == null ? DayEnd.NONE : DayEndGates.of(dayEnd, venue, this::kept, Runnable::run);
+        DayPlan plan = new DayPlan(venue, CALENDAR, new DutyTiers(venue, this::kept), end);
+        hold = prunes ? EventHold.start(client, venue, end) : null;
         runner = new DayRunner(client, venue, plan, new VenueTime(venue)::now, this);
     }
 
@@ -92,7 +115,7 @@ final class DayEndVenue extends ClockedVenue implements DayListener {
         int work = runner == null ? 0 : 1;
         while (work > 0) {
             client.poll();
-            work = runner.doWork(nowNs());
+            work = (hold == null ? 0 : hold.doWork(nowNs())) + runner.doWork(nowNs());
         }
     }
 

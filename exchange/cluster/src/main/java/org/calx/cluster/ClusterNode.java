@@ -181,6 +181,17 @@ public final class ClusterNode implements AutoCloseable {
         }
     }
 
+    /** What a backup copies. @throws IllegalStateException if the node is not ready */
+    public synchronized NodeExtent extent() {
+        if (!status().ready()) {
+            throw new IllegalStateException("the node is not ready");
+        }
+        try (AeronArchive archive = LocalArchive.connect(folder)) {
+            StoredLog log = StoredLog.read(folder.cluster(), archive);
+            return NodeExtent.of(archive, log, status().leadershipTerm(), () -> status().commitPosition());
+        }
+    }
+
     private long snapshots() {
         return read(() -> consensus.context().snapshotCounter().get(), 0L);
     }

@@ -54,6 +54,16 @@ final class NodeFolder implements AutoCloseable {
         }
     }
 
+    /** Whether another process holds the folder. Not for a process that may hold it itself: closing the file would release that lock. */
+    static boolean isHeld(Path directory) {
+        try (FileChannel lockFile =
+                FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            return !tryLock(lockFile);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot use " + directory + " as a node's folder", e);
+        }
+    }
+
     Path directory() {
         return directory;
     }

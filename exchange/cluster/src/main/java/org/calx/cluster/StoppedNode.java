@@ -2,6 +2,9 @@ package org.calx.cluster;
 
 import io.aeron.archive.client.AeronArchive;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.calx.api.client.EventRecording;
@@ -50,6 +53,11 @@ public final class StoppedNode implements AutoCloseable {
         }
     }
 
+    /** Whether a process has the folder of a node open. */
+    public static boolean isInUse(Path directory) {
+        return NodeFolder.isHeld(directory);
+    }
+
     /** Its state from the newest snapshot and the log after it. @throws DamagedFileException if they cannot be read */
     public NodeState state() {
         return recover((buffer, length, first, last) -> {}).state();
@@ -59,6 +67,64 @@ public final class StoppedNode implements AutoCloseable {
     public NodeState stateFromLog() {
         return replay(log().withoutSnapshots(), (buffer, length, first, last) -> {})
                 .state();
+    }
+
+    /**
+     * The digests that the state had while this event was the last. The first is that right after the event's command; more follow if a new
+     * leader or a timer then changed the state without an event.
+     *
+     * @throws IllegalArgumentException if the event is not the last of a command that the log has
+     */
+    public List<Long> digestsAt(long event) {
+        StoredLog log = log();
+        long start = Recording.of(archive, log.recordingId()).startPosition();
+        ReplicatedExchange exchange = null;
+        long from = 0;
+        for (StoredSnapshot snapshot : log.snapshots()) {
+            if (snapshot.logPosition() >= start && (exchange == null || exchange.lastEventSequence() >= event)) {
+                exchange = new ReplicatedExchange((buffer, length, first, last) -> {});
+                exchange.readFrom(snapshot.read(archive));
+                from = snapshot.logPosition();
+            }
+        }
+        if (exchange == null || start == 0 && exchange.lastEventSequence() >= event) {
+            exchange = new ReplicatedExchange((buffer, length, first, last) -> {});
+            from = 0;
+        }
+        return digestsAt(event, exchange, Recording.of(archive, log.recordingId()), from);
+    }
+
+    private List<Long> digestsAt(long event, ReplicatedExchange exchange, Recording log, long from) {
+        if (exchange.lastEventSequence() > event) {
+            throw new IllegalArgumentException(
+                    "the log is pruned, and begins after event " + exchange.lastEventSequence());
+        }
+        Set<Long> digests = new LinkedHashSet<>();
+        Runnable look = () -> {
+            if (exchange.lastEventSequence() == event) {
+                digests.add(exchange.stateDigest());
+            }
+        };
+        look.run();
+        LoggedInput input = new LoggedInput(exchange);
+        log.read(archive, from, (buffer, offset, length, header) -> {
+            if (exchange.lastEventSequence() <= event) {
+                input.onMessage(buffer, offset, length, header);
+                look.run();
+            }
+        });
+        if (digests.isEmpty()) {
+            throw new IllegalArgumentException((exchange.lastEventSequence() < event
+                            ? "the log ends with event "
+                            : "event " + event + " is in the middle of a command, which ends with event ")
+                    + exchange.lastEventSequence());
+        }
+        return List.copyOf(digests);
+    }
+
+    /** What a backup copies. */
+    public NodeExtent extent() {
+        return NodeExtent.of(archive, log(), 0, () -> Long.MAX_VALUE);
     }
 
     /**

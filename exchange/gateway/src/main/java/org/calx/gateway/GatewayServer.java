@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.calx.api.client.ExchangeClient;
+import org.calx.app.ops.Metrics;
 import org.calx.gateway.apidoc.ApiRoutes;
 import org.calx.gateway.auth.Authenticator;
 import org.calx.gateway.channel.ChannelHub;
@@ -69,6 +70,7 @@ public final class GatewayServer implements AutoCloseable {
     private final ChannelHub hub;
     private final Guards guards;
     private final Services services;
+    private final Dispatcher dispatcher;
     private final MethodRegistry methods;
     private final Entrance entrance;
     private final String address;
@@ -107,7 +109,7 @@ public final class GatewayServer implements AutoCloseable {
         hub.announce(services.status());
         methods = Dispatcher.methods(context, config.notes().get()).withServices(services);
         new HistoryMethods(context, services).wrap(methods);
-        Dispatcher dispatcher = new Dispatcher(methods, context, rates, limits);
+        dispatcher = new Dispatcher(methods, context, rates, limits);
         if (!config.acceptsCredentials()) {
             dispatcher.refuseCredentials();
         }
@@ -273,6 +275,11 @@ public final class GatewayServer implements AutoCloseable {
     /** Whether its views are whole and follow the exchange. */
     public boolean isReady() {
         return entrance.inside().isReady();
+    }
+
+    /** Adds the durations and errors of requests to these metrics. */
+    public void measure(Metrics metrics) {
+        dispatcher.measure(metrics);
     }
 
     /** How many sessions it holds, and what became of those that it held. */

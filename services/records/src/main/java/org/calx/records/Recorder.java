@@ -27,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Turns events into rows. It has its own view of the venue, which is always at the store's cursor. One recorder serves one ownership of the
  * store: after a restart or a takeover a new one replays the events from the last state image to the cursor, and writes nothing for them.
  */
-final class Recorder {
+public final class Recorder {
     private static final String REJECT = Tables.REJECTS.insert();
     private static final String INSTRUMENT =
             Tables.INSTRUMENTS.upsert("instrument_name", "event_sequence", "created_ms")
@@ -53,7 +53,7 @@ final class Recorder {
     private long replayAfter;
 
     /** @param cursor the last event stored */
-    Recorder(Transaction transaction, long cursor) {
+    public Recorder(Transaction transaction, long cursor) {
         transaction.update("UPDATE coverage SET replay_after = ? WHERE replay_after IS NULL", cursor);
         replayAfter = transaction.number("SELECT replay_after FROM coverage");
         hasBegun = transaction.number("SELECT COUNT(known_after) FROM coverage") > 0;
@@ -77,7 +77,9 @@ final class Recorder {
         venue.onEvent(sequence, timestampNs, lastOfCommand, event);
     }
 
-    void record(Transaction current, long sequence, long timestampNs, boolean lastOfCommand, ExchangeEvent event) {
+    /** Takes the next event. Rows may wait until {@link #flush}, which must precede the commit. */
+    public void record(
+            Transaction current, long sequence, long timestampNs, boolean lastOfCommand, ExchangeEvent event) {
         transaction = current;
         if (!hasResumed) {
             hasResumed = true;
@@ -90,7 +92,8 @@ final class Recorder {
         replay(sequence, timestampNs, lastOfCommand, event);
     }
 
-    void flush(Transaction current) {
+    /** Writes the rows that wait. */
+    public void flush(Transaction current) {
         orders.flush(batch);
         trades.flush(batch);
         batch.flush(current);

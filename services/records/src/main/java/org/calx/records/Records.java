@@ -1,16 +1,21 @@
 package org.calx.records;
 
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.calx.api.event.ExchangeEvent;
+import org.calx.app.ops.Metrics;
 import org.calx.model.DayEndStep;
 import org.calx.service.Service;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.method.ServiceApi;
 import org.calx.service.store.Transaction;
 
-/** The service: records events, collects statements, and keeps the replay after a restart short. */
+/** The service: records events, collects statements, exports finished days, and keeps the replay after a restart short. */
 final class Records implements Service {
     private static final System.Logger LOG = System.getLogger("org.calx.records");
     private static final long LOOK_EVERY_NS = TimeUnit.MINUTES.toNanos(1);
@@ -18,10 +23,12 @@ final class Records implements Service {
     /** A restart replays about so many events at most, unless state images are so large that they would fill the stream. */
     private static final long EVENTS_BETWEEN_IMAGES = 1_000_000;
 
+    private static final Duration EXPORT_READ_TIMEOUT = Duration.ofMinutes(10);
     private static final int MIN_STREAM_PER_IMAGE = 10;
 
     private final ServiceRuntime runtime;
     private final Statements statements;
+    private final Optional<Export> export;
     private final Cursor cursor = new Cursor();
 
     private Recorder recorder;
@@ -29,8 +36,14 @@ final class Records implements Service {
     private long imageRequestedAt;
     private boolean isLookDue = true;
     private long lookedNs;
+    private long lastDay;
+    private long exportedDay;
+    private long exportedNs;
+    private Thread exporter;
+    private volatile boolean hasExportFailed;
 
-    Records(ServiceRuntime runtime, ServiceApi api, Path statementFolder) {
+    Records(ServiceRuntime runtime, ServiceApi api, Path statementFolder, Optional<Path> exportFolder) {
+        export = exportFolder.map(folder -> new Export(folder, this::read));
         this.runtime = runtime;
         statements = new Statements(statementFolder);
         new RecordsApi(runtime, cursor).declare(api);
@@ -58,6 +71,7 @@ final class Records implements Service {
             Transaction transaction, long sequence, long timestampNs, boolean lastOfCommand, ExchangeEvent event) {
         recorder.record(transaction, sequence, timestampNs, lastOfCommand, event);
         lastSequence = sequence;
+        lastDay = TimeUnit.NANOSECONDS.toDays(timestampNs);
         isLookDue |= event instanceof ExchangeEvent.DayStepFinished step && step.step() == DayEndStep.STATEMENTS;
     }
 
@@ -69,7 +83,35 @@ final class Records implements Service {
 
     @Override
     public int doWork(long nowNs) {
-        return requestImage() + collectStatements(nowNs);
+        return requestImage() + collectStatements(nowNs) + startExport(nowNs);
+    }
+
+    @Override
+    public void addMetrics(Metrics metrics) {
+        metrics.flag("calx.records.export.failed", "Whether the last Parquet export failed", () -> hasExportFailed);
+    }
+
+    private int startExport(long nowNs) {
+        boolean isDue = lastDay != exportedDay || hasExportFailed && nowNs - exportedNs > LOOK_EVERY_NS;
+        if (export.isEmpty() || !isDue || exporter != null && exporter.isAlive()) {
+            return 0;
+        }
+        exportedDay = lastDay;
+        exportedNs = nowNs;
+        exporter = Thread.ofPlatform().name("calx-export").daemon().start(() -> {
+            try {
+                export.get().writeDueDays();
+                hasExportFailed = false;
+            } catch (IOException | RuntimeException e) {
+                hasExportFailed = true;
+                LOG.log(System.Logger.Level.WARNING, "the export failed, and is tried again in a minute: " + e);
+            }
+        });
+        return 1;
+    }
+
+    private <T> T read(Function<Transaction, T> work) {
+        return runtime.read(EXPORT_READ_TIMEOUT, work);
     }
 
     private int requestImage() {

@@ -1,6 +1,7 @@
 package org.calx.records;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.calx.app.config.ConfigFile;
 import org.calx.service.Service;
@@ -23,7 +24,7 @@ public final class RecordsProvider implements ServiceProvider {
 
     @Override
     public Set<String> configKeys() {
-        return Set.of("statements");
+        return Set.of("statements", "export");
     }
 
     @Override
@@ -33,6 +34,9 @@ public final class RecordsProvider implements ServiceProvider {
 
     @Override
     public Service create(ServiceRuntime runtime, ServiceApi api, ConfigFile config) {
-        return new Records(runtime, api, config.beside(config.text("statements", "../statements")));
+        Optional<String> export =
+                Optional.of(config.text("export", "../export")).filter(path -> !"off".equals(path));
+        return new Records(
+                runtime, api, config.beside(config.text("statements", "../statements")), export.map(config::beside));
     }
 }

@@ -16,6 +16,11 @@ public interface Connection {
     /** A feed of the recorded events after this number. */
     EventFeed feed(long afterSequence);
 
+    /** A feed of the recorded events after this number, or of all that are left if pruning has gone further. */
+    default EventFeed feedOfKept(long afterSequence) {
+        return feed(Math.max(afterSequence, firstEvent() - 1));
+    }
+
     /** Number of the oldest event that is still recorded; above 1 once the recording has been pruned. */
     long firstEvent();
 

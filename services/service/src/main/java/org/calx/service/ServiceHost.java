@@ -79,6 +79,12 @@ public final class ServiceHost {
         return api;
     }
 
+    /** Creates a service's tables and the runtime's, without starting it. */
+    public static void migrate(ServiceProvider provider, Store store) {
+        store.migrate(provider.name(), provider.migrations());
+        store.migrate("runtime", StoredStream.MIGRATIONS);
+    }
+
     private boolean hasStore() {
         return !provider.migrations().isEmpty();
     }

@@ -32,7 +32,7 @@ final class StoredStream implements AutoCloseable {
 
     private static final long RETAIN_EVERY_NS = TimeUnit.MINUTES.toNanos(1);
     private static final long RETAIN_FOR_NS = TimeUnit.DAYS.toNanos(7);
-    private static final List<String> MIGRATIONS = List.of("""
+    static final List<String> MIGRATIONS = List.of("""
         CREATE TABLE calx_cursor (owner BIGINT NOT NULL, last_event BIGINT);
         INSERT INTO calx_cursor (owner) VALUES (0);
         """ + Outbox.TABLE);

@@ -1,5 +1,7 @@
 package org.calx.venue;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -9,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -74,6 +77,12 @@ public record RegisteredService(String name, VenueSender sender, int port, int i
         }
         VenueSender sender = new VenueSender("service-" + provider.name(), id, provider.role(), provider.privileges());
         return new RegisteredService(provider.name(), sender, port, index, settings);
+    }
+
+    /** Its store: an absolute path or a URL; empty for a service without one. */
+    public Optional<String> store() {
+        Config config = ConfigFactory.parseString(settings);
+        return config.hasPath("store") ? Optional.of(config.getString("store")) : Optional.empty();
     }
 
     /** Where gateways call it. */

@@ -25,6 +25,7 @@ import picocli.CommandLine.Command;
             MakerReplayBench.class,
             RiskArraysBench.class,
             IndexBench.class,
+            RecordsBench.class,
             GatewayBench.class,
             FixBench.class,
             UiBench.class

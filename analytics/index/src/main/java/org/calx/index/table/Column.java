@@ -5,10 +5,20 @@ package org.calx.index.table;
  *
  * @param name its name
  * @param type what its cells are
+ * @param isNullable whether a cell may be null
  */
-public record Column(String name, Type type) {
+public record Column(String name, Type type, boolean isNullable) {
 
-    /** Types of cells, all required but {@link #DOUBLE}, which may be absent. */
+    /** A column without nulls. */
+    public Column(String name, Type type) {
+        this(name, type, false);
+    }
+
+    boolean isOptional() {
+        return isNullable || type == Type.DOUBLE;
+    }
+
+    /** Types of cells. */
     public enum Type {
         /** {@link String}. */
         TEXT(6, 0),
@@ -19,11 +29,15 @@ public record Column(String name, Type type) {
         /** {@link Long}: millionths, a decimal with six digits after the point. */
         MICROS(2, 5),
         /** {@link Double}, NaN if absent. */
-        DOUBLE(5, -1);
+        DOUBLE(5, -1),
+        /** {@link Long}. */
+        LONG(2, -1),
+        /** {@link Long}: milliseconds since 1970-01-01 UTC. */
+        TIMESTAMP(2, 9);
 
         /** Physical type by Parquet's numbers: INT32 1, INT64 2, DOUBLE 5, BYTE_ARRAY 6. */
         final int physical;
-        /** Parquet's converted type: UTF8 0, DECIMAL 5, DATE 6; -1 for none. */
+        /** Parquet's converted type: UTF8 0, DECIMAL 5, DATE 6, TIMESTAMP_MILLIS 9; -1 for none. */
         final int converted;
 
         Type(int physical, int converted) {

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.calx.index.DecimalMicros;
@@ -25,7 +26,7 @@ final class CsvTable implements TableWriter {
     public void row(Object... cells) throws IOException {
         for (int at = 0; at < cells.length; at++) {
             text.write(at == 0 ? "" : ",");
-            text.write(text(columns.get(at).type(), cells[at]));
+            text.write(cells[at] == null ? "" : text(columns.get(at).type(), cells[at]));
         }
         text.write('\n');
     }
@@ -35,6 +36,8 @@ final class CsvTable implements TableWriter {
             case MICROS -> DecimalMicros.text((Long) cell);
             case DOUBLE ->
                 ((Double) cell).isNaN() ? "" : BigDecimal.valueOf((Double) cell).toPlainString();
+            case LONG -> cell.toString();
+            case TIMESTAMP -> Instant.ofEpochMilli((Long) cell).toString();
             case TEXT, DATE, INTEGER -> quoted(cell.toString());
         };
     }

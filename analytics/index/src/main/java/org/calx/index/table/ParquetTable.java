@@ -127,7 +127,7 @@ final class ParquetTable implements TableWriter {
             element.text(4, column.name()).i32(5, children);
             return;
         }
-        element.i32(1, type.physical).i32(3, type == Column.Type.DOUBLE ? 1 : 0).text(4, column.name());
+        element.i32(1, type.physical).i32(3, column.isOptional() ? 1 : 0).text(4, column.name());
         if (type.converted >= 0) {
             element.i32(6, type.converted);
         }
@@ -168,6 +168,14 @@ final class ParquetTable implements TableWriter {
         }
 
         void add(Object cell) {
+            if (column.isOptional()) {
+                boolean is = cell != null && !(cell instanceof Double number && number.isNaN());
+                endRunUnless(is);
+                run++;
+                if (!is) {
+                    return;
+                }
+            }
             switch (column.type()) {
                 case TEXT -> {
                     byte[] text = ((String) cell).getBytes(StandardCharsets.UTF_8);
@@ -177,19 +185,12 @@ final class ParquetTable implements TableWriter {
                 }
                 case DATE -> addInt((int) ((LocalDate) cell).toEpochDay());
                 case INTEGER -> addInt((Integer) cell);
-                case MICROS ->
+                case MICROS, LONG, TIMESTAMP ->
                     values.writeBytes(
                             littleEndian(Long.BYTES).putLong((Long) cell).array());
-                case DOUBLE -> {
-                    boolean is = !((Double) cell).isNaN();
-                    if (is) {
-                        values.writeBytes(littleEndian(Double.BYTES)
-                                .putDouble((Double) cell)
-                                .array());
-                    }
-                    endRunUnless(is);
-                    run++;
-                }
+                case DOUBLE ->
+                    values.writeBytes(
+                            littleEndian(Double.BYTES).putDouble((Double) cell).array());
             }
         }
 
@@ -217,7 +218,7 @@ final class ParquetTable implements TableWriter {
         }
 
         byte[] page() {
-            if (column.type() != Column.Type.DOUBLE) {
+            if (!column.isOptional()) {
                 return values.toByteArray();
             }
             if (run > 0) {

@@ -6,6 +6,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import org.calx.app.ops.Metrics;
 import org.calx.gateway.auth.Identity;
 import org.calx.gateway.json.Json;
 import org.calx.gateway.session.GatewayLimits;
@@ -39,6 +40,7 @@ public final class Dispatcher {
     private final Turns turns = new Turns();
     private final Guesses guesses;
     private final long answerWithinMs;
+    private volatile RequestMetrics requestMetrics;
     private volatile boolean refusesCredentials;
 
     public Dispatcher(MethodRegistry methods, RpcContext context, RateLimiter rates, GatewayLimits limits) {
@@ -139,6 +141,29 @@ public final class Dispatcher {
             rates.countRefused(session.limitKey());
             return CompletableFuture.completedFuture(envelope.error(e));
         }
+        RequestMetrics measured = requestMetrics;
+        if (measured == null) {
+            return handle(session, method, request, envelope);
+        }
+        long startNs = System.nanoTime();
+        return handle(session, method, request, envelope)
+                .whenComplete((_, _) -> measured.answered(method.weight(), System.nanoTime() - startNs));
+    }
+
+    /** Counts errors and times answers from now on. */
+    public void measure(Metrics metrics) {
+        requestMetrics = new RequestMetrics(metrics);
+    }
+
+    private RpcException counted(Throwable failure) {
+        RpcException error = explain(failure);
+        if (requestMetrics != null) {
+            requestMetrics.failed(error);
+        }
+        return error;
+    }
+
+    private CompletableFuture<Answer> handle(Session session, Method method, ObjectNode request, Envelope envelope) {
         try {
             Call call = call(session, method, Request.params(request));
             // A service's answer is not waited for, or a slow service would delay the connection's next order.
@@ -146,7 +171,7 @@ public final class Dispatcher {
                     ? ask(method, call, envelope)
                     : answer(begin(method, call), call, envelope);
         } catch (RuntimeException e) {
-            RpcException error = explain(e);
+            RpcException error = counted(e);
             if (method.name().equals(SIGN_IN) && error.code() == ErrorCode.TOO_MANY_REQUESTS.code()) {
                 rates.countRefused(session.limitKey());
             }
@@ -192,7 +217,7 @@ public final class Dispatcher {
         return result.<JsonNode>thenApply(node -> node)
                 .orTimeout(answerWithinMs, TimeUnit.MILLISECONDS)
                 .handle((node, failure) ->
-                        failure == null ? envelope.result(node, call.afterAnswer()) : envelope.error(explain(failure)));
+                        failure == null ? envelope.result(node, call.afterAnswer()) : envelope.error(counted(failure)));
     }
 
     /**

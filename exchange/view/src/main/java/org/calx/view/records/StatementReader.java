@@ -37,6 +37,8 @@ public final class StatementReader implements EventReader {
     private final Map<ProductView, Long> indexMicros = new HashMap<>();
     private final Map<Integer, AccountDay> accounts = new HashMap<>();
     private long lastSequence;
+    private long imageAfter;
+    private long monthAfter;
 
     /**
      * Begins.
@@ -62,6 +64,17 @@ public final class StatementReader implements EventReader {
     public void onEvent(long sequence, long timestampNs, boolean lastOfCommand, ExchangeEvent event) {
         venue.onEvent(sequence, timestampNs, lastOfCommand, event);
         lastSequence = sequence;
+        if (event instanceof ExchangeEvent.ImageBegin) {
+            imageAfter = sequence - 1;
+        } else if (event instanceof ExchangeEvent.ImageEnd
+                && venue.listings().markets().stream().allMatch(market -> market.businessDay() < firstOfMonth)) {
+            monthAfter = imageAfter;
+        }
+    }
+
+    /** The events after this number are enough for every statement of the date's month; 0 if it has read no state image before the month. */
+    public long monthAfter() {
+        return monthAfter;
     }
 
     private void onChanges(Changes changes) {

@@ -1,7 +1,6 @@
 package org.calx.operations.day;
 
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +31,7 @@ public final class DayStatements implements DayStep.Gate {
     private final LongFunction<EventFeed> recording;
     private final Executor executor;
     private final Consumer<Statement> keeper;
+    private volatile long neededAfter;
 
     /**
      * @param recording feeds of the recorded events after a number
@@ -50,11 +50,21 @@ public final class DayStatements implements DayStep.Gate {
     public CompletableFuture<?> pass(MarketView market, ExchangeClient client) {
         int day = market.businessDay();
         long last = venue.lastSequence();
-        return CompletableFuture.runAsync(() -> keep(day, last).ifPresent(before -> keepAgain(before, last)), executor);
+        return CompletableFuture.runAsync(
+                () -> {
+                    StatementReader reader = keep(day, last);
+                    reader.dayBefore().ifPresent(before -> keepAgain(before, last));
+                    neededAfter = Math.max(neededAfter, reader.monthAfter());
+                },
+                executor);
     }
 
-    /** @return the date before */
-    private Optional<Integer> keep(int day, long last) {
+    /** Later statements need the events after this number; 0 until statements have been made since the start. */
+    long neededAfter() {
+        return neededAfter;
+    }
+
+    private StatementReader keep(int day, long last) {
         StatementReader reader = read(day, last);
         for (Statement statement : reader.finishAll()) {
             if (!statement.cash().isEmpty()
@@ -63,7 +73,7 @@ public final class DayStatements implements DayStep.Gate {
                 keeper.accept(statement);
             }
         }
-        return reader.dayBefore();
+        return reader;
     }
 
     private void keepAgain(int day, long last) {

@@ -1,30 +1,43 @@
 package org.calx.app.ops;
 
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.agrona.concurrent.status.CountersReader;
 
 /** What a process counts, in the text format of Prometheus. Values are asked for at each scrape. */
 public final class Metrics implements AutoCloseable {
+    private static final long[] BUCKETS_MICROS = {
+        100, 250, 500, 1_000, 2_500, 5_000, 10_000, 25_000, 50_000, 100_000, 250_000, 1_000_000, 10_000_000
+    };
+
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final JvmGcMetrics collections = new JvmGcMetrics();
     /** The registry holds what it counts weakly. */
     private final List<LongSupplier> held = new ArrayList<>();
 
-    private Runnable beforeScrape = () -> {};
+    private final List<Runnable> beforeScrape = new CopyOnWriteArrayList<>();
 
     /** Counts what every process of Java has: memory, collections, threads, processor. */
     public Metrics() {
@@ -47,6 +60,34 @@ public final class Metrics implements AutoCloseable {
                 .strongReference(true)
                 .register(registry);
         return this;
+    }
+
+    /** Gauges that differ by one label, whose values may come and go. */
+    public Metrics gauges(String name, String meaning, String label, Supplier<Map<String, Long>> values) {
+        MultiGauge rows = MultiGauge.builder(name).description(meaning).register(registry);
+        beforeScrape.add(() -> rows.register(
+                values.get().entrySet().stream()
+                        .<MultiGauge.Row<?>>map(row -> MultiGauge.Row.of(Tags.of(label, row.getKey()), row.getValue()))
+                        .toList(),
+                true));
+        return this;
+    }
+
+    /** A histogram of durations from 100 µs to 10 s. @return takes each duration, in nanoseconds, on any thread */
+    public LongConsumer histogram(String name, String meaning, Tags tags) {
+        Timer timer = Timer.builder(name)
+                .description(meaning)
+                .tags(tags)
+                .serviceLevelObjectives(LongStream.of(BUCKETS_MICROS)
+                        .mapToObj(micros -> Duration.ofNanos(1_000 * micros))
+                        .toArray(Duration[]::new))
+                .register(registry);
+        return durationNs -> timer.record(durationNs, TimeUnit.NANOSECONDS);
+    }
+
+    /** Adds one to a counter, which appears with its first count. */
+    public void count(String name, String meaning, Tags tags) {
+        Counter.builder(name).description(meaning).tags(tags).register(registry).increment();
     }
 
     /** Something that is so or not, told as 1 or 0. */
@@ -78,7 +119,7 @@ public final class Metrics implements AutoCloseable {
         MultiGauge rows = MultiGauge.builder("aeron.counter")
                 .description("A counter of Aeron, by its type and label")
                 .register(registry);
-        beforeScrape = () -> source.accept(counters -> rows.register(rows(counters), true));
+        beforeScrape.add(() -> source.accept(counters -> rows.register(rows(counters), true)));
         return this;
     }
 
@@ -95,7 +136,7 @@ public final class Metrics implements AutoCloseable {
 
     /** All values as of now. */
     public synchronized String scrape() {
-        beforeScrape.run();
+        beforeScrape.forEach(Runnable::run);
         return registry.scrape();
     }
 

@@ -1,5 +1,6 @@
 package org.calx.service.store;
 
+import java.util.concurrent.locks.LockSupport;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import org.agrona.CloseHelper;
 /** The connections on which a store is read beside its writer. They are opened on first use. */
 final class Readers implements AutoCloseable {
     private static final int MAX_CONNECTIONS = 4;
+    private static final long CANCEL_AGAIN_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** Opens a connection to the store. */
     @FunctionalInterface
@@ -64,7 +66,7 @@ final class Readers implements AutoCloseable {
         CompletableFuture<Void> done =
                 new CompletableFuture<Void>().orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
         done.exceptionally(late -> {
-            transaction.cancel();
+            cancel(transaction);
             return null;
         });
         try {
@@ -73,6 +75,26 @@ final class Readers implements AutoCloseable {
         } finally {
             done.complete(null);
             transaction.end();
+        }
+    }
+
+    /** Repeated, because a statement that is about to start misses it. Not on the timer's thread: PostgreSQL opens a connection for it. */
+    private static void cancel(Transaction transaction) {
+        Thread.startVirtualThread(() -> {
+            while (transaction.cancel()) {
+                LockSupport.parkNanos(CANCEL_AGAIN_NS);
+            }
+        });
+    }
+
+    Snapshot snapshot() {
+        Connection connection = null;
+        try {
+            connection = connector.connect();
+            return new Snapshot(connection, begin);
+        } catch (SQLException e) {
+            CloseHelper.quietClose(connection);
+            throw new StoreException("no snapshot can be taken: " + e.getSQLState(), e);
         }
     }
 

@@ -56,12 +56,26 @@ public final class Store implements AutoCloseable {
         return sqlite(config.beside(location));
     }
 
+    /** Opens a {@code jdbc:postgresql:} URL or the path of a SQLite file. @param service its schema in PostgreSQL */
+    public static Store at(String location, String service) {
+        return isUrl(location) ? postgresql(location, service) : sqlite(Path.of(location));
+    }
+
+    /** Whether a store's location names a PostgreSQL database. */
+    public static boolean isUrl(String location) {
+        return location.startsWith(POSTGRESQL);
+    }
+
     /** Opens a SQLite file, and creates it and its folder if needed. @throws UserError if it cannot be opened */
     public static Store sqlite(Path file) {
         Properties settings = new Properties();
         settings.setProperty("busy_timeout", Integer.toString(LOCK_TIMEOUT_MS));
         settings.setProperty("journal_mode", "WAL");
         settings.setProperty("synchronous", "FULL");
+        // In KiB, and taken only as needed. The default of 2 MiB holds too little of a large store's indexes.
+        settings.setProperty("cache_size", "-65536");
+        // A backup holds a snapshot for long; afterwards the write-ahead log shrinks to this again.
+        settings.setProperty("journal_size_limit", Long.toString(256L << 20));
         settings.setProperty("foreign_keys", "true");
         // Erased rows must not linger in free pages.
         settings.setProperty("secure_delete", "true");
@@ -176,6 +190,11 @@ public final class Store implements AutoCloseable {
      */
     public <T> T read(Duration timeout, Function<Transaction, T> work) {
         return readers.read(timeout, work);
+    }
+
+    /** Holds the store's committed state as it is now, to be copied while its service goes on writing. */
+    public Snapshot snapshot() {
+        return readers.snapshot();
     }
 
     /** White space does not count, so that a formatter cannot change it. */

@@ -118,8 +118,8 @@ public final class Transaction {
         }
     }
 
-    /** Makes the running statement and all later ones fail. Called by another thread. */
-    void cancel() {
+    /** Makes the running statement and all later ones fail. Called by another thread. @return whether the transaction is still open */
+    boolean cancel() {
         cancelled = true;
         try {
             if (running != null && !ended) {
@@ -128,6 +128,7 @@ public final class Transaction {
         } catch (SQLException finished) {
             // It has ended meanwhile.
         }
+        return !ended;
     }
 
     void runAfterCommit() {

@@ -24,8 +24,13 @@ public final class AdminClient {
 
     /** The process's {@code /status}; empty if it does not answer. */
     public static Optional<JsonNode> status(String address) {
+        return json(address, "/status");
+    }
+
+    /** A page of JSON; empty if the process does not answer with one. */
+    public static Optional<JsonNode> json(String address, String path) {
         try {
-            return get(address, "/status").map(JsonMapper.shared()::readTree);
+            return get(address, path).map(JsonMapper.shared()::readTree);
         } catch (JacksonException _) {
             return Optional.empty();
         }

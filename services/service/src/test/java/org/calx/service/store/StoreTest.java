@@ -1,5 +1,7 @@
 package org.calx.service.store;
 
+import java.time.Duration;
+import java.util.function.Consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -45,6 +47,41 @@ class StoreTest {
                     .containsExactly(
                             Arrays.asList(1L, null, true, Arrays.toString(data)),
                             Arrays.asList(Long.MAX_VALUE, body, false, "null"));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aSnapshotIgnoresLaterWritesAndRestoresThroughAFile(Engine engine) {
+        Consumer<Store> migrate = store -> store.migrate("notes", List.of(NOTES, MORE));
+        Path file = folder.resolve("Bob's copy.db");
+        try (Store store = engine.open(folder)) {
+            migrate.accept(store);
+            store.transact(t -> t.update("INSERT INTO note VALUES (?, ?, ?, ?)", 1, null, true, new byte[] {0, -1}));
+            try (Snapshot snapshot = store.transact(_ -> store.snapshot())) {
+                store.transact(t -> t.update("UPDATE note SET id = 2, body = 'later', done = ?", false));
+                snapshot.writeTo(file, migrate);
+            }
+            try (Store copy = Store.sqlite(file);
+                    Snapshot snapshot = copy.snapshot()) {
+                snapshot.copyTo(store);
+            }
+
+            List<String> rows = store.read(Duration.ofMinutes(1), t -> t.query(
+                    "SELECT * FROM note",
+                    row -> row.getLong(1) + " " + row.getString(2) + " " + row.getBoolean(3) + " " + Arrays.toString(row.getBytes(4))));
+            assertThat(rows).containsExactly("1 null true [0, -1]");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aQueryThatNeverEndsIsCancelled(Engine engine) {
+        String endless = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT 1 - i FROM n) SELECT COUNT(*) FROM n";
+        try (Store store = notes(engine)) {
+            assertThatThrownBy(() -> store.read(Duration.ofMillis(300), t -> t.number(endless))).isInstanceOf(StoreException.class);
+            long notes = store.read(Duration.ofMinutes(1), t -> t.number("SELECT COUNT(*) FROM note"));
+            assertThat(notes).isZero();
         }
     }
 

@@ -35,7 +35,7 @@ final class ModuleRules {
             entry("index", List.of("model", "table", "api", "view", "service")),
             entry("identity", List.of("model", "api", "view", "service")),
             entry("grid", List.of("model", "table", "api", "view", "service", "fleet")),
-            entry("records", List.of("model", "table", "api", "view", "service", "gateway")),
+            entry("records", List.of("model", "api", "view", "service", "gateway", "index")),
             entry("pricing", List.of("model")),
             entry("provider", List.of("model", "table", "api", "service", "fleet", "grid")),
             entry("risk", List.of("model", "margin", "pricing", "api", "view", "service")),
@@ -47,6 +47,7 @@ final class ModuleRules {
                     List.of(
                             "model",
                             "identity",
+                            "cluster",
                             "table",
                             "api",
                             "view",

@@ -1,0 +1,87 @@
+package org.calx.app.venue;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.venue.VenueFolder;
+import org.calx.venue.backup.Backup;
+import org.calx.venue.backup.Manifest;
+import org.calx.venue.backup.Restore;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code calx backup}. */
+@Command(
+        name = "backup",
+        description = "Copy a running or stopped venue into one file, with its keys and service stores.",
+        subcommands = BackupCommand.Verify.class)
+public final class BackupCommand implements Callable<Integer> {
+    // Neither can be required here, or verify would need them too.
+    @Parameters(arity = "0..1", paramLabel = "DIR", description = "The venue's folder.")
+    private Path path;
+
+    @Option(
+            names = "--out",
+            paramLabel = "FILE",
+            description = "The new file. It holds the venue's keys, and is not encrypted.")
+    private Path out;
+
+    @Override
+    public Integer call() {
+        if (path == null || out == null) {
+            throw new UserError(ExitCode.USAGE, "give the venue and a new file: calx backup DIR --out FILE");
+        }
+        Manifest manifest = Backup.write(VenueFolder.of(path), out);
+        System.out.println("wrote " + out + ": " + summary(manifest));
+        return ExitCode.OK;
+    }
+
+    static String summary(Manifest manifest) {
+        String stores = manifest.stores().isEmpty()
+                ? "none"
+                : String.join(", ", manifest.stores().keySet());
+        return "event %d, digest %s, stores: %s".formatted(manifest.event(), manifest.digest(), stores);
+    }
+
+    /** {@code calx backup verify}. */
+    @Command(
+            name = "verify",
+            description = "Replay a backup and compare its state digest with the one that the venue had.")
+    static final class Verify implements Callable<Integer> {
+        @Parameters(paramLabel = "FILE", description = "The backup.")
+        private Path file;
+
+        @Option(names = "--event", paramLabel = "N", description = "Also print the digest after this event.")
+        private Long event;
+
+        @Option(names = "--digest", paramLabel = "HEX", description = "Fail unless this is the digest at that event.")
+        private String digest;
+
+        @Option(
+                names = "--work-dir",
+                paramLabel = "FOLDER",
+                description = "Where to unpack it (default: the temporary folder).")
+        private Path workFolder = Path.of(System.getProperty("java.io.tmpdir"));
+
+        @Override
+        public Integer call() {
+            if (digest != null && event == null) {
+                throw new UserError(ExitCode.USAGE, "--digest needs --event, since every command changes the digest");
+            }
+            Restore.Verified verified = Restore.verify(file, workFolder, Optional.ofNullable(event));
+            if (digest != null && verified.digests().stream().noneMatch(digest::equalsIgnoreCase)) {
+                throw new UserError(
+                        ExitCode.FAILED,
+                        "%s has digest %s at event %d, not %s"
+                                .formatted(file, verified.digests().getFirst(), event, digest));
+            }
+            System.out.println(
+                    "verified " + file + " of " + verified.manifest().created() + ": " + summary(verified.manifest()));
+            verified.digests().forEach(each -> System.out.println("event " + event + ", digest " + each));
+            return ExitCode.OK;
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package org.calx.app.venue;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.venue.VenueFolder;
+import org.calx.venue.backup.Restore;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code calx restore}. */
+@Command(name = "restore", description = "Verify a backup and make a venue's folder from it.")
+public final class RestoreCommand implements Callable<Integer> {
+    @Parameters(index = "0", paramLabel = "FILE", description = "The backup.")
+    private Path file;
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "DIR", description = "A new or empty folder.")
+    private Path positional;
+
+    @Option(names = "--dir", paramLabel = "DIR", description = "The same as DIR.")
+    private Path named;
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "Use this venue.conf, for other addresses or databases.")
+    private Path config;
+
+    @Override
+    public Integer call() {
+        if (positional == null == (named == null)) {
+            throw new UserError(ExitCode.USAGE, "give one folder to restore into: calx restore FILE DIR");
+        }
+        Path folder = named == null ? positional : named;
+        Restore.Verified restored = Restore.restore(file, folder, Optional.ofNullable(config));
+        System.out.println("restored " + file + " of " + restored.manifest().created() + ": "
+                + BackupCommand.summary(restored.manifest()));
+        System.out.println("its log ends with event " + restored.lastEvent() + "; start it with: calx up "
+                + VenueFolder.quoted(folder));
+        return ExitCode.OK;
+    }
+}

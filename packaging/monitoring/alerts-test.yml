@@ -1,0 +1,150 @@
+# promtool test rules alerts-test.yml: each alert is silent at first, and fires once its cause has lasted.
+rule_files: [alerts.yml]
+tests:
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="calx",instance="a"}', values: 1 1 0x10}
+    alert_rule_test:
+      - {alertname: CalxProcessDown, eval_time: 2m, exp_alerts: []}
+      - alertname: CalxProcessDown
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: 'page', job: 'calx', instance: 'a'}
+            exp_annotations: {summary: 'a does not answer', runbook: 'docs/operating/monitoring.md#calxprocessdown'}
+  - interval: 1m
+    input_series:
+      - {series: 'calx_gateway_ready{instance="a"}', values: 1 1 0x10}
+    alert_rule_test:
+      - {alertname: CalxNotReady, eval_time: 2m, exp_alerts: []}
+      - alertname: CalxNotReady
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: 'page', instance: 'a'}
+            exp_annotations: {summary: 'a is not ready', runbook: 'docs/operating/monitoring.md#calxnotready'}
+  - interval: 1m
+    input_series:
+      - {series: 'calx_member_leads{instance="a"}', values: 1 1 0x10}
+      - {series: 'calx_member_leads{instance="b"}', values: 0x12}
+    alert_rule_test:
+      - {alertname: CalxNoLeader, eval_time: 2m, exp_alerts: []}
+      - alertname: CalxNoLeader
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: 'page'}
+            exp_annotations: {summary: 'The cluster has 0 leaders', runbook: 'docs/operating/monitoring.md#calxnoleader'}
+  - interval: 1m
+    input_series:
+      - {series: 'aeron_counter{instance="a",label="Errors: driver"}', values: 0 0 0+1x10}
+    alert_rule_test:
+      - {alertname: CalxNodeErrors, eval_time: 2m, exp_alerts: []}
+      - alertname: CalxNodeErrors
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: 'ticket', instance: 'a', label: 'Errors: driver'}
+            exp_annotations: {summary: 'a logs errors of Aeron', runbook: 'docs/operating/monitoring.md#calxnodeerrors'}
+  - interval: 1m
+    input_series:
+      - {series: 'calx_disk_free{instance="a"}', values: 1000 1000 1000-10x10}
+    alert_rule_test:
+      - {alertname: CalxDiskFilling, eval_time: 2m, exp_alerts: []}
+      - alertname: CalxDiskFilling
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: 'page', instance: 'a'}
+            exp_annotations: {summary: 'a fills its disk within a day', runbook: 'docs/operating/monitoring.md#calxdiskfilling'}
+  - interval: 1m
+    input_series:
+      - {series: 'calx_capacity_used{table="instruments"}', values: 80 80 81x10}
+      - {series: 'calx_capacity_limit{table="instruments"}', values: 100x12}
+    alert_rule_test:
+      - {alertname: CalxCapacity, eval_time: 2m, exp_alerts: []}
+      - alertname: CalxCapacity
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: 'ticket', table: 'instruments'}
+            exp_annotations: {summary: 'The table of instruments is over 80 % full', runbook: 'docs/operating/monitoring.md#calxcapacity'}
+  - interval: 1m
+    input_series:
+      - {series: 'calx_steps_overdue{market="COMPUTE"}', values: 0 0 1x10}
+    alert_rule_test:
+      - {alertname: CalxStepOverdue, eval_time: 2m, exp_alerts: []}
+      - alertname: CalxStepOverdue
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: 'page', market: 'COMPUTE'}
+            exp_annotations: {summary: 'A step of COMPUTE is overdue', runbook: 'docs/operating/monitoring.md#calxstepoverdue'}
+  - interval: 1m
+    input_series:
+      - {series: 'calx_fixing_age_days{product="H100"}', values: 4 4 5x10}
+    alert_rule_test:
+      - {alertname: CalxFixingMissing, eval_time: 2m, exp_alerts: []}
+      - alertname: CalxFixingMissing
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: 'ticket', product: 'H100'}
+            exp_annotations: {summary: 'H100 has had no fixing for 5 days', runbook: 'docs/operating/monitoring.md#calxfixingmissing'}
+  - interval: 1m
+    input_series:
+      - {series: 'calx_expiries_held', values: 0 0 1x10}
+    alert_rule_test:
+      - {alertname: CalxExpiryHeld, eval_time: 2m, exp_alerts: []}
+      - alertname: CalxExpiryHeld
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: 'page'}
+            exp_annotations: {summary: 'A final settlement waits for fixings', runbook: 'docs/operating/monitoring.md#calxexpiryheld'}
+  - interval: 1m
+    input_series:
+      - {series: 'calx_margin_calls_missed', values: 0 0 1x10}
+    alert_rule_test:
+      - {alertname: CalxMarginCallMissed, eval_time: 2m, exp_alerts: []}
+      - alertname: CalxMarginCallMissed
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: 'page'}
+            exp_annotations: {summary: 'A margin call is past its deadline', runbook: 'docs/operating/monitoring.md#calxmargincallmissed'}
+  - interval: 1m
+    input_series:
+      - {series: 'calx_rejects_total{instance="a",reason="market_closed"}', values: 0 0 0+1200x10}
+      - {series: 'calx_orders_total{instance="a"}', values: 0+60x12}
+    alert_rule_test:
+      - {alertname: CalxRejectsHigh, eval_time: 2m, exp_alerts: []}
+      - alertname: CalxRejectsHigh
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: 'ticket'}
+            exp_annotations: {summary: 'The exchange rejects more commands than it accepts orders', runbook: 'docs/operating/monitoring.md#calxrejectshigh'}
+  - interval: 1m
+    input_series:
+      - {series: 'calx_gateway_request_seconds_bucket{instance="a",kind="order",le="0.1"}', values: 0 100 200+50x10}
+      - {series: 'calx_gateway_request_seconds_bucket{instance="a",kind="order",le="1.0"}', values: 0+100x12}
+      - {series: 'calx_gateway_request_seconds_bucket{instance="a",kind="order",le="+Inf"}', values: 0+100x12}
+    alert_rule_test:
+      - {alertname: CalxOrdersSlow, eval_time: 2m, exp_alerts: []}
+      - alertname: CalxOrdersSlow
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: 'ticket', instance: 'a'}
+            exp_annotations: {summary: 'a takes over 100 ms for orders at p99', runbook: 'docs/operating/monitoring.md#calxordersslow'}
+  - interval: 1m
+    input_series:
+      - {series: 'calx_service_events_total{instance="a"}', values: 0 0 200000x10}
+      - {series: 'calx_service_cursor_total{instance="a"}', values: 0x12}
+      - {series: 'calx_service_active{instance="a"}', values: 1x12}
+    alert_rule_test:
+      - {alertname: CalxStoreBehind, eval_time: 2m, exp_alerts: []}
+      - alertname: CalxStoreBehind
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: 'ticket', instance: 'a'}
+            exp_annotations: {summary: 'The store of a is behind the event stream', runbook: 'docs/operating/monitoring.md#calxstorebehind'}
+  - interval: 1m
+    input_series:
+      - {series: 'calx_records_export_failed', values: 0 0 1x10}
+    alert_rule_test:
+      - {alertname: CalxExportFailed, eval_time: 2m, exp_alerts: []}
+      - alertname: CalxExportFailed
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: 'ticket'}
+            exp_annotations: {summary: 'The daily Parquet export fails', runbook: 'docs/operating/monitoring.md#calxexportfailed'}

@@ -1,0 +1,102 @@
+# Alerts for one venue. Each has a paragraph in docs/operating/monitoring.md.
+groups:
+  - name: calx
+    rules:
+      - alert: CalxProcessDown
+        expr: 'up{job="calx"} == 0'
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: '{{ $labels.instance }} does not answer'
+          runbook: docs/operating/monitoring.md#calxprocessdown
+      - alert: CalxNotReady
+        expr: 'calx_member_ready == 0 or calx_gateway_ready == 0 or calx_service_ready == 0'
+        for: 2m
+        labels: {severity: page}
+        annotations:
+          summary: '{{ $labels.instance }} is not ready'
+          runbook: docs/operating/monitoring.md#calxnotready
+      - alert: CalxNoLeader
+        expr: 'sum(calx_member_leads) != 1'
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: 'The cluster has {{ $value }} leaders'
+          runbook: docs/operating/monitoring.md#calxnoleader
+      - alert: CalxNodeErrors
+        expr: 'increase(aeron_counter{label=~"Errors: .*"}[5m]) > 0'
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: '{{ $labels.instance }} logs errors of Aeron'
+          runbook: docs/operating/monitoring.md#calxnodeerrors
+      - alert: CalxDiskFilling
+        expr: 'predict_linear(calx_disk_free[1h], 86400) < 0'
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: '{{ $labels.instance }} fills its disk within a day'
+          runbook: docs/operating/monitoring.md#calxdiskfilling
+      - alert: CalxCapacity
+        expr: 'max by (table) (calx_capacity_used / calx_capacity_limit) > 0.8'
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'The table of {{ $labels.table }} is over 80 % full'
+          runbook: docs/operating/monitoring.md#calxcapacity
+      - alert: CalxStepOverdue
+        expr: 'max by (market) (calx_steps_overdue) > 0'
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: 'A step of {{ $labels.market }} is overdue'
+          runbook: docs/operating/monitoring.md#calxstepoverdue
+      - alert: CalxFixingMissing
+        expr: 'max by (product) (calx_fixing_age_days) > 4'
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: '{{ $labels.product }} has had no fixing for {{ $value }} days'
+          runbook: docs/operating/monitoring.md#calxfixingmissing
+      - alert: CalxExpiryHeld
+        expr: 'max(calx_expiries_held) > 0'
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: 'A final settlement waits for fixings'
+          runbook: docs/operating/monitoring.md#calxexpiryheld
+      - alert: CalxMarginCallMissed
+        expr: 'max(calx_margin_calls_missed) > 0'
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: 'A margin call is past its deadline'
+          runbook: docs/operating/monitoring.md#calxmargincallmissed
+      - alert: CalxRejectsHigh
+        expr: 'max(sum by (instance) (rate(calx_rejects_total[5m]))) > 1 + max(rate(calx_orders_total[5m]))'
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'The exchange rejects more commands than it accepts orders'
+          runbook: docs/operating/monitoring.md#calxrejectshigh
+      - alert: CalxOrdersSlow
+        expr: 'histogram_quantile(0.99, sum by (instance, le) (rate(calx_gateway_request_seconds_bucket{kind="order"}[5m]))) > 0.1'
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: '{{ $labels.instance }} takes over 100 ms for orders at p99'
+          runbook: docs/operating/monitoring.md#calxordersslow
+      - alert: CalxStoreBehind
+        expr: 'calx_service_events_total - calx_service_cursor_total > 100000 and calx_service_active == 1'
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'The store of {{ $labels.instance }} is behind the event stream'
+          runbook: docs/operating/monitoring.md#calxstorebehind
+      - alert: CalxExportFailed
+        expr: 'calx_records_export_failed == 1'
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'The daily Parquet export fails'
+          runbook: docs/operating/monitoring.md#calxexportfailed

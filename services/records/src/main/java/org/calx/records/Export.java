@@ -1,0 +1,135 @@
+package org.calx.records;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.calx.index.table.Column.Type;
+import org.calx.index.table.TableWriter;
+import org.calx.service.store.Transaction;
+
+/**
+ * Writes each finished UTC day of log time as {@code TABLE/date=DATE/part-0.parquet}, the layout that DuckDB and Spark partition by. The
+ * folder {@code _done} marks the days that are complete, so a day whose mark is removed is written again.
+ */
+final class Export {
+    private static final long DAY_MS = 86_400_000;
+    private static final int ROWS_AT_ONCE = 10_000;
+
+    /** A trade can be corrected for a day, which changes these tables of the day before. */
+    private static final List<Table> CORRECTABLE = List.of(Tables.TRADES, Tables.FILLS, Tables.ORDERS);
+
+    /** Reads the store beside its writer. */
+    @FunctionalInterface
+    interface Reader {
+        <T> T read(Function<Transaction, T> work);
+    }
+
+    private final Path folder;
+    private final Reader store;
+
+    Export(Path folder, Reader store) {
+        this.folder = folder;
+        this.store = store;
+    }
+
+    /** Writes the days that have ended and are not marked. Takes minutes for a busy day. */
+    void writeDueDays() throws IOException {
+        Optional<Long> day = firstDayFrom(0);
+        while (day.isPresent()) {
+            Optional<Long> next = firstDayFrom(day.get() + 1);
+            Path mark = folder.resolve("_done")
+                    .resolve(LocalDate.ofEpochDay(day.get()).toString());
+            if (next.isPresent() && !Files.exists(mark)) {
+                write(day.get(), Tables.EXPORTED);
+                if (!rows(select(Tables.TRANSACTIONS, day.get()).where("type = 'correction'"))
+                        .isEmpty()) {
+                    write(day.get() - 1, CORRECTABLE);
+                }
+                Files.createDirectories(mark.getParent());
+                Files.writeString(mark, "");
+            }
+            day = next;
+        }
+    }
+
+    private Optional<Long> firstDayFrom(long day) {
+        return store.read(transaction -> transaction.first(
+                "SELECT start_ms FROM minutes WHERE start_ms >= ? ORDER BY start_ms LIMIT 1",
+                row -> row.getLong(1) / DAY_MS,
+                day * DAY_MS));
+    }
+
+    private void write(long day, List<Table> tables) throws IOException {
+        for (Table table : tables) {
+            Select select = select(table, day);
+            List<Object[]> rows = rows(select);
+            if (rows.isEmpty()) {
+                continue;
+            }
+            // Begun outside the table's folder, so that no reader of the table sees half a file.
+            Path begun = Files.createDirectories(folder.resolve("_done"))
+                    .resolve("." + ProcessHandle.current().pid() + ".parquet");
+            try (TableWriter writer = TableWriter.create(begun, columns(table))) {
+                for (; !rows.isEmpty(); rows = rows(select(table, day, select.position(rows.getLast())))) {
+                    for (Object[] row : rows) {
+                        writer.row(row);
+                    }
+                }
+            }
+            Path partition =
+                    Files.createDirectories(folder.resolve(table.name()).resolve("date=" + LocalDate.ofEpochDay(day)));
+            Files.move(begun, partition.resolve("part-0.parquet"), StandardCopyOption.ATOMIC_MOVE);
+        }
+    }
+
+    private Select select(Table table, long day) {
+        return untilEndOf(table, day).where("event_sequence >= ?", firstEvent(day));
+    }
+
+    /** Without the day's first event as a second lower bound, which SQLite might prefer and then scan from for every page. */
+    private Select select(Table table, long day, String position) {
+        boolean isInEventOrder = "event_sequence".equals(table.key().getFirst());
+        return (isInEventOrder ? untilEndOf(table, day) : select(table, day)).beyond(position, true);
+    }
+
+    private Select untilEndOf(Table table, long day) {
+        Select select = new Select(table, table.key()).where("event_sequence < ?", firstEvent(day + 1));
+        return table == Tables.ORDERS ? select.where("closed = 1") : select;
+    }
+
+    private long firstEvent(long day) {
+        return store.read(transaction -> Minutes.firstFrom(transaction, day * DAY_MS));
+    }
+
+    private List<Object[]> rows(Select select) {
+        return store.read(transaction -> select.rows(transaction, true, ROWS_AT_ONCE, 0));
+    }
+
+    /** Decimals and timestamps carry their unit in their type, so their names drop it. */
+    private static List<org.calx.index.table.Column> columns(Table table) {
+        List<org.calx.index.table.Column> columns = new ArrayList<>();
+        for (Column column : table.columns()) {
+            columns.add(parquet(column.name().replaceFirst("_(micros|ms)$", ""), column.type()));
+        }
+        columns.add(parquet("extra", Column.Type.TEXT));
+        return columns;
+    }
+
+    private static org.calx.index.table.Column parquet(String name, Column.Type type) {
+        return new org.calx.index.table.Column(
+                name,
+                switch (type) {
+                    case NUMBER, ID -> Type.LONG;
+                    case TIME -> Type.TIMESTAMP;
+                    case MICROS -> Type.MICROS;
+                    case TEXT -> Type.TEXT;
+                },
+                true);
+    }
+}

@@ -1,0 +1,128 @@
+package org.calx.service.store;
+
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Consumer;
+import org.agrona.CloseHelper;
+
+/** One committed state of a store. Copies are SQLite files, whichever engine the store has: both take the same migrations. */
+public final class Snapshot implements AutoCloseable {
+    private static final int ROWS_AT_ONCE = 2_000;
+    private static final String MIGRATIONS = "calx_migration";
+
+    private final Connection connection;
+    private final Transaction reading;
+    private final boolean isSqlite;
+
+    Snapshot(Connection connection, String begin) throws SQLException {
+        this.connection = connection;
+        isSqlite = "SQLite".equals(connection.getMetaData().getDatabaseProductName());
+        if (!isSqlite) {
+            // Otherwise the driver reads a whole table into memory.
+            connection.setAutoCommit(false);
+        }
+        reading = new Transaction(connection);
+        reading.script(begin);
+        // Both engines choose the state at the first read.
+        tables();
+    }
+
+    /** Whether a service has ever written to the store. */
+    public boolean isUsed() {
+        return tables().contains("calx_cursor") && lastEvent() > 0;
+    }
+
+    /** The latest event that the store knows of. */
+    public long lastEvent() {
+        return Math.max(
+                reading.number("SELECT owner FROM calx_cursor"), reading.number("SELECT last_event FROM calx_cursor"));
+    }
+
+    /**
+     * Writes it to a new SQLite file.
+     *
+     * @param migrate creates the service's tables in a store
+     */
+    public void writeTo(Path file, Consumer<Store> migrate) {
+        if (isSqlite) {
+            String path = file.toAbsolutePath().toString();
+            String quote = path.contains("'") ? "\"" : "'";
+            reading.script("backup to " + quote + path + quote);
+            return;
+        }
+        try (Store copy = Store.sqlite(file)) {
+            migrate.accept(copy);
+            copyTo(copy);
+        }
+    }
+
+    /** Replaces all rows of a store that has the same migrations, in one transaction. */
+    public void copyTo(Store target) {
+        target.transact(transaction -> {
+            String count = "SELECT COUNT(*) FROM " + MIGRATIONS;
+            if (reading.number(count) != transaction.number(count)) {
+                throw new StoreException("the store was last opened by another release; use that one", null);
+            }
+            List<String> tables =
+                    tables().stream().filter(table -> !MIGRATIONS.equals(table)).toList();
+            tables.reversed().forEach(table -> transaction.update("DELETE FROM \"" + table + "\""));
+            tables.forEach(table -> copy(table, transaction));
+            return null;
+        });
+    }
+
+    /** In the order of their creation, in which foreign keys can be met. */
+    private List<String> tables() {
+        return reading.query(
+                isSqlite
+                        ? "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%' ORDER BY rowid"
+                        : "SELECT relname FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace"
+                                + " WHERE relkind = 'r' AND nspname = current_schema() ORDER BY c.oid",
+                row -> row.getString(1));
+    }
+
+    private void copy(String table, Transaction target) {
+        try (Statement statement = connection.createStatement()) {
+            statement.setFetchSize(ROWS_AT_ONCE);
+            ResultSet row = statement.executeQuery("SELECT * FROM \"" + table + "\"");
+            ResultSetMetaData columns = row.getMetaData();
+            String insert = "INSERT INTO \"%s\" VALUES (%s)"
+                    .formatted(table, String.join(", ", Collections.nCopies(columns.getColumnCount(), "?")));
+            List<Object[]> rows = new ArrayList<>();
+            while (row.next()) {
+                rows.add(cells(row, columns));
+                if (rows.size() == ROWS_AT_ONCE) {
+                    target.batch(insert, rows);
+                    rows.clear();
+                }
+            }
+            target.batch(insert, rows);
+        } catch (SQLException e) {
+            throw new StoreException(table + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    private static Object[] cells(ResultSet row, ResultSetMetaData columns) throws SQLException {
+        Object[] cells = new Object[columns.getColumnCount()];
+        for (int i = 0; i < cells.length; i++) {
+            cells[i] = row.getObject(i + 1);
+            // SQLite keeps a boolean as a number, which PostgreSQL would reject.
+            if (cells[i] instanceof Number number && "BOOLEAN".equalsIgnoreCase(columns.getColumnTypeName(i + 1))) {
+                cells[i] = number.intValue() != 0;
+            }
+        }
+        return cells;
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietClose(connection);
+    }
+}

@@ -1,0 +1,249 @@
+package org.calx.venue.backup;
+
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileVisitOption;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.agrona.CloseHelper;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.cluster.NodeExtent;
+import org.calx.service.ServiceHost;
+import org.calx.service.ServiceProvider;
+import org.calx.service.store.Snapshot;
+import org.calx.service.store.Store;
+import org.calx.service.store.StoreException;
+import org.calx.venue.RegisteredService;
+import org.calx.venue.VenueFile;
+import org.calx.venue.VenueFolder;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Writes a backup of a running or stopped venue. Trading goes on; services wait only while the cut is taken. */
+public final class Backup {
+    private static final int ATTEMPTS = 3;
+    private static final List<String> CATALOGUE =
+            List.of("cluster/recording.log", Manifest.VOTE, "archive/archive.catalog");
+
+    /** Nodes are copied by their extent. Logs, process ids and locks are of no use elsewhere, exports are made again, and FIX sessions reset. */
+    private static final String LEFT_OUT =
+            "node-\\d+|log|export|fix|run/.*(?<!\\.conf)|(.*/)?\\Q" + Scratch.PREFIX + "\\E.*";
+
+    private final VenueFolder folder;
+    private final SourceNode node;
+    private final Map<String, Store> stores = new TreeMap<>();
+    private final Map<String, Snapshot> snapshots = new TreeMap<>();
+    private final Map<String, byte[]> catalogue = new TreeMap<>();
+    private final Set<Path> storeFiles = new HashSet<>();
+    private SourceNode.Mark mark;
+
+    private Backup(VenueFolder folder, SourceNode node) {
+        this.folder = folder;
+        this.node = node;
+    }
+
+    /**
+     * Writes the file whole or not at all, readable only by its owner.
+     *
+     * @throws UserError if the file exists or is inside the venue's folder, or a part of the venue cannot be read
+     */
+    public static Manifest write(VenueFolder folder, Path out) {
+        if (Files.exists(out)) {
+            throw new UserError(ExitCode.CONFLICT, "--out: " + out + " exists; choose a new name");
+        }
+        try (Scratch scratch = Scratch.beside(out);
+                SourceNode node = SourceNode.of(folder)) {
+            if (scratch.path().startsWith(folder.path())) {
+                throw new UserError(
+                        ExitCode.USAGE, "--out: " + out + " is inside the venue's folder; write it elsewhere");
+            }
+            Backup backup = new Backup(folder, node);
+            Path zip = Files.createFile(
+                    scratch.path().resolve("backup.zip"),
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Manifest manifest = backup.writeAndClose(zip);
+            Files.move(zip, out);
+            return manifest;
+        } catch (IOException | StoreException e) {
+            throw new UserError(ExitCode.FAILED, "no backup was written to " + out + ": " + e, e);
+        }
+    }
+
+    private Manifest writeAndClose(Path file) throws IOException {
+        try (FileChannel written = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            Manifest manifest = write(file);
+            written.force(true);
+            return manifest;
+        } finally {
+            CloseHelper.quietCloseAll(snapshots.values());
+            CloseHelper.quietCloseAll(stores.values());
+        }
+    }
+
+    private Manifest write(Path file) throws IOException {
+        for (RegisteredService service : VenueFile.read(folder).services()) {
+            service.store()
+                    .filter(store -> Store.isUrl(store) || Files.exists(Path.of(store)))
+                    .ifPresent(store -> {
+                        stores.put(service.name(), Store.at(store, service.name()));
+                        List.of("", "-wal", "-shm")
+                                .forEach(ending ->
+                                        storeFiles.add(Path.of(store + ending).normalize()));
+                    });
+        }
+        NodeExtent extent = cut();
+        try (ZipOutputStream zip =
+                new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(file), 1 << 16))) {
+            zip.setLevel(Deflater.BEST_SPEED);
+            Map<String, Long> lengths = addNode(zip, extent);
+            Map<String, Long> cursors = addStores(zip, file.getParent());
+            addFiles(zip);
+            String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
+            Manifest manifest = new Manifest(Manifest.FORMAT, now, mark.event(), mark.digest(), cursors, lengths);
+            zip.putNextEntry(new ZipEntry(Manifest.ENTRY));
+            zip.write(JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsBytes(manifest));
+            return manifest;
+        }
+    }
+
+    /** The catalogue is read between two looks at the node, and fits the second only if nothing has changed it since the first. */
+    private NodeExtent cut() throws IOException {
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            String layout = node.extent().layout();
+            for (String name : CATALOGUE) {
+                catalogue.put(name, Files.readAllBytes(node.data().resolve(name)));
+            }
+            mark = node.mark();
+            NodeExtent extent = whileLocked(List.copyOf(stores.keySet()));
+            if (extent.layout().equals(layout)) {
+                return extent;
+            }
+        }
+        throw new UserError(
+                ExitCode.UNAVAILABLE, "the node keeps taking snapshots or electing a leader; try again later");
+    }
+
+    /** With all stores locked no service can commit, and so none can send a command that its snapshot does not have. */
+    private NodeExtent whileLocked(List<String> services) {
+        if (services.isEmpty()) {
+            return node.extent();
+        }
+        Store store = stores.get(services.getFirst());
+        return store.transact(_ -> {
+            Snapshot snapshot = store.snapshot();
+            CloseHelper.quietClose(snapshots.put(services.getFirst(), snapshot));
+            node.await(snapshot.isUsed() ? snapshot.lastEvent() : 0, mark);
+            return whileLocked(services.subList(1, services.size()));
+        });
+    }
+
+    private Map<String, Long> addNode(ZipOutputStream zip, NodeExtent extent) throws IOException {
+        for (Map.Entry<String, byte[]> file : catalogue.entrySet()) {
+            zip.putNextEntry(new ZipEntry(Manifest.NODE + file.getKey()));
+            zip.write(file.getValue());
+        }
+        Map<String, Long> lengths = new TreeMap<>();
+        byte[] buffer = new byte[1 << 16];
+        for (NodeExtent.Segment segment : extent.segments()) {
+            zip.putNextEntry(new ZipEntry(Manifest.NODE + segment.name()));
+            lengths.put(Manifest.NODE + segment.name(), segment.lengthBytes());
+            try (InputStream in = Files.newInputStream(node.data().resolve(segment.name()))) {
+                for (long left = segment.usedBytes(); left > 0; ) {
+                    int read = in.read(buffer, 0, (int) Math.min(left, buffer.length));
+                    if (read < 0) {
+                        throw new IOException(segment.name() + " is shorter than the node says");
+                    }
+                    zip.write(buffer, 0, read);
+                    left -= read;
+                }
+            } catch (NoSuchFileException e) {
+                throw new UserError(ExitCode.UNAVAILABLE, "the node was pruned during the backup; try again", e);
+            }
+        }
+        return lengths;
+    }
+
+    private Map<String, Long> addStores(ZipOutputStream zip, Path scratch) throws IOException {
+        Map<String, Long> cursors = new TreeMap<>();
+        for (String service : snapshots.keySet()) {
+            try (Snapshot snapshot = snapshots.get(service)) {
+                if (snapshot.isUsed()) {
+                    Path copy = scratch.resolve(service + ".db");
+                    snapshot.writeTo(
+                            copy,
+                            store -> ServiceHost.migrate(
+                                    ServiceProvider.named(service).orElseThrow(), store));
+                    cursors.put(service, snapshot.lastEvent());
+                    zip.putNextEntry(new ZipEntry(Manifest.STORES + service + ".db"));
+                    Files.copy(copy, zip);
+                    Files.delete(copy);
+                }
+            }
+        }
+        return cursors;
+    }
+
+    /** Follows links, so that keys which are kept on another volume are in the backup. */
+    private void addFiles(ZipOutputStream zip) throws IOException {
+        Files.walkFileTree(
+                folder.path(), Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
+                    @Override
+                    public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes)
+                            throws IOException {
+                        if (name(directory).matches(LEFT_OUT)) {
+                            return FileVisitResult.SKIP_SUBTREE;
+                        }
+                        if (!name(directory).isEmpty()) {
+                            zip.putNextEntry(new ZipEntry(Manifest.FILES + name(directory) + "/"));
+                        }
+                        return FileVisitResult.CONTINUE;
+                    }
+
+                    @Override
+                    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+                        if (attributes.isRegularFile()
+                                && !storeFiles.contains(file)
+                                && !name(file).matches(LEFT_OUT)) {
+                            try (InputStream in = Files.newInputStream(file)) {
+                                zip.putNextEntry(new ZipEntry(Manifest.FILES + name(file)));
+                                in.transferTo(zip);
+                            } catch (NoSuchFileException e) {
+                                return visitFileFailed(file, e);
+                            }
+                        }
+                        return FileVisitResult.CONTINUE;
+                    }
+
+                    @Override
+                    public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
+                        if (failure instanceof NoSuchFileException) {
+                            // A temporary file, which its writer has renamed.
+                            return FileVisitResult.CONTINUE;
+                        }
+                        throw failure;
+                    }
+                });
+    }
+
+    private String name(Path file) {
+        return folder.path().relativize(file).toString();
+    }
+}

@@ -1,0 +1,73 @@
+package org.calx.venue.backup;
+
+import java.io.BufferedInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipInputStream;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Unpacks a backup and checks every entry's checksum. */
+final class BackupFile {
+    private BackupFile() {}
+
+    /** Unpacks into an empty folder, for the owner alone. @throws UserError if the file is not a complete backup */
+    static Manifest unpack(Path file, Path folder) throws IOException {
+        if (!Files.isRegularFile(file)) {
+            throw new UserError(ExitCode.NOT_FOUND, file + (Files.exists(file) ? " is not a file" : " does not exist"));
+        }
+        try (ZipInputStream zip = new ZipInputStream(new BufferedInputStream(Files.newInputStream(file), 1 << 16))) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                Path path = inside(folder, entry.getName());
+                Files.createDirectories(
+                        entry.isDirectory() ? path : path.getParent(),
+                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+                if (!entry.isDirectory()) {
+                    Files.copy(zip, path);
+                    Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));
+                }
+            }
+            return finish(file, folder);
+        } catch (ZipException | EOFException | JacksonException | IllegalArgumentException e) {
+            throw new UserError(ExitCode.FAILED, file + " is damaged: " + e.getMessage(), e);
+        }
+    }
+
+    private static Manifest finish(Path file, Path folder) throws IOException {
+        if (!Files.exists(folder.resolve(Manifest.ENTRY))) {
+            throw new UserError(ExitCode.FAILED, file + " is not a backup of Calx, or its end is missing");
+        }
+        Manifest manifest = JsonMapper.shared().readValue(folder.resolve(Manifest.ENTRY), Manifest.class);
+        if (manifest.format() != Manifest.FORMAT) {
+            throw new UserError(
+                    ExitCode.CONFLICT, file + " has format " + manifest.format() + "; use the release that wrote it");
+        }
+        for (Map.Entry<String, Long> sparse : manifest.sparseLengths().entrySet()) {
+            Path path = inside(folder, sparse.getKey());
+            if (!Files.exists(path)) {
+                throw new ZipException(sparse.getKey() + " is missing");
+            }
+            try (RandomAccessFile segment = new RandomAccessFile(path.toFile(), "rw")) {
+                segment.setLength(sparse.getValue());
+            }
+        }
+        return manifest;
+    }
+
+    static Path inside(Path folder, String name) throws ZipException {
+        Path path = folder.resolve(name).normalize();
+        if (!path.startsWith(folder) || path.equals(folder)) {
+            throw new ZipException("it has an entry outside its own folder");
+        }
+        return path;
+    }
+}

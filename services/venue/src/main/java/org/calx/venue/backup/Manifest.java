@@ -1,0 +1,32 @@
+package org.calx.venue.backup;
+
+import java.util.Map;
+
+/**
+ * What a backup holds. It is the file's last entry, so a file that has it is complete.
+ *
+ * @param created when it was taken, in ISO 8601
+ * @param event an event shortly before the cut
+ * @param digest the state digest that the venue itself had at that event
+ * @param stores the latest event that each service's store knows of
+ * @param sparseLengths the full length of the log's files, whose unused ends are left out
+ */
+public record Manifest(
+        int format,
+        String created,
+        long event,
+        String digest,
+        Map<String, Long> stores,
+        Map<String, Long> sparseLengths) {
+    static final int FORMAT = 1;
+    static final String ENTRY = "backup.json";
+
+    /** Where the parts are in the file. */
+    static final String FILES = "files/";
+
+    static final String NODE = "node/";
+    static final String STORES = "stores/";
+
+    /** The node's vote, which only one node of a restored cluster may have. */
+    static final String VOTE = "cluster/node-state.dat";
+}

@@ -1,0 +1,234 @@
+package org.calx.venue.backup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.agrona.IoUtil;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.cluster.DamagedFileException;
+import org.calx.cluster.StoppedNode;
+import org.calx.service.ServiceHost;
+import org.calx.service.ServiceProvider;
+import org.calx.service.store.Snapshot;
+import org.calx.service.store.Store;
+import org.calx.service.store.StoreException;
+import org.calx.venue.Deployment;
+import org.calx.venue.RegisteredService;
+import org.calx.venue.VenueDefinition;
+import org.calx.venue.VenueFile;
+import org.calx.venue.VenueFolder;
+
+/** Verifies a backup by replaying it, and makes a venue's folder from it. */
+public final class Restore {
+    private static final Duration CHECK_TIMEOUT = Duration.ofDays(1);
+
+    /**
+     * A backup that has been replayed.
+     *
+     * @param lastEvent where its log ends
+     * @param digests those at the event that was asked for; empty if none was
+     */
+    public record Verified(Manifest manifest, long lastEvent, List<String> digests) {}
+
+    private Restore() {}
+
+    /**
+     * Replays a backup, and compares its state with the digest that the venue had.
+     *
+     * @param workFolder takes the unpacked backup meanwhile
+     * @param event another event whose digest is wanted
+     * @throws UserError if the backup is damaged or differs
+     */
+    public static Verified verify(Path file, Path workFolder, Optional<Long> event) {
+        try (Scratch scratch = Scratch.in(workFolder)) {
+            return check(file, scratch.path(), event);
+        } catch (IOException e) {
+            throw new UserError(ExitCode.FAILED, file + " cannot be unpacked into " + workFolder + ": " + e, e);
+        }
+    }
+
+    /**
+     * Verifies a backup and makes a venue of it. If it fails, the folder is left empty.
+     *
+     * @param target must not exist, or be empty
+     * @param config replaces the backup's {@code venue.conf}, for other addresses or databases
+     * @throws UserError if the backup is damaged, or the folder or a store holds data
+     */
+    public static Verified restore(Path file, Path target, Optional<Path> config) {
+        try {
+            requireEmpty(target);
+            Files.createDirectories(target);
+            boolean isDone = false;
+            try (Scratch scratch = Scratch.in(target)) {
+                Verified verified = check(file, scratch.path(), Optional.empty());
+                install(scratch.path(), new VenueFolder(target), config, verified.manifest());
+                isDone = true;
+                return verified;
+            } finally {
+                for (Path left : isDone ? List.<Path>of() : children(target)) {
+                    IoUtil.delete(left.toFile(), true);
+                }
+            }
+        } catch (IOException | StoreException e) {
+            throw new UserError(ExitCode.FAILED, file + " cannot be restored into " + target + ": " + e, e);
+        }
+    }
+
+    /** A stopped node's digests at an event, as text. @throws UserError if its log does not have a command that ends there */
+    public static List<String> digestsAt(StoppedNode node, long event) {
+        try {
+            return node.digestsAt(event).stream().map(Restore::text).toList();
+        } catch (IllegalArgumentException e) {
+            throw new UserError(ExitCode.NOT_FOUND, "no digest at event " + event + ": " + e.getMessage(), e);
+        }
+    }
+
+    static String text(long digest) {
+        return "%016x".formatted(digest);
+    }
+
+    private static Verified check(Path file, Path unpacked, Optional<Long> event) throws IOException {
+        Manifest manifest = BackupFile.unpack(file, unpacked);
+        try (StoppedNode node = StoppedNode.open(unpacked.resolve(Manifest.NODE))) {
+            List<String> replayed = digestsAt(node, manifest.event());
+            if (!replayed.contains(manifest.digest())) {
+                throw new UserError(
+                        ExitCode.FAILED,
+                        "%s replays to digest %s at event %d, but the venue had %s"
+                                .formatted(file, replayed.getFirst(), manifest.event(), manifest.digest()));
+            }
+            long lastEvent = node.state().lastEventSequence();
+            for (Map.Entry<String, Long> store : manifest.stores().entrySet()) {
+                checkStore(file, copyOf(unpacked, store.getKey()), store.getValue(), lastEvent);
+            }
+            return new Verified(
+                    manifest,
+                    lastEvent,
+                    event.map(named -> digestsAt(node, named)).orElse(List.of()));
+        } catch (DamagedFileException | StoreException e) {
+            throw new UserError(ExitCode.FAILED, file + " is damaged: " + e.getMessage(), e);
+        }
+    }
+
+    private static void checkStore(Path file, Path copy, long noted, long lastEvent) {
+        try (Store store = Store.sqlite(copy);
+                Snapshot snapshot = store.snapshot()) {
+            String found = store.read(
+                            CHECK_TIMEOUT,
+                            transaction -> transaction.first("PRAGMA quick_check", row -> row.getString(1)))
+                    .orElseThrow();
+            if (!"ok".equals(found) || snapshot.lastEvent() != noted || noted > lastEvent) {
+                throw new UserError(
+                        ExitCode.FAILED,
+                        "%s: %s (check: %s) is at event %d; it was noted at %d, and the log ends at %d"
+                                .formatted(file, copy.getFileName(), found, snapshot.lastEvent(), noted, lastEvent));
+            }
+        }
+    }
+
+    private static void install(Path unpacked, VenueFolder folder, Optional<Path> config, Manifest manifest)
+            throws IOException {
+        for (Path file : children(unpacked.resolve(Manifest.FILES))) {
+            Files.move(file, folder.path().resolve(file.getFileName()));
+        }
+        if (config.isPresent()) {
+            Files.copy(config.get(), folder.config(), StandardCopyOption.REPLACE_EXISTING);
+        }
+        VenueDefinition venue = VenueFile.read(folder);
+        installNodes(unpacked.resolve(Manifest.NODE), folder, venue.deployment());
+        venue.deployment().save(folder);
+        Map<String, String> locations = new TreeMap<>();
+        for (String service : manifest.stores().keySet()) {
+            String location = venue.services().stream()
+                    .filter(enabled -> enabled.name().equals(service))
+                    .findFirst()
+                    .flatMap(RegisteredService::store)
+                    .orElse(folder.path().resolve("services/" + service + ".db").toString());
+            requireUnused(service, location);
+            locations.put(service, location);
+        }
+        for (Map.Entry<String, String> store : locations.entrySet()) {
+            installStore(copyOf(unpacked, store.getKey()), store.getKey(), store.getValue());
+        }
+    }
+
+    private static void installNodes(Path copy, VenueFolder folder, Deployment deployment) throws IOException {
+        List<Integer> nodes = deployment.localNodes(folder);
+        if (nodes.isEmpty()) {
+            throw new UserError(
+                    ExitCode.CONFLICT,
+                    "no node of venue.conf has an address of this machine; give another with --config");
+        }
+        for (int node : nodes.subList(1, nodes.size())) {
+            try (Stream<Path> files = Files.walk(copy)) {
+                for (Path file :
+                        files.filter(file -> !file.endsWith(Manifest.VOTE)).toList()) {
+                    Files.copy(
+                            file,
+                            folder.nodeData(node).resolve(copy.relativize(file).toString()));
+                }
+            }
+        }
+        Path first = Files.move(copy, folder.nodeData(nodes.getFirst()));
+        if (nodes.getFirst() != 0) {
+            Files.delete(first.resolve(Manifest.VOTE));
+        }
+    }
+
+    /** A store outside the folder may be that of the running original. */
+    private static void requireUnused(String service, String location) {
+        if (Store.isUrl(location) || Files.exists(Path.of(location))) {
+            try (Store store = Store.at(location, service);
+                    Snapshot snapshot = store.snapshot()) {
+                if (snapshot.isUsed()) {
+                    throw new UserError(
+                            ExitCode.CONFLICT,
+                            "%s holds data of %s; remove it, or name another store in a file given with --config"
+                                    .formatted(store, service));
+                }
+            }
+        }
+    }
+
+    private static void installStore(Path copy, String service, String location) throws IOException {
+        if (!Store.isUrl(location) && !Files.exists(Path.of(location))) {
+            Files.createDirectories(Path.of(location).getParent());
+            Files.move(copy, Path.of(location));
+            return;
+        }
+        ServiceProvider provider = ServiceProvider.named(service).orElseThrow();
+        try (Store source = Store.sqlite(copy);
+                Store target = Store.at(location, service)) {
+            ServiceHost.migrate(provider, source);
+            ServiceHost.migrate(provider, target);
+            try (Snapshot snapshot = source.snapshot()) {
+                snapshot.copyTo(target);
+            }
+        }
+    }
+
+    private static Path copyOf(Path unpacked, String service) throws IOException {
+        return BackupFile.inside(unpacked, Manifest.STORES + service + ".db");
+    }
+
+    private static void requireEmpty(Path target) throws IOException {
+        if (Files.exists(target)
+                && (!Files.isDirectory(target) || !children(target).isEmpty())) {
+            throw new UserError(ExitCode.CONFLICT, target + " is not an empty folder; move it away or choose another");
+        }
+    }
+
+    private static List<Path> children(Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.toList();
+        }
+    }
+}
