@@ -1,8 +1,5 @@
 package org.calx.app.dayend;
 
-import org.calx.view.records.StatementReader;
-import org.calx.app.records.StatementText;
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +18,7 @@ import org.calx.api.client.EventFeed;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.OrderRequest;
 import org.calx.app.config.DayEndFile;
+import org.calx.app.records.StatementText;
 import org.calx.model.Currency;
 import org.calx.model.DayEndStep;
 import org.calx.model.MarginPolicy;
@@ -30,6 +29,7 @@ import org.calx.model.Side;
 import org.calx.view.AccountView;
 import org.calx.view.Detail;
 import org.calx.view.VenueMirror;
+import org.calx.view.records.StatementReader;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -150,7 +150,9 @@ class DayEndTest {
         }
 
         assertThat(venue.refused).isEmpty();
-        assertThat(venue.prunedThrough).as("December is released").isGreaterThan(venue.exchange.lastEventSequence() / 3);
+        assertThat(venue.prunedThrough)
+                .as("December is released")
+                .isGreaterThan(venue.exchange.lastEventSequence() / 3);
         for (LocalDate date : List.of(LocalDate.of(2026, 12, 31), LocalDate.of(2027, 1, 4))) {
             StatementReader whole = new StatementReader("1", (int) date.toEpochDay());
             try (EventFeed feed = venue.exchange.feed(0)) {
@@ -158,7 +160,8 @@ class DayEndTest {
             }
             List<String> lines = new ArrayList<>();
             StatementText.lines(whole.finish(), lines::add);
-            assertThat(Files.readAllLines(folder.resolve("out/" + date + "/1.txt"))).isEqualTo(lines);
+            assertThat(Files.readAllLines(folder.resolve("out/" + date + "/1.txt")))
+                    .isEqualTo(lines);
         }
     }
 

@@ -1,8 +1,5 @@
 package org.calx.app.dayend;
 
-import org.calx.operations.day.EventHold;
-import org.calx.api.client.EventFeed;
-import org.calx.api.event.ExchangeEvent;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,8 +14,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.calx.api.client.CommandOutcome;
+import org.calx.api.client.EventFeed;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.SequencedClient;
+import org.calx.api.event.ExchangeEvent;
 import org.calx.app.config.DayEndFile;
 import org.calx.app.operate.DayEndGates;
 import org.calx.model.RejectReason;
@@ -32,6 +31,7 @@ import org.calx.operations.day.DayListener;
 import org.calx.operations.day.DayPlan;
 import org.calx.operations.day.DayRunner;
 import org.calx.operations.day.DayStep;
+import org.calx.operations.day.EventHold;
 import org.calx.operations.day.VenueTime;
 import org.calx.operations.duty.DutyTiers;
 import org.calx.operations.manual.OperatorClient;

@@ -78,7 +78,8 @@ final class RecordsBench implements Callable<Integer> {
         Recorder recorder = store.transact(transaction -> new Recorder(transaction, 0));
         RecordsDay day = new RecordsDay(
                 (sequence, timestampNs, last, event) -> unstored.add(new Event(sequence, timestampNs, last, event)));
-        System.out.println("    orders  total s  recording s  CPU s  heap MB  file MB  page rows  page p50 ms  page p99 ms");
+        System.out.println(
+                "    orders  total s  recording s  CPU s  heap MB  file MB  page rows  page p50 ms  page p99 ms");
         long entered = 0;
         long totalNs = 0;
         for (int tenth = 1; tenth <= 10; tenth++) {
@@ -99,7 +100,8 @@ final class RecordsBench implements Callable<Integer> {
                     "%10d %8.1f %12.1f %6.1f %8d %8d%s%n",
                     entered,
                     totalNs / 1e9,
-                    recordingNs / 1e9, ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() / 1e9,
+                    recordingNs / 1e9,
+                    ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() / 1e9,
                     heapBytes >> 20,
                     file.toFile().length() >> 20,
                     tenth == 1 || tenth == 10 ? timePages(store, day) : "");

@@ -1,17 +1,17 @@
 package org.calx.service.store;
 
-import java.time.Duration;
-import java.util.function.Consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.calx.app.UserError;
 import org.calx.app.config.ConfigFile;
@@ -67,9 +67,12 @@ class StoreTest {
                 snapshot.copyTo(store);
             }
 
-            List<String> rows = store.read(Duration.ofMinutes(1), t -> t.query(
-                    "SELECT * FROM note",
-                    row -> row.getLong(1) + " " + row.getString(2) + " " + row.getBoolean(3) + " " + Arrays.toString(row.getBytes(4))));
+            List<String> rows = store.read(
+                    Duration.ofMinutes(1),
+                    t -> t.query(
+                            "SELECT * FROM note",
+                            row -> row.getLong(1) + " " + row.getString(2) + " " + row.getBoolean(3) + " "
+                                    + Arrays.toString(row.getBytes(4))));
             assertThat(rows).containsExactly("1 null true [0, -1]");
         }
     }
@@ -79,7 +82,8 @@ class StoreTest {
     void aQueryThatNeverEndsIsCancelled(Engine engine) {
         String endless = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT 1 - i FROM n) SELECT COUNT(*) FROM n";
         try (Store store = notes(engine)) {
-            assertThatThrownBy(() -> store.read(Duration.ofMillis(300), t -> t.number(endless))).isInstanceOf(StoreException.class);
+            assertThatThrownBy(() -> store.read(Duration.ofMillis(300), t -> t.number(endless)))
+                    .isInstanceOf(StoreException.class);
             long notes = store.read(Duration.ofMinutes(1), t -> t.number("SELECT COUNT(*) FROM note"));
             assertThat(notes).isZero();
         }

@@ -1,8 +1,5 @@
 package org.calx.acceptance.process;
 
-import org.calx.venue.VenueProcess;
-import java.util.regex.Pattern;
-import java.util.regex.MatchResult;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
@@ -23,6 +20,8 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -38,6 +37,7 @@ import org.calx.testkit.process.Poll;
 import org.calx.testkit.process.Running;
 import org.calx.venue.Deployment;
 import org.calx.venue.VenueFolder;
+import org.calx.venue.VenueProcess;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -89,15 +89,18 @@ class FirstWeekTest {
         Api thief = client(leaked);
         thief.result("private/buy?instrument_name=" + MONTH + "&amount=1&price=2.40");
         succeed(line("key revoke").replace("CLIENT_ID", leaked.get("client_id").asString()));
-        Poll.until("the key is rejected", () -> thief.call("private/get_open_orders").has("error"));
+        Poll.until("the key is rejected", () -> thief.call("private/get_open_orders")
+                .has("error"));
         Api alice = client(JsonMapper.shared().readTree(succeed(line("key create"))));
         assertThat(alice.result("private/get_open_orders")).isEmpty();
 
         tradeThreeDays(alice, bob);
         String metrics = scrape();
         List<JsonNode> history = history(alice);
-        assertThat(history.get(0).get("trades").findValues("amount").stream().map(JsonNode::asInt)).containsExactly(3, 2, 1);
-        assertThat(history.get(1).findValuesAsString("order_state")).containsExactly("filled", "filled", "filled", "cancelled");
+        assertThat(history.get(0).get("trades").findValues("amount").stream().map(JsonNode::asInt))
+                .containsExactly(3, 2, 1);
+        assertThat(history.get(1).findValuesAsString("order_state"))
+                .containsExactly("filled", "filled", "filled", "cancelled");
 
         post("snapshot");
         post("snapshot");
@@ -111,8 +114,12 @@ class FirstWeekTest {
         assertThat(history(alice)).isEqualTo(history);
         assertThat(thief.call("private/get_open_orders").has("error")).isTrue();
         trade(alice, bob, 4);
-        assertThat(alice.result("private/get_position?instrument_name=" + MONTH).get("size").asInt()).isEqualTo(10);
-        assertThat(history(alice).getFirst().findValues("trade_seq").stream().map(JsonNode::asInt)).containsExactly(4, 3, 2, 1);
+        assertThat(alice.result("private/get_position?instrument_name=" + MONTH)
+                        .get("size")
+                        .asInt())
+                .isEqualTo(10);
+        assertThat(history(alice).getFirst().findValues("trade_seq").stream().map(JsonNode::asInt))
+                .containsExactly(4, 3, 2, 1);
         checkMetrics(metrics);
     }
 
@@ -139,23 +146,34 @@ class FirstWeekTest {
         for (int day = 0; day < 3; day++) {
             trade(alice, bob, day + 1);
             if (day == 1) {
-                new PidFile(venue.resolve("run/service-records.pid")).running().orElseThrow().destroyForcibly();
+                new PidFile(venue.resolve("run/service-records.pid"))
+                        .running()
+                        .orElseThrow()
+                        .destroyForcibly();
             }
             succeed(line("operate clock").replace(DATES.get(1), DATES.get(day + 1)));
             Path statement = venue.resolve("statements/" + DATES.get(day) + "/2.csv");
             Poll.until(statement + " is written", () -> Files.exists(statement));
         }
-        Poll.until("the records have three statements, the first of them final", () ->
-                alice.call("private/records.get_statements").at("/result/dates").size() == 3
-                        && !alice.call("private/records.get_statement?date=" + DATES.getFirst()).toString().contains("has not ended"));
+        Poll.until(
+                "the records have three statements, the first of them final",
+                () -> alice.call("private/records.get_statements")
+                                        .at("/result/dates")
+                                        .size()
+                                == 3
+                        && !alice.call("private/records.get_statement?date=" + DATES.getFirst())
+                                .toString()
+                                .contains("has not ended"));
     }
 
     /** The seller's order is rejected until the day has opened and the month has its margin. */
     private static void trade(Api buyer, Api seller, int lots) {
         String order = "?instrument_name=" + MONTH + "&price=2.50&amount=" + lots;
-        Poll.until("the seller's order is accepted", () -> seller.call("private/sell" + order).has("result"));
+        Poll.until("the seller's order is accepted", () -> seller.call("private/sell" + order)
+                .has("result"));
         buyer.result("private/buy" + order);
-        Poll.until("the orders have traded", () -> "[]".equals(buyer.call("private/get_open_orders").path("result").toString()));
+        Poll.until("the orders have traded", () -> "[]"
+                .equals(buyer.call("private/get_open_orders").path("result").toString()));
     }
 
     private void backUpAndRestore() throws IOException {
@@ -192,8 +210,14 @@ class FirstWeekTest {
         assertThat(scraped).contains("calx_trades_total 3.0", "calx_steps_overdue{market=\"COMPUTE\"}");
         for (String file : List.of("alerts.yml", "dashboard.json")) {
             String text = Files.readString(Launcher.root().resolve("packaging/monitoring/" + file));
-            List<String> names = Pattern.compile("\\b(calx|aeron)_[a-z_]+").matcher(text).results().map(MatchResult::group).toList();
-            assertThat(names).isNotEmpty().allSatisfy(name -> assertThat(scraped.indexOf("\n" + name)).as(name).isPositive());
+            List<String> names = Pattern.compile("\\b(calx|aeron)_[a-z_]+")
+                    .matcher(text)
+                    .results()
+                    .map(MatchResult::group)
+                    .toList();
+            assertThat(names).isNotEmpty().allSatisfy(name -> assertThat(scraped.indexOf("\n" + name))
+                    .as(name)
+                    .isPositive());
         }
     }
 
@@ -213,13 +237,17 @@ class FirstWeekTest {
     }
 
     private String post(String action) throws IOException, InterruptedException {
-        String address = line("OPS/" + action).replace("curl -X POST ", "").replace("'", "").replace("NODE:OPS", admin(Deployment.Admin.NODE));
+        String address = line("OPS/" + action)
+                .replace("curl -X POST ", "")
+                .replace("'", "")
+                .replace("NODE:OPS", admin(Deployment.Admin.NODE));
         return http(HttpRequest.newBuilder(URI.create(address)).POST(HttpRequest.BodyPublishers.noBody()));
     }
 
     private static String http(HttpRequest.Builder request) throws IOException, InterruptedException {
         try (HttpClient http = HttpClient.newHttpClient()) {
-            return http.send(request.build(), HttpResponse.BodyHandlers.ofString()).body();
+            return http.send(request.build(), HttpResponse.BodyHandlers.ofString())
+                    .body();
         }
     }
 
@@ -228,19 +256,28 @@ class FirstWeekTest {
     }
 
     private Api client(JsonNode key) {
-        String credentials = "customer " + key.get("client_id").asString() + " " + key.get("client_secret").asString();
-        clients.add(new Api(url, credentials, HttpClient.newBuilder().sslContext(trust).build()));
+        String credentials = "customer " + key.get("client_id").asString() + " "
+                + key.get("client_secret").asString();
+        clients.add(new Api(
+                url, credentials, HttpClient.newBuilder().sslContext(trust).build()));
         return clients.getLast();
     }
 
     private void writeCertificate() throws IOException, InterruptedException, GeneralSecurityException {
-        String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
+        String keytool =
+                Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
         String options = "-genkeypair -alias venue -keyalg EC -dname CN=localhost -ext san=dns:localhost,ip:127.0.0.1"
                 + " -keystore tls.p12 -storepass secret";
-        ForeignProgram.run(folder, Map.of(), Stream.concat(Stream.of(keytool), Stream.of(options.split(" "))).toArray(String[]::new));
+        ForeignProgram.run(
+                folder,
+                Map.of(),
+                Stream.concat(Stream.of(keytool), Stream.of(options.split(" "))).toArray(String[]::new));
         KeyStore store = KeyStore.getInstance(folder.resolve("tls.p12").toFile(), "secret".toCharArray());
         writePem("fullchain.pem", "CERTIFICATE", store.getCertificate("venue").getEncoded());
-        writePem("privkey.pem", "PRIVATE KEY", store.getKey("venue", "secret".toCharArray()).getEncoded());
+        writePem(
+                "privkey.pem",
+                "PRIVATE KEY",
+                store.getKey("venue", "secret".toCharArray()).getEncoded());
         TrustManagerFactory managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         managers.init(store);
         trust = SSLContext.getInstance("TLS");
@@ -249,7 +286,9 @@ class FirstWeekTest {
 
     private void writePem(String name, String label, byte[] der) throws IOException {
         String body = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der);
-        Files.writeString(venue.resolve("keys/" + name), "-----BEGIN " + label + "-----\n" + body + "\n-----END " + label + "-----\n");
+        Files.writeString(
+                venue.resolve("keys/" + name),
+                "-----BEGIN " + label + "-----\n" + body + "\n-----END " + label + "-----\n");
     }
 
     /** The page's command that contains this text. */
@@ -263,7 +302,8 @@ class FirstWeekTest {
     private String[] arguments(String line) {
         return Stream.of(line.split(" +"))
                 .skip(1)
-                .map(word -> word.matches("week|\\w+\\.zip") ? folder.resolve(word).toString() : word)
+                .map(word ->
+                        word.matches("week|\\w+\\.zip") ? folder.resolve(word).toString() : word)
                 .toArray(String[]::new);
     }
 
@@ -283,7 +323,11 @@ class FirstWeekTest {
             System.setOut(new PrintStream(output, true, StandardCharsets.UTF_8));
             System.setErr(new PrintStream(errors, true, StandardCharsets.UTF_8));
             int exitCode = Main.execute(arguments(line));
-            return new Outcome(exitCode, (exitCode == 0 ? output : errors).toString(StandardCharsets.UTF_8).strip());
+            return new Outcome(
+                    exitCode,
+                    (exitCode == 0 ? output : errors)
+                            .toString(StandardCharsets.UTF_8)
+                            .strip());
         } finally {
             System.setOut(out);
             System.setErr(err);

@@ -1,7 +1,7 @@
 package org.calx.acceptance.process;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,22 +45,34 @@ class MonitoringTest {
         assertThat(run.status()).as(run.output()).isZero();
 
         List<String> alerts = names("- alert: (\\w+)", FOLDER.resolve("alerts.yml"));
-        assertThat(names("- alertname: (\\w+)", FOLDER.resolve("alerts-test.yml"))).isNotEmpty().isEqualTo(alerts);
-        assertThat(names("### (\\w+)", Launcher.root().resolve("docs/operating/monitoring.md"))).isEqualTo(alerts);
+        assertThat(names("- alertname: (\\w+)", FOLDER.resolve("alerts-test.yml")))
+                .isNotEmpty()
+                .isEqualTo(alerts);
+        assertThat(names("### (\\w+)", Launcher.root().resolve("docs/operating/monitoring.md")))
+                .isEqualTo(alerts);
     }
 
     @Test
     void theDashboardsQueriesParse(@TempDir Path folder) throws IOException, InterruptedException {
-        List<Map<String, String>> rules = JsonMapper.shared().readTree(FOLDER.resolve("dashboard.json")).findValuesAsString("expr").stream()
-                .map(query -> Map.of("record", "panel", "expr", query.replace("$__rate_interval", "5m")))
-                .toList();
-        JsonMapper.shared().writeValue(folder.resolve("rules.yml"), Map.of("groups", List.of(Map.of("name", "panels", "rules", rules))));
+        List<Map<String, String>> rules =
+                JsonMapper.shared().readTree(FOLDER.resolve("dashboard.json")).findValuesAsString("expr").stream()
+                        .map(query -> Map.of("record", "panel", "expr", query.replace("$__rate_interval", "5m")))
+                        .toList();
+        JsonMapper.shared()
+                .writeValue(
+                        folder.resolve("rules.yml"),
+                        Map.of("groups", List.of(Map.of("name", "panels", "rules", rules))));
 
-        ForeignProgram.Run run = ForeignProgram.run(folder, Map.of(), promtool, "check", "rules", "--lint=none", "rules.yml");
+        ForeignProgram.Run run =
+                ForeignProgram.run(folder, Map.of(), promtool, "check", "rules", "--lint=none", "rules.yml");
         assertThat(run.output()).contains("SUCCESS: " + rules.size() + " rules found");
     }
 
     private static List<String> names(String pattern, Path file) throws IOException {
-        return Pattern.compile(pattern).matcher(Files.readString(file)).results().map(found -> found.group(1)).toList();
+        return Pattern.compile(pattern)
+                .matcher(Files.readString(file))
+                .results()
+                .map(found -> found.group(1))
+                .toList();
     }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The daily export as DuckDB reads it, against the events. */
-class ExportTest {
+class ParquetExportTest {
     @TempDir
     Path folder;
 
@@ -34,7 +34,8 @@ class ExportTest {
             LocalDate last = null;
             for (int day = 0; day < 2; day++) {
                 venue.trade(300);
-                last = LocalDate.ofEpochDay(Duration.ofNanos(venue.exchange.nowNs()).toDays());
+                last = LocalDate.ofEpochDay(
+                        Duration.ofNanos(venue.exchange.nowNs()).toDays());
                 venue.exchange.pass(Duration.ofDays(1).toNanos());
             }
             List<ExchangeEvent.Trade> trades = HistoryTest.events(venue, ExchangeEvent.Trade.class);
@@ -46,24 +47,41 @@ class ExportTest {
                 return Files.exists(mark);
             });
 
-            assertThat(column(duck, "SELECT trade_id || ' ' || price || ' ' || amount FROM %s ORDER BY trade_id", "trades"))
+            assertThat(column(
+                            duck,
+                            "SELECT trade_id || ' ' || price || ' ' || amount FROM %s ORDER BY trade_id",
+                            "trades"))
                     .isNotEmpty()
                     .isEqualTo(trades.stream()
-                            .map(trade -> trade.tradeId() + " " + BigDecimal.valueOf(trade.priceTicks(), 2).setScale(6) + " " + trade.quantityLots())
+                            .map(trade -> trade.tradeId() + " "
+                                    + BigDecimal.valueOf(trade.priceTicks(), 2).setScale(6) + " "
+                                    + trade.quantityLots())
                             .toList());
             assertThat(column(duck, "SELECT SUM(amount) FROM %s", "journal"))
-                    .containsExactly(BigDecimal.valueOf(entries.stream().mapToLong(ExchangeEvent.Posted::amountMicros).sum(), 6).toString());
-            assertThat(column(duck, "SELECT DISTINCT date || ' ' || CAST(timestamp AS DATE) FROM %s ORDER BY 1", "orders"))
+                    .containsExactly(BigDecimal.valueOf(
+                                    entries.stream()
+                                            .mapToLong(ExchangeEvent.Posted::amountMicros)
+                                            .sum(),
+                                    6)
+                            .toString());
+            assertThat(column(
+                            duck,
+                            "SELECT DISTINCT date || ' ' || CAST(timestamp AS DATE) FROM %s ORDER BY 1",
+                            "orders"))
                     .containsExactly(last.minusDays(1) + " " + last.minusDays(1), last + " " + last);
-            assertThat(column(duck, "SELECT DISTINCT order_state FROM %s WHERE cancel_reason IS NULL", "orders")).containsExactly("filled");
+            assertThat(column(duck, "SELECT DISTINCT order_state FROM %s WHERE cancel_reason IS NULL", "orders"))
+                    .containsExactly("filled");
             for (Table table : Tables.EXPORTED) {
-                assertThat(column(duck, "SELECT COUNT(t) > 0 FROM %s t", table.name())).as(table.name()).containsExactly("true");
+                assertThat(column(duck, "SELECT COUNT(t) > 0 FROM %s t", table.name()))
+                        .as(table.name())
+                        .containsExactly("true");
             }
         }
     }
 
     private List<String> column(Connection duck, String sql, String table) throws SQLException {
-        String files = "read_parquet('" + folder.resolve("export/" + table) + "/*/*.parquet', hive_partitioning = true)";
+        String files =
+                "read_parquet('" + folder.resolve("export/" + table) + "/*/*.parquet', hive_partitioning = true)";
         try (Statement statement = duck.createStatement();
                 ResultSet row = statement.executeQuery(sql.formatted(files))) {
             List<String> values = new ArrayList<>();
