@@ -126,8 +126,9 @@ class NoEndOfLifeTest {
 
     @Test
     void aMarginPolicyForgetsARemovedContract() {
-        runDay(false);
-        int id = yesterdays.getFirst().instrumentId();
+        int id = 1;
+        venue.done(operator.setMarketPhase(1, day, MarketPhase.OPEN));
+        endDay(List.of(list(future(id, "F", day))));
         MarginPolicy plain = MarginPolicy.defaults(1);
         venue.done(operator.setMarginPolicy(new MarginPolicy(
                 1,
