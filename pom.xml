@@ -36,6 +36,7 @@
     <module>services/operations</module>
     <module>services/records</module>
     <module>services/venue</module>
+    <module>services/supervision</module>
     <module>services/grid</module>
     <module>services/provider</module>
     <module>services/identity</module>
@@ -120,6 +121,7 @@
       <dependency><groupId>org.calx</groupId><artifactId>records</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>venue</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>provider</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.calx</groupId><artifactId>supervision</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>grid</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>identity</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>lab</artifactId><version>${project.version}</version></dependency>

@@ -22,6 +22,7 @@
     <dependency><groupId>org.calx</groupId><artifactId>records</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>venue</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>provider</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>supervision</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>grid</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>identity</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>lab</artifactId></dependency>

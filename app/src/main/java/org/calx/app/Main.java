@@ -28,6 +28,7 @@ import org.calx.app.risk.VarCommand;
 import org.calx.app.risk.VolatilityCommand;
 import org.calx.app.risk.WaterfallCommand;
 import org.calx.app.venue.BackupCommand;
+import org.calx.app.supervision.ScreenCommand;
 import org.calx.app.venue.InitCommand;
 import org.calx.app.venue.RestoreCommand;
 import org.calx.app.venue.UpCommand;
@@ -88,6 +89,7 @@ public final class Main implements Runnable {
             ProviderCommand.class,
             MakerCommand.class,
             ServiceCommand.class,
+            ScreenCommand.class,
             PriceCommand.class,
             AuctionCommand.class,
             ImpliedVolatilityCommand.class,

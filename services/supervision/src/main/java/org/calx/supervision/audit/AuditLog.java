@@ -1,0 +1,177 @@
+package org.calx.supervision.audit;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.calx.service.store.Transaction;
+
+/** The audit log in SQL. Appending needs the instance that holds the tree's frontier; reading needs only a transaction. */
+public final class AuditLog {
+    /** Its tables. */
+    public static final String TABLES = """
+        CREATE TABLE audit_entry (leaf BIGINT PRIMARY KEY, kind TEXT NOT NULL, body BYTEA NOT NULL, hash BYTEA NOT NULL);
+        CREATE TABLE audit_key (kind TEXT NOT NULL, id BIGINT NOT NULL, leaf BIGINT NOT NULL, PRIMARY KEY (kind, id, leaf));
+        CREATE TABLE audit_node (level INTEGER NOT NULL, place BIGINT NOT NULL, hash BYTEA NOT NULL, PRIMARY KEY (level, place));
+        CREATE TABLE audit_checkpoint (size BIGINT PRIMARY KEY, note TEXT NOT NULL);
+        CREATE TABLE audit_erased (account INTEGER PRIMARY KEY);
+        """;
+
+    private static final int PAGE = 2_000;
+    /** Free text that may name a person. */
+    private static final Set<String> PERSONAL = Set.of("name", "address", "bankReference", "text", "decisionMaker",
+            "labelHigh", "labelLow", "third", "fourth", "fifth", "sixth", "seventh", "eighth");
+
+    /** What entries can be found by. */
+    public enum Key {
+        ORDER("orderId", "aggressorOrderId", "restingOrderId"),
+        TRADE("tradeId"),
+        DELIVERY("deliveryId"),
+        ESCROW("escrowId", "holdId"),
+        CASE("caseId"),
+        /** The entries of an account that may have personal data. */
+        PERSON;
+
+        private final List<String> fields;
+
+        Key(String... fields) {
+            this.fields = List.of(fields);
+        }
+    }
+
+    private static final Map<String, Key> KEYS = Stream.of(Key.values())
+            .flatMap(key -> key.fields.stream().map(field -> Map.entry(field, key)))
+            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+
+    /** An entry and its place. */
+    public record Logged(long leaf, String kind, Entry entry, byte[] hash) {}
+
+    private final MerkleTree tree;
+    private final Salts salts = new Salts();
+
+    /** Goes on after the last stored entry. */
+    public AuditLog(Transaction transaction) {
+        tree = new MerkleTree(hashes(transaction), size(transaction));
+    }
+
+    /** The number of entries appended, committed or not. */
+    public long size() {
+        return tree.size();
+    }
+
+    /** The number of stored entries. */
+    public static long size(Transaction transaction) {
+        return transaction.number("SELECT MAX(leaf) + 1 FROM audit_entry");
+    }
+
+    /** Appends an event. @param sequence its number in the stream, or 0 for one of supervision's own @return its leaf */
+    public long append(Transaction transaction, long sequence, long timeNs, Record event) {
+        List<String> fields = EventFields.of(sequence, timeNs, event);
+        Entry entry = Entry.of(fields, salts);
+        long leaf = tree.size();
+        long account = 0;
+        boolean personal = false;
+        for (String field : fields) {
+            String name = field.substring(0, field.indexOf('='));
+            String value = field.substring(name.length() + 1);
+            account = name.equals("accountId") ? Long.parseLong(value) : account;
+            personal |= PERSONAL.contains(name) && !value.isEmpty() && !value.equals("0");
+            if (KEYS.containsKey(name) && value.matches("[1-9]\\d*")) {
+                index(transaction, KEYS.get(name), Long.parseLong(value), leaf);
+            }
+        }
+        if (personal && account > 0) {
+            // State images repeat what has been erased.
+            if (transaction.number("SELECT COUNT(*) FROM audit_erased WHERE account = ?", account) > 0) {
+                entry = entry.disclosing(name -> !PERSONAL.contains(name));
+            } else {
+                index(transaction, Key.PERSON, account, leaf);
+            }
+        }
+        byte[] hash = entry.leafHash();
+        transaction.update("INSERT INTO audit_entry VALUES (?, ?, ?, ?)", leaf, event.getClass().getSimpleName(), entry.bytes(), hash);
+        tree.append(hashes(transaction), hash);
+        return leaf;
+    }
+
+    private static void index(Transaction transaction, Key key, long id, long leaf) {
+        transaction.update("INSERT INTO audit_key VALUES (?, ?, ?) ON CONFLICT DO NOTHING", key.name(), id, leaf);
+    }
+
+    /** The checkpoint over all entries, which is signed now unless there is one. */
+    public Checkpoint checkpoint(Transaction transaction, NoteKey key) {
+        return latest(transaction).filter(last -> last.size() == tree.size()).orElseGet(() -> {
+            Checkpoint signed = Checkpoint.sign(key, tree.size(), tree.root());
+            transaction.update("INSERT INTO audit_checkpoint VALUES (?, ?)", signed.size(), signed.toString());
+            return signed;
+        });
+    }
+
+    /** The newest checkpoint. */
+    public static Optional<Checkpoint> latest(Transaction transaction) {
+        return transaction.first("SELECT note FROM audit_checkpoint ORDER BY size DESC LIMIT 1", row -> Checkpoint.parse(row.getString(1)));
+    }
+
+    /** The entries with this key, oldest first. */
+    public static List<Logged> find(Transaction transaction, Key key, long id) {
+        return transaction.query("SELECT e.* FROM audit_key k JOIN audit_entry e ON e.leaf = k.leaf WHERE k.kind = ? AND k.id = ?"
+                + " ORDER BY k.leaf", AuditLog::logged, key.name(), id);
+    }
+
+    /** One entry. */
+    public static Optional<Logged> get(Transaction transaction, long leaf) {
+        return transaction.first("SELECT * FROM audit_entry WHERE leaf = ?", AuditLog::logged, leaf);
+    }
+
+    /** Reads the entries from one leaf up to another, a page at a time. */
+    public static void read(Transaction transaction, long from, long to, Consumer<Logged> taker) {
+        List<Logged> page;
+        long next = from;
+        do {
+            page = transaction.query("SELECT * FROM audit_entry WHERE leaf >= ? AND leaf < ? ORDER BY leaf LIMIT " + PAGE, AuditLog::logged, next, to);
+            page.forEach(taker);
+            next = page.isEmpty() ? to : page.getLast().leaf() + 1;
+        } while (page.size() == PAGE);
+    }
+
+    /** The proof that an entry is under a checkpoint. */
+    public static Receipt receipt(Transaction transaction, Logged logged, Checkpoint checkpoint) {
+        return new Receipt(logged.entry(), logged.leaf(), MerkleTree.inclusion(hashes(transaction), logged.leaf(), checkpoint.size()), checkpoint);
+    }
+
+    /** Drops the values and salts of an account's personal fields, now and in later entries. No hash changes. @return entries changed */
+    public static int erase(Transaction transaction, int accountId) {
+        List<Logged> entries = find(transaction, Key.PERSON, accountId);
+        entries.forEach(logged -> transaction.update("UPDATE audit_entry SET body = ? WHERE leaf = ?",
+                logged.entry().disclosing(name -> !PERSONAL.contains(name)).bytes(), logged.leaf()));
+        transaction.update("DELETE FROM audit_key WHERE kind = ? AND id = ?", Key.PERSON.name(), accountId);
+        transaction.update("INSERT INTO audit_erased VALUES (?) ON CONFLICT DO NOTHING", accountId);
+        return entries.size();
+    }
+
+    /** The stored hashes. */
+    public static MerkleTree.Hashes hashes(Transaction transaction) {
+        return new MerkleTree.Hashes() {
+            @Override
+            public byte[] get(int level, long index) {
+                return (level == 0 ? transaction.first("SELECT hash FROM audit_entry WHERE leaf = ?", row -> row.getBytes(1), index)
+                        : transaction.first("SELECT hash FROM audit_node WHERE level = ? AND place = ?", row -> row.getBytes(1), level, index))
+                        .orElseThrow(() -> new IllegalStateException("the audit log lacks entries from " + (index << level) + "; run calx audit check"));
+            }
+
+            @Override
+            public void put(int level, long index, byte[] hash) {
+                transaction.update("INSERT INTO audit_node VALUES (?, ?, ?)", level, index, hash);
+            }
+        };
+    }
+
+    private static Logged logged(ResultSet row) throws SQLException {
+        return new Logged(row.getLong("leaf"), row.getString("kind"), new Entry(row.getBytes("body")), row.getBytes("hash"));
+    }
+}

@@ -1,0 +1,111 @@
+package org.calx.supervision.audit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+
+/**
+ * One entry of the log: fields, each behind its own salted commitment, so that any can be withheld or erased.
+ *
+ * <p>A field is 16 random bytes and the UTF-8 of {@code name=value}; its commitment is their SHA-256. The leaf's data are
+ * the commitments in order. As bytes, each field has a 4-byte big-endian length; length 0 is followed by the commitment alone.
+ */
+public final class Entry {
+    private static final int SALT_BYTES = 16;
+
+    private final byte[] bytes;
+
+    /** Wraps the bytes of an entry; the other methods throw {@link IllegalArgumentException} if they are malformed. */
+    public Entry(byte[] bytes) {
+        this.bytes = bytes;
+    }
+
+    /** Commits to fields, each written as {@code name=value}. */
+    public static Entry of(List<String> fields, Salts salts) {
+        byte[][] texts = new byte[fields.size()][];
+        int length = 0;
+        for (int i = 0; i < texts.length; i++) {
+            texts[i] = fields.get(i).getBytes(UTF_8);
+            length += Integer.BYTES + SALT_BYTES + texts[i].length;
+        }
+        ByteBuffer out = ByteBuffer.allocate(length);
+        for (byte[] text : texts) {
+            salts.putInto(out.putInt(SALT_BYTES + text.length), SALT_BYTES);
+            out.put(text);
+        }
+        return new Entry(out.array());
+    }
+
+    /** As it is stored and disclosed. */
+    public byte[] bytes() {
+        return bytes;
+    }
+
+    /** The leaf's hash, which withholding fields does not change. */
+    public byte[] leafHash() {
+        ByteArrayOutputStream commitments = new ByteArrayOutputStream(bytes.length);
+        forEach((field, open) -> commitments.writeBytes(open ? Sha256.of(field) : field));
+        return Sha256.leaf(commitments.toByteArray());
+    }
+
+    /** The fields that are not withheld, in order. */
+    public Map<String, String> fields() {
+        Map<String, String> fields = new LinkedHashMap<>();
+        forEach((field, open) -> {
+            if (open) {
+                String[] pair = pair(field);
+                fields.put(pair[0], pair[1]);
+            }
+        });
+        return fields;
+    }
+
+    /** The number of fields of which only the commitment is left. */
+    public int withheld() {
+        int[] count = {0};
+        forEach((field, open) -> count[0] += open ? 0 : 1);
+        return count[0];
+    }
+
+    /** The same entry with only the commitments of the fields whose names fail this test. */
+    public Entry disclosing(Predicate<String> names) {
+        ByteBuffer out = ByteBuffer.allocate(2 * bytes.length);
+        forEach((field, open) -> {
+            if (open && names.test(pair(field)[0])) {
+                out.putInt(field.length).put(field);
+            } else {
+                out.putInt(0).put(open ? Sha256.of(field) : field);
+            }
+        });
+        return new Entry(Arrays.copyOf(out.array(), out.position()));
+    }
+
+    private static String[] pair(byte[] field) {
+        String[] pair = new String(field, SALT_BYTES, field.length - SALT_BYTES, UTF_8).split("=", 2);
+        if (pair.length < 2) {
+            throw new IllegalArgumentException("a field of the entry has no name");
+        }
+        return pair;
+    }
+
+    private void forEach(BiConsumer<byte[], Boolean> taker) {
+        ByteBuffer in = ByteBuffer.wrap(bytes);
+        while (in.hasRemaining()) {
+            int length = in.remaining() < Integer.BYTES ? -1 : in.getInt();
+            int size = length == 0 ? Sha256.BYTES : length;
+            if (size <= SALT_BYTES || size > in.remaining()) {
+                throw new IllegalArgumentException("the entry is damaged at byte " + in.position());
+            }
+            byte[] field = new byte[size];
+            in.get(field);
+            taker.accept(field, length != 0);
+        }
+    }
+}

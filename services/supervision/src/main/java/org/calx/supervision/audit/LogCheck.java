@@ -1,0 +1,118 @@
+package org.calx.supervision.audit;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.calx.service.store.Transaction;
+
+/**
+ * Recomputes a stored log and locates the first damage. A changed, dropped or moved entry is located exactly. Whoever also
+ * rewrites its hash leaves a range of 16 entries, and whoever rewrites the whole tree the range between two checkpoints.
+ */
+public final class LogCheck implements MerkleTree.Hashes {
+    /** The entries, both included, among which the log is damaged. */
+    public record Damage(long firstEntry, long lastEntry, String reason) {}
+
+    private final Transaction transaction;
+    private final NoteKey key;
+    private final NavigableMap<Long, Checkpoint> kept = new TreeMap<>();
+    private final MerkleTree tree = new MerkleTree(this, 0);
+    private Checkpoint nextStored;
+    private long provenSize;
+    private long lastSequence;
+    private Damage damage;
+
+    private LogCheck(Transaction transaction, NoteKey key) {
+        this.transaction = transaction;
+        this.key = key;
+    }
+
+    /** @param kept checkpoints held outside the store, without which a log that was cut short at a checkpoint looks whole */
+    public static Optional<Damage> run(Transaction transaction, NoteKey key, List<Checkpoint> kept) {
+        LogCheck check = new LogCheck(transaction, key);
+        kept.forEach(checkpoint -> check.kept.put(checkpoint.size(), checkpoint));
+        check.nextStored = check.storedAfter(0);
+        AuditLog.read(transaction, 0, Long.MAX_VALUE, check::take);
+        long signed = Math.max(AuditLog.latest(transaction).map(Checkpoint::size).orElse(0L), kept.isEmpty() ? 0 : check.kept.lastKey());
+        if (signed > check.tree.size()) {
+            check.found(check.tree.size(), signed - 1, "signed entries are missing at the end");
+        }
+        return Optional.ofNullable(check.damage);
+    }
+
+    private void take(AuditLog.Logged logged) {
+        long leaf = tree.size();
+        if (damage != null) {
+            return;
+        } else if (logged.leaf() != leaf) {
+            found(leaf, logged.leaf() - 1, "the entry is missing");
+            return;
+        }
+        try {
+            checkContent(logged);
+        } catch (IllegalArgumentException e) {
+            found(leaf, leaf, e.getMessage());
+        }
+        tree.append(this, logged.hash());
+        if (nextStored != null && nextStored.size() == tree.size()) {
+            compare(nextStored);
+            nextStored = storedAfter(tree.size());
+        }
+        if (kept.containsKey(tree.size())) {
+            compare(kept.get(tree.size()));
+        }
+    }
+
+    private void checkContent(AuditLog.Logged logged) {
+        long leaf = logged.leaf();
+        Map<String, String> fields = logged.entry().fields();
+        long sequence = Long.parseLong(fields.getOrDefault("eventSequence", "0"));
+        if (!Arrays.equals(logged.entry().leafHash(), logged.hash()) || !logged.kind().equals(fields.get("event"))) {
+            found(leaf, leaf, "the entry was changed");
+        } else if (sequence != 0 && lastSequence != 0 && sequence != lastSequence + 1) {
+            found(leaf, leaf, "event " + sequence + " stands where event " + (lastSequence + 1) + " belongs");
+        } else if (logged.entry().withheld() > 0 && !isErased(fields)) {
+            found(leaf, leaf, "fields were removed from an entry that was not erased");
+        }
+        lastSequence = sequence == 0 ? lastSequence : sequence;
+    }
+
+    private boolean isErased(Map<String, String> fields) {
+        return transaction.number("SELECT COUNT(*) FROM audit_erased WHERE account = ?", Long.parseLong(fields.getOrDefault("accountId", "0"))) > 0;
+    }
+
+    private void compare(Checkpoint checkpoint) {
+        if (!checkpoint.isSignedBy(key)) {
+            found(provenSize, tree.size() - 1, "the checkpoint of size " + tree.size() + " is not signed by this key");
+        } else if (!Arrays.equals(checkpoint.root(), tree.root())) {
+            found(checkpoint == nextStored ? provenSize : Objects.requireNonNullElse(kept.lowerKey(tree.size()), 0L),
+                    tree.size() - 1, "the entries do not have the signed root");
+        }
+        provenSize = tree.size();
+    }
+
+    private Checkpoint storedAfter(long size) {
+        return transaction.first("SELECT note FROM audit_checkpoint WHERE size > ? ORDER BY size LIMIT 1",
+                row -> Checkpoint.parse(row.getString(1)), size).orElse(null);
+    }
+
+    @Override
+    public byte[] get(int level, long index) {
+        throw new IllegalStateException("the check builds its tree from the start");
+    }
+
+    @Override
+    public void put(int level, long index, byte[] hash) {
+        if (transaction.number("SELECT COUNT(*) FROM audit_node WHERE level = ? AND place = ? AND hash = ?", level, index, hash) == 0) {
+            found(Math.max(provenSize, index << level), (index + 1 << level) - 1, "the entries do not have their stored hash");
+        }
+    }
+
+    private void found(long first, long last, String reason) {
+        damage = damage == null ? new Damage(first, last, reason) : damage;
+    }
+}

@@ -1,0 +1,107 @@
+package org.calx.supervision.market;
+
+import java.math.BigDecimal;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.calx.model.InstrumentSpec;
+import org.calx.model.ProductSpec;
+import org.calx.model.Side;
+
+/** One instrument: its visible orders in priority, its prices and who holds it. */
+public final class Book {
+    public final InstrumentSpec spec;
+    public final ProductSpec product;
+    public long markMicros;
+    /** The price of the day's last trade on the book; meaningless while {@link #volumeLots} is 0. */
+    public long lastTicks;
+    /** The day's volume on the book. */
+    public long volumeLots;
+    public long openInterestLots;
+
+    final Map<Integer, Long> positions = new TreeMap<>();
+    final Map<Integer, Long> groupPositions = new TreeMap<>();
+    private final NavigableMap<Long, Set<Order>> bids = new TreeMap<>(Comparator.reverseOrder());
+    private final NavigableMap<Long, Set<Order>> asks = new TreeMap<>();
+
+    Book(InstrumentSpec spec, ProductSpec product) {
+        this.spec = spec;
+        this.product = product;
+        markMicros = spec.referencePriceMicros();
+    }
+
+    /** The instrument's id. */
+    public int id() {
+        return spec.instrumentId();
+    }
+
+    /** Whether it is a future or a perpetual, whose price is far from zero. */
+    public boolean isOutright() {
+        return spec.option() == null && spec.spread() == null;
+    }
+
+    /** The levels of one side, best first. Do not change them. */
+    public NavigableMap<Long, Set<Order>> levels(Side side) {
+        return side == Side.BUY ? bids : asks;
+    }
+
+    /** The best price of a side; null if it is empty. */
+    public Long best(Side side) {
+        return levels(side).isEmpty() ? null : levels(side).firstKey();
+    }
+
+    /** The lots shown on the best levels of a side by the orders that pass a test. */
+    public long depth(Side side, int maxLevels, Predicate<Order> counted) {
+        return levels(side).values().stream().limit(maxLevels).flatMap(Set::stream).filter(counted)
+                .mapToLong(order -> order.shownLots).sum();
+    }
+
+    /** An account's signed position. */
+    public long position(int accountId) {
+        return positions.getOrDefault(accountId, 0L);
+    }
+
+    /** The open positions by account. */
+    public Map<Integer, Long> positions() {
+        return Collections.unmodifiableMap(positions);
+    }
+
+    /** A control group's net position. */
+    public long groupPosition(int groupId) {
+        return groupPositions.getOrDefault(groupId, 0L);
+    }
+
+    /** A price in the currency. */
+    public BigDecimal price(long ticks) {
+        return BigDecimal.valueOf(ticks * product.tickMicros(), 6).stripTrailingZeros();
+    }
+
+    /** The mark in ticks. */
+    public double markTicks() {
+        return (double) markMicros / product.tickMicros();
+    }
+
+    /** What a price difference is worth on so many lots, in units of the currency. An estimate for alerts, never booked. */
+    public double worth(double ticks, double lots) {
+        return ticks * lots * spec.unitsPerLot() * product.tickMicros() / 1e6;
+    }
+
+    void add(Order order) {
+        levels(order.side).computeIfAbsent(order.priceTicks, price -> new LinkedHashSet<>()).add(order);
+        order.resting = true;
+    }
+
+    void remove(Order order) {
+        Set<Order> level = levels(order.side).get(order.priceTicks);
+        level.remove(order);
+        if (level.isEmpty()) {
+            levels(order.side).remove(order.priceTicks);
+        }
+        order.resting = false;
+    }
+}

@@ -1,0 +1,308 @@
+package org.calx.supervision.market;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.calx.api.event.ExchangeEvent.AccountAssigned;
+import org.calx.api.event.ExchangeEvent.BlockTraded;
+import org.calx.api.event.ExchangeEvent.HedgerSet;
+import org.calx.api.event.ExchangeEvent.ImageOrder;
+import org.calx.api.event.ExchangeEvent.InstrumentExpired;
+import org.calx.api.event.ExchangeEvent.InstrumentListed;
+import org.calx.api.event.ExchangeEvent.MakerDutySet;
+import org.calx.api.event.ExchangeEvent.MarkSet;
+import org.calx.api.event.ExchangeEvent.MarketPhaseChanged;
+import org.calx.api.event.ExchangeEvent.OrderAccepted;
+import org.calx.api.event.ExchangeEvent.OrderAmended;
+import org.calx.api.event.ExchangeEvent.OrderCancelled;
+import org.calx.api.event.ExchangeEvent.OrderQualified;
+import org.calx.api.event.ExchangeEvent.OrderRested;
+import org.calx.api.event.ExchangeEvent.OrderShown;
+import org.calx.api.event.ExchangeEvent.OrderWaiting;
+import org.calx.api.event.ExchangeEvent.PositionChanged;
+import org.calx.api.event.ExchangeEvent.ProductDefined;
+import org.calx.api.event.ExchangeEvent.ProductParametersSet;
+import org.calx.api.event.ExchangeEvent.SpreadOrderFilled;
+import org.calx.api.event.ExchangeEvent.Trade;
+import org.calx.api.event.ExchangeEvent.VenueClockSet;
+import org.calx.model.InstrumentSpec;
+import org.calx.model.MarketPhase;
+import org.calx.model.Side;
+import org.calx.model.TimeInForce;
+
+/** The venue's state after the events so far. It ignores events about instruments and orders that it does not know. */
+public final class Market {
+    private final Map<Integer, Book> books = new TreeMap<>();
+    private final Map<Long, Order> orders = new HashMap<>();
+    private final Map<Integer, Integer> groups = new HashMap<>();
+    /** The latest event that set each thing, oldest first. */
+    private final Map<Key, Record> standing = new LinkedHashMap<>();
+    private final Conduct conduct;
+    private long nowNs;
+    private int day;
+
+    private record Key(Class<?> kind, Object subject) {}
+
+    /** A market that reports to this listener. */
+    public Market(Conduct conduct) {
+        this.conduct = conduct;
+    }
+
+    /** The log time of the current event. */
+    public long nowNs() {
+        return nowNs;
+    }
+
+    /** The latest business date of any market, in days since 1970-01-01. */
+    public int day() {
+        return day;
+    }
+
+    /** The control group of an account: itself, unless it has been pooled. */
+    public int group(int accountId) {
+        return groups.getOrDefault(accountId, accountId);
+    }
+
+    /** An instrument; null if it is not listed. */
+    public Book book(int instrumentId) {
+        return books.get(instrumentId);
+    }
+
+    /** The listed instruments, by id. */
+    public Collection<Book> books() {
+        return books.values();
+    }
+
+    /** A working order; null if there is none. */
+    public Order order(long orderId) {
+        return orders.get(orderId);
+    }
+
+    /** The latest event of a kind about a subject: an id, a name, or a list of account and product or currency. */
+    public <T extends Record> Optional<T> latest(Class<T> kind, Object subject) {
+        return Optional.ofNullable(kind.cast(standing.get(new Key(kind, subject))));
+    }
+
+    /** The phase of an instrument's market. */
+    public MarketPhase phase(Book book) {
+        return latest(MarketPhaseChanged.class, book.product.marketId()).map(MarketPhaseChanged::phase).orElse(MarketPhase.CLOSED);
+    }
+
+    /** Whether the account is an approved hedger in the instrument's product. */
+    public boolean isHedger(int accountId, Book book) {
+        return latest(HedgerSet.class, List.of(accountId, book.product.productId())).filter(HedgerSet::hedger).isPresent();
+    }
+
+    /** Whether the account has a quoting obligation in the instrument's product. */
+    public boolean isMaker(int accountId, Book book) {
+        return latest(MakerDutySet.class, List.of(accountId, book.product.productId()))
+                .filter(set -> set.duty().minimumLots() > 0).isPresent();
+    }
+
+    /** Events that bring an empty market to this state, without the day's trading. */
+    public List<Record> carry() {
+        List<Record> events = new ArrayList<>(standing.values());
+        for (Book book : books.values()) {
+            events.add(new InstrumentListed(book.spec));
+            events.add(new MarkSet(book.id(), book.markMicros));
+            book.positions.forEach((account, lots) -> events.add(new PositionChanged(account, book.id(), lots, 0)));
+            Stream.of(Side.values()).flatMap(side -> book.levels(side).values().stream()).flatMap(Set::stream)
+                    .forEach(order -> events.add(Carried.of(order)));
+        }
+        orders.values().stream().filter(order -> !order.resting).sorted(Comparator.comparingLong(order -> order.id))
+                .forEach(order -> events.add(Carried.of(order)));
+        return events;
+    }
+
+    /** An order in {@link #carry}. */
+    public record Carried(long orderId, int accountId, int instrumentId, Side side, TimeInForce timeInForce, long enteredNs,
+            long priceTicks, long quantityLots, long remainingLots, long displayLots, long shownLots, long restedNs) {
+        static Carried of(Order o) {
+            return new Carried(o.id, o.accountId, o.book.id(), o.side, o.timeInForce, o.enteredNs, o.priceTicks, o.quantityLots,
+                    o.remainingLots, o.displayLots, o.resting ? o.shownLots : 0, o.restedNs);
+        }
+    }
+
+    /** Applies an event of the exchange or one of the {@link Facts}. */
+    public void apply(long timeNs, Record event) {
+        nowNs = timeNs;
+        conduct.saw(event);
+        switch (event) {
+            case OrderAccepted e -> with(open(new Carried(e.orderId(), e.accountId(), e.instrumentId(), e.side(), e.timeInForce(),
+                    nowNs, e.priceTicks(), e.quantityLots(), e.quantityLots(), 0, 0, nowNs)), conduct::entered);
+            case OrderRested e -> with(orders.get(e.orderId()), order -> rest(order, e.priceTicks(), e.remainingLots()));
+            case OrderCancelled e -> with(orders.get(e.orderId()), order -> {
+                conduct.cancelled(order, e.reason());
+                fill(order, order.remainingLots, 0);
+            });
+            case OrderAmended e -> with(orders.get(e.orderId()), order -> amend(order, e));
+            case Trade e -> with(books.get(e.instrumentId()), book -> trade(book, e));
+            case BlockTraded e -> with(books.get(e.instrumentId()), book -> conduct.traded(
+                    offBook(book, e.buyerAccountId(), Side.BUY, e), offBook(book, e.sellerAccountId(), Side.SELL, e), false));
+            case SpreadOrderFilled e -> with(orders.get(e.orderId()), order -> fill(order, e.quantityLots(), e.remainingLots()));
+            case OrderQualified e -> with(orders.get(e.orderId()), order -> order.displayLots = e.displayLots());
+            case OrderShown e -> with(orders.get(e.orderId()), order -> show(order, e.shownLots()));
+            case PositionChanged e -> with(books.get(e.instrumentId()), book -> hold(book, e.accountId(), e.positionLots()));
+            case MarkSet e -> with(books.get(e.instrumentId()), book -> book.markMicros = e.markMicros());
+            case Carried e -> open(e);
+            case ImageOrder e -> open(new Carried(e.orderId(), e.accountId(), e.instrumentId(), e.side(), e.timeInForce(),
+                    e.enteredNs(), e.priceTicks(), e.quantityLots(), e.remainingLots(), 0, e.remainingLots(), e.enteredNs()));
+            case OrderWaiting e -> open(new Carried(e.orderId(), e.accountId(), e.instrumentId(), e.side(), e.timeInForce(),
+                    e.enteredNs(), e.priceTicks(), e.quantityLots(), e.quantityLots(), 0, 0, e.enteredNs()));
+            default -> applyStanding(event);
+        }
+    }
+
+    private void applyStanding(Record event) {
+        Object subject = switch (event) {
+            case ProductDefined e -> e.product().productId();
+            case ProductParametersSet e -> e.parameters().productId();
+            case MarketPhaseChanged e -> e.marketId();
+            case VenueClockSet e -> 0;
+            case AccountAssigned e -> e.accountId();
+            case HedgerSet e -> List.of(e.accountId(), e.productId());
+            case MakerDutySet e -> List.of(e.duty().accountId(), e.duty().productId());
+            case Facts.GroupSet e -> e.accountId();
+            case Facts.RuleSet e -> e.name();
+            default -> null;
+        };
+        if (subject != null) {
+            standing.put(new Key(event.getClass(), subject), event);
+        }
+        switch (event) {
+            case InstrumentListed e -> list(e.instrument());
+            case InstrumentExpired e -> with(books.remove(e.instrumentId()), book -> orders.values().removeIf(o -> o.book == book));
+            case MarketPhaseChanged e -> day = Math.max(day, e.businessDay());
+            case Facts.GroupSet e -> regroup(e);
+            default -> {}
+        }
+    }
+
+    private void list(InstrumentSpec spec) {
+        latest(ProductDefined.class, spec.productId())
+                .ifPresent(defined -> books.putIfAbsent(spec.instrumentId(), new Book(spec, defined.product())));
+    }
+
+    private void regroup(Facts.GroupSet e) {
+        for (Book book : books.values()) {
+            pool(book, group(e.accountId()), -book.position(e.accountId()));
+            pool(book, e.groupId(), book.position(e.accountId()));
+        }
+        groups.put(e.accountId(), e.groupId());
+    }
+
+    private void hold(Book book, int accountId, long lots) {
+        long before = book.position(accountId);
+        book.positions.compute(accountId, (id, old) -> lots == 0 ? null : lots);
+        book.openInterestLots += Math.max(0, lots) - Math.max(0, before);
+        pool(book, group(accountId), lots - before);
+    }
+
+    private static void pool(Book book, int groupId, long change) {
+        long lots = book.groupPosition(groupId) + change;
+        book.groupPositions.compute(groupId, (id, old) -> lots == 0 ? null : lots);
+    }
+
+    /** Null if the order is known already, as in a state image. */
+    private Order open(Carried e) {
+        Book book = books.get(e.instrumentId());
+        if (book == null || orders.containsKey(e.orderId())) {
+            return null;
+        }
+        Order order = new Order(e.orderId(), e.accountId(), group(e.accountId()), book, e.side(), e.timeInForce(), e.enteredNs());
+        order.priceTicks = e.priceTicks();
+        order.quantityLots = e.quantityLots();
+        order.remainingLots = e.remainingLots();
+        order.displayLots = e.displayLots();
+        orders.put(order.id, order);
+        if (e.shownLots() > 0) {
+            rest(order, e.priceTicks(), e.remainingLots());
+            order.shownLots = e.shownLots();
+            order.restedNs = e.restedNs();
+        }
+        return order;
+    }
+
+    private void rest(Order order, long priceTicks, long remainingLots) {
+        leave(order);
+        order.priceTicks = priceTicks;
+        order.remainingLots = remainingLots;
+        order.shownLots = order.displayLots > 0 ? Math.min(order.displayLots, remainingLots) : remainingLots;
+        order.firstShownLots = order.shownLots;
+        order.restedNs = nowNs;
+        conduct.rested(order);
+        order.book.add(order);
+    }
+
+    private void show(Order order, long lots) {
+        if (order.resting && order.shownLots == 0) {
+            rest(order, order.priceTicks, order.remainingLots);
+        }
+        order.shownLots = order.resting ? lots : 0;
+    }
+
+    private void leave(Order order) {
+        if (order.resting) {
+            conduct.left(order);
+            order.book.remove(order);
+            order.shownLots = 0;
+        }
+    }
+
+    private void amend(Order order, OrderAmended e) {
+        conduct.amended(order, e.priceTicks(), e.remainingLots());
+        if (!e.priorityKept() || e.priceTicks() != order.priceTicks) {
+            leave(order);
+        }
+        order.priceTicks = e.priceTicks();
+        order.quantityLots = e.quantityLots();
+        fill(order, 0, e.remainingLots());
+    }
+
+    private void fill(Order order, long lots, long remainingLots) {
+        order.remainingLots = remainingLots;
+        order.shownLots = Math.clamp(order.shownLots - lots, 0, remainingLots);
+        if (remainingLots == 0) {
+            leave(order);
+            orders.remove(order.id);
+        }
+    }
+
+    private void trade(Book book, Trade e) {
+        long moved = book.volumeLots == 0 ? 0 : e.priceTicks() - book.lastTicks;
+        Fill taker = onBook(book, e, e.aggressorAccountId(), e.aggressorOrderId(), true, moved);
+        Fill maker = onBook(book, e, e.restingAccountId(), e.restingOrderId(), false, moved);
+        if (book.spec.spread() == null) {
+            conduct.traded(taker.side() == Side.BUY ? taker : maker, taker.side() == Side.BUY ? maker : taker, true);
+        }
+        book.lastTicks = e.priceTicks();
+        book.volumeLots += e.quantityLots();
+        with(taker.order(), order -> fill(order, e.quantityLots(), e.aggressorRemainingLots()));
+        with(maker.order(), order -> fill(order, e.quantityLots(), e.restingRemainingLots()));
+    }
+
+    private Fill onBook(Book book, Trade e, int accountId, long orderId, boolean aggressor, long moved) {
+        Order order = orders.get(orderId);
+        return new Fill(book, accountId, group(accountId), aggressor ? e.aggressorSide() : e.aggressorSide().opposite(),
+                e.priceTicks(), e.quantityLots(), orderId, order != null && order.book == book ? order : null, aggressor, moved, nowNs);
+    }
+
+    private Fill offBook(Book book, int accountId, Side side, BlockTraded e) {
+        return new Fill(book, accountId, group(accountId), side, e.priceTicks(), e.quantityLots(), 0, null, false, 0, nowNs);
+    }
+
+    private static <T> void with(T known, Consumer<T> action) {
+        if (known != null) {
+            action.accept(known);
+        }
+    }
+}

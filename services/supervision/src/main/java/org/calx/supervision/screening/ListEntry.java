@@ -1,0 +1,16 @@
+package org.calx.supervision.screening;
+
+import java.util.List;
+
+/**
+ * A listed person, organisation, vessel or aircraft.
+ *
+ * @param id the issuer and its number, such as {@code OFAC-2679}
+ * @param names the primary name first, then the strong aliases
+ * @param weakAliases names that never hit alone
+ * @param birthYears all that the list gives
+ * @param countries names or codes of citizenship, as the list writes them
+ * @param identifiers numbers of passports and registrations
+ */
+public record ListEntry(String id, boolean person, List<String> names, List<String> weakAliases, List<Integer> birthYears,
+        List<String> countries, List<String> identifiers, List<String> programs) {}

@@ -1,0 +1,51 @@
+package org.calx.supervision.surveillance;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.projectnessie.cel.Env;
+import org.projectnessie.cel.EnvOption;
+import org.projectnessie.cel.Program;
+import org.projectnessie.cel.checker.Decls;
+
+/** An officer's condition in the Common Expression Language. Macros are off, so it has no loops and its cost is bounded by its length. */
+public final class CelRule {
+    /** The longest expression. */
+    public static final int MAX_CHARACTERS = 1_000;
+
+    private static final List<String> TEXTS = List.of("event", "side", "symbol", "product", "phase");
+    private static final List<String> WHOLE = List.of("account", "group", "lots", "position", "open_interest", "age_ms");
+    private static final List<String> REAL = List.of("price", "mark");
+
+    private final Program program;
+
+    /** @throws IllegalArgumentException if it is too long, does not compile or is not a condition */
+    public CelRule(String expression) {
+        if (expression.length() > MAX_CHARACTERS) {
+            throw new IllegalArgumentException("a rule may have " + MAX_CHARACTERS + " characters");
+        }
+        Env env = Env.newEnv(EnvOption.clearMacros(), EnvOption.declarations(Stream.of(
+                        TEXTS.stream().map(name -> Decls.newVar(name, Decls.String)),
+                        WHOLE.stream().map(name -> Decls.newVar(name, Decls.Int)),
+                        REAL.stream().map(name -> Decls.newVar(name, Decls.Double)),
+                        Stream.of(Measure.values()).map(measure -> Decls.newVar(measure.key(), Decls.Int)))
+                .flatMap(declarations -> declarations).toList()));
+        Env.AstIssuesTuple compiled = env.compile(expression);
+        if (compiled.hasIssues()) {
+            throw new IllegalArgumentException(compiled.getIssues().toString());
+        }
+        if (!compiled.getAst().getResultType().equals(Decls.Bool)) {
+            throw new IllegalArgumentException("a rule must be a condition, such as: cancels > 20 * fills");
+        }
+        program = env.program(compiled.getAst());
+    }
+
+    /** An error, such as a division by zero, is no hit. */
+    boolean holds(Map<String, Object> variables) {
+        try {
+            return Boolean.TRUE.equals(program.eval(variables).getVal().value());
+        } catch (RuntimeException error) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package org.calx.supervision.surveillance;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.calx.model.CancelReason;
+import org.calx.supervision.market.Conduct;
+import org.calx.supervision.market.Fill;
+import org.calx.supervision.market.Market;
+import org.calx.supervision.market.Order;
+
+/**
+ * All rules over one business date. The next date starts a new instance from {@link Market#carry}, which bounds memory and lets
+ * a restart or a backtest begin at any date with exactly the state that the live run had.
+ */
+public final class Surveillance implements Conduct {
+    private final Market market = new Market(this);
+    private final Map<Threshold, Double> thresholds;
+    private final Consumer<Alert> alerts;
+    private final Profiles profiles = new Profiles(market);
+    private final Conduct[] rules;
+
+    /** Starts a date. @param carry the state at its start; empty for a new venue */
+    public Surveillance(Map<Threshold, Double> thresholds, List<Record> carry, Consumer<Alert> alerts) {
+        this.thresholds = thresholds;
+        this.alerts = alerts;
+        Watch watch = new Watch(market, thresholds, alerts);
+        rules = new Conduct[] {profiles, new Spoofing(watch, false), new Spoofing(watch, true), new WashTrades(watch),
+            new Marking(watch), new PumpAndDump(watch), new FrontRunning(watch), new OrderTraffic(watch), new Sizes(watch),
+            new OwnRules(watch, profiles)};
+        carry.forEach(event -> market.apply(0, event));
+    }
+
+    /** Applies an event. @return this, or a new instance if the event has begun another business date */
+    public Surveillance apply(long timeNs, Record event) {
+        int day = market.day();
+        market.apply(timeNs, event);
+        return market.day() == day ? this : new Surveillance(thresholds, market.carry(), alerts);
+    }
+
+    /** The market after the events so far. */
+    public Market market() {
+        return market;
+    }
+
+    /** The day's counts by control group, in the order of {@link Measure}. */
+    public Map<Integer, long[]> profiles() {
+        return new TreeMap<>(profiles.byGroup);
+    }
+
+    @Override
+    public void entered(Order order) {
+        all(rule -> rule.entered(order));
+    }
+
+    @Override
+    public void rested(Order order) {
+        all(rule -> rule.rested(order));
+    }
+
+    @Override
+    public void left(Order order) {
+        all(rule -> rule.left(order));
+    }
+
+    @Override
+    public void amended(Order order, long priceTicks, long remainingLots) {
+        all(rule -> rule.amended(order, priceTicks, remainingLots));
+    }
+
+    @Override
+    public void cancelled(Order order, CancelReason reason) {
+        all(rule -> rule.cancelled(order, reason));
+    }
+
+    @Override
+    public void traded(Fill buy, Fill sell, boolean onBook) {
+        all(rule -> rule.traded(buy, sell, onBook));
+    }
+
+    @Override
+    public void saw(Record event) {
+        all(rule -> rule.saw(event));
+    }
+
+    private void all(Consumer<Conduct> call) {
+        for (Conduct rule : rules) {
+            call.accept(rule);
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package org.calx.supervision.surveillance;
+
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.calx.model.CancelReason;
+import org.calx.supervision.market.Book;
+import org.calx.supervision.market.Market;
+
+/** What the rules of one day share: the market, the thresholds and the way to raise an alert. */
+final class Watch {
+    static final long SECOND_NS = 1_000_000_000L;
+
+    final Market market;
+    private final Map<Threshold, Double> thresholds;
+    private final Consumer<Alert> alerts;
+    private final Set<List<Object>> raised = new HashSet<>();
+
+    Watch(Market market, Map<Threshold, Double> thresholds, Consumer<Alert> alerts) {
+        this.market = market;
+        this.thresholds = thresholds;
+        this.alerts = alerts;
+    }
+
+    double get(Threshold threshold) {
+        return thresholds.get(threshold);
+    }
+
+    /** Whether this time is at most a threshold's seconds ago. */
+    boolean isRecent(long timeNs, Threshold seconds) {
+        return market.nowNs() - timeNs <= get(seconds) * SECOND_NS;
+    }
+
+    void raise(String rule, int groupId, Book book, Collection<Long> orderIds, String summary, Object... values) {
+        if (raised.add(List.of(rule, groupId, book.id()))) {
+            alerts.accept(new Alert(rule, market.day(), market.nowNs(), groupId, book.spec.symbol(),
+                    String.format(Locale.ROOT, summary, values), orderIds.stream().filter(id -> id != 0).distinct().toList()));
+        }
+    }
+
+    /** Two ids as one key. The odd factor keeps keys distinct, and spreads them over a hash table. */
+    static long key(int groupId, int subjectId) {
+        return ((long) groupId << Integer.SIZE | subjectId & 0xffff_ffffL) * 0x9E37_79B9_7F4A_7C15L;
+    }
+
+    /** Whether the owner chose to cancel, rather than a protection, a disconnect or the venue. */
+    static boolean isVoluntary(CancelReason reason) {
+        return reason == CancelReason.REQUESTED || reason == CancelReason.MASS_CANCEL;
+    }
+}

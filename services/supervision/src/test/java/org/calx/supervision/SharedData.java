@@ -1,0 +1,35 @@
+package org.calx.supervision;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Random;
+
+/** Reference data beside the checkout. */
+public final class SharedData {
+    private SharedData() {}
+
+    /** The root of the project. */
+    public static Path checkout() {
+        Path checkout = Path.of("").toAbsolutePath();
+        while (!Files.exists(checkout.resolve("ARCHITECTURE.md"))) {
+            checkout = checkout.getParent();
+        }
+        return checkout;
+    }
+
+    /** This file or folder; the test is skipped without it. */
+    public static Path path(String name) {
+        Path path = checkout().resolveSibling("shared/data/" + name);
+        assumeTrue(Files.exists(path), "shared/data/" + name + " is not beside the checkout");
+        return path;
+    }
+
+    /** A random source from {@code CALX_SEED}, which it prints. */
+    public static Random random() {
+        long seed = Long.parseLong(System.getenv().getOrDefault("CALX_SEED", "" + System.nanoTime()));
+        System.out.println("CALX_SEED=" + seed);
+        return new Random(seed);
+    }
+}
