@@ -1,6 +1,6 @@
 // Verifies a Calx receipt with Go's own transparency log packages, and prints its disclosed fields.
 //
-//	go run . VERIFIER_KEY FILE
+//	go run ./receipt VERIFIER_KEY FILE
 package main
 
 import (
@@ -44,7 +44,7 @@ func open(entry []byte) (data []byte, fields []string) {
 
 func main() {
 	if len(os.Args) != 3 {
-		log.Fatal("usage: go run . VERIFIER_KEY FILE")
+		log.Fatal("usage: go run ./receipt VERIFIER_KEY FILE")
 	}
 	verifier := must(note.NewVerifier(os.Args[1]))
 	proof, checkpoint, _ := strings.Cut(string(must(os.ReadFile(os.Args[2]))), "\n\n")

@@ -28,7 +28,11 @@ import org.calx.app.risk.VarCommand;
 import org.calx.app.risk.VolatilityCommand;
 import org.calx.app.risk.WaterfallCommand;
 import org.calx.app.venue.BackupCommand;
+import org.calx.app.supervision.AuditCommand;
+import org.calx.app.supervision.CreditCommand;
+import org.calx.app.supervision.ReportCommand;
 import org.calx.app.supervision.ScreenCommand;
+import org.calx.app.supervision.SurveilCommand;
 import org.calx.app.venue.InitCommand;
 import org.calx.app.venue.RestoreCommand;
 import org.calx.app.venue.UpCommand;
@@ -89,7 +93,11 @@ public final class Main implements Runnable {
             ProviderCommand.class,
             MakerCommand.class,
             ServiceCommand.class,
+            SurveilCommand.class,
+            AuditCommand.class,
             ScreenCommand.class,
+            CreditCommand.class,
+            ReportCommand.class,
             PriceCommand.class,
             AuctionCommand.class,
             ImpliedVolatilityCommand.class,

@@ -24,7 +24,7 @@ public final class AuditLog {
 
     private static final int PAGE = 2_000;
     /** Free text that may name a person. */
-    private static final Set<String> PERSONAL = Set.of("name", "address", "bankReference", "text", "decisionMaker",
+    private static final Set<String> PERSONAL = Set.of("name", "address", "bankReference", "text", "allowedIps",
             "labelHigh", "labelLow", "third", "fourth", "fifth", "sixth", "seventh", "eighth");
 
     /** What entries can be found by. */
@@ -32,7 +32,8 @@ public final class AuditLog {
         ORDER("orderId", "aggressorOrderId", "restingOrderId"),
         TRADE("tradeId"),
         DELIVERY("deliveryId"),
-        ESCROW("escrowId", "holdId"),
+        HOLD("holdId"),
+ DISPUTE("disputeId"),
         CASE("caseId"),
         /** The entries of an account that may have personal data. */
         PERSON;

@@ -7,6 +7,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.calx.service.store.Store;
 import org.calx.service.store.Transaction;
 
 /**
@@ -17,27 +18,36 @@ public final class LogCheck implements MerkleTree.Hashes {
     /** The entries, both included, among which the log is damaged. */
     public record Damage(long firstEntry, long lastEntry, String reason) {}
 
-    private final Transaction transaction;
+    private static final int PAGE = 2_000;
+
     private final NoteKey key;
     private final NavigableMap<Long, Checkpoint> kept = new TreeMap<>();
     private final MerkleTree tree = new MerkleTree(this, 0);
+    private Transaction transaction;
     private Checkpoint nextStored;
     private long provenSize;
     private long lastSequence;
     private Damage damage;
 
-    private LogCheck(Transaction transaction, NoteKey key) {
-        this.transaction = transaction;
+    private LogCheck(NoteKey key) {
         this.key = key;
     }
 
     /** @param kept checkpoints held outside the store, without which a log that was cut short at a checkpoint looks whole */
-    public static Optional<Damage> run(Transaction transaction, NoteKey key, List<Checkpoint> kept) {
-        LogCheck check = new LogCheck(transaction, key);
+    public static Optional<Damage> run(Store store, NoteKey key, List<Checkpoint> kept) {
+        LogCheck check = new LogCheck(key);
         kept.forEach(checkpoint -> check.kept.put(checkpoint.size(), checkpoint));
-        check.nextStored = check.storedAfter(0);
-        AuditLog.read(transaction, 0, Long.MAX_VALUE, check::take);
-        long signed = Math.max(AuditLog.latest(transaction).map(Checkpoint::size).orElse(0L), kept.isEmpty() ? 0 : check.kept.lastKey());
+        long signed = Math.max(store.transact(AuditLog::latest).map(Checkpoint::size).orElse(0L), kept.isEmpty() ? 0 : check.kept.lastKey());
+        long size = store.transact(AuditLog::size);
+        for (long leaf = 0; leaf < size && check.damage == null; leaf += PAGE) {
+            long from = leaf;
+            store.transact(transaction -> {
+                check.transaction = transaction;
+                check.nextStored = check.storedAfter(from);
+                AuditLog.read(transaction, from, Math.min(size, from + PAGE), check::take);
+                return null;
+            });
+        }
         if (signed > check.tree.size()) {
             check.found(check.tree.size(), signed - 1, "signed entries are missing at the end");
         }

@@ -1,5 +1,6 @@
 package org.calx.supervision.market;
 
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -15,6 +16,8 @@ import java.util.stream.Stream;
 import org.calx.api.event.ExchangeEvent.AccountAssigned;
 import org.calx.api.event.ExchangeEvent.BlockTraded;
 import org.calx.api.event.ExchangeEvent.HedgerSet;
+import org.calx.api.event.ExchangeEvent.ImageBegin;
+import org.calx.api.event.ExchangeEvent.ImageEnd;
 import org.calx.api.event.ExchangeEvent.ImageOrder;
 import org.calx.api.event.ExchangeEvent.InstrumentExpired;
 import org.calx.api.event.ExchangeEvent.InstrumentListed;
@@ -31,6 +34,8 @@ import org.calx.api.event.ExchangeEvent.OrderWaiting;
 import org.calx.api.event.ExchangeEvent.PositionChanged;
 import org.calx.api.event.ExchangeEvent.ProductDefined;
 import org.calx.api.event.ExchangeEvent.ProductParametersSet;
+import org.calx.api.event.ExchangeEvent.ProtocolVersionSet;
+import org.calx.api.event.ExchangeEvent.RequirementChanged;
 import org.calx.api.event.ExchangeEvent.SpreadOrderFilled;
 import org.calx.api.event.ExchangeEvent.Trade;
 import org.calx.api.event.ExchangeEvent.VenueClockSet;
@@ -49,6 +54,7 @@ public final class Market {
     private final Conduct conduct;
     private long nowNs;
     private int day;
+    private boolean inImage;
 
     private record Key(Class<?> kind, Object subject) {}
 
@@ -65,6 +71,17 @@ public final class Market {
     /** The latest business date of any market, in days since 1970-01-01. */
     public int day() {
         return day;
+    }
+
+    /** Whether the current event repeats state in an image, rather than changing it. */
+    public boolean isInImage() {
+        return inImage;
+    }
+
+    /** The venue time at this log time. */
+    public long venueNs(long logNs) {
+        return latest(VenueClockSet.class, 0).map(clock -> clock.venueBaseNs() + BigInteger.valueOf(logNs - clock.logBaseNs())
+                .multiply(BigInteger.valueOf(clock.rateNumerator())).divide(BigInteger.valueOf(clock.rateDenominator())).longValue()).orElse(logNs);
     }
 
     /** The control group of an account: itself, unless it has been pooled. */
@@ -120,7 +137,10 @@ public final class Market {
         }
         orders.values().stream().filter(order -> !order.resting).sorted(Comparator.comparingLong(order -> order.id))
                 .forEach(order -> events.add(Carried.of(order)));
-        return events;
+        if (inImage) {
+ events.add(new ImageBegin(0));
+}
+ return events;
     }
 
     /** An order in {@link #carry}. */
@@ -135,7 +155,10 @@ public final class Market {
     /** Applies an event of the exchange or one of the {@link Facts}. */
     public void apply(long timeNs, Record event) {
         nowNs = timeNs;
-        conduct.saw(event);
+        inImage = event instanceof ImageBegin || inImage && !(event instanceof ImageEnd);
+        if (!inImage) {
+            conduct.saw(event);
+        }
         switch (event) {
             case OrderAccepted e -> with(open(new Carried(e.orderId(), e.accountId(), e.instrumentId(), e.side(), e.timeInForce(),
                     nowNs, e.priceTicks(), e.quantityLots(), e.quantityLots(), 0, 0, nowNs)), conduct::entered);
@@ -168,6 +191,8 @@ public final class Market {
             case ProductParametersSet e -> e.parameters().productId();
             case MarketPhaseChanged e -> e.marketId();
             case VenueClockSet e -> 0;
+            case ProtocolVersionSet e -> 0;
+            case RequirementChanged e -> List.of(e.accountId(), e.currency());
             case AccountAssigned e -> e.accountId();
             case HedgerSet e -> List.of(e.accountId(), e.productId());
             case MakerDutySet e -> List.of(e.duty().accountId(), e.duty().productId());

@@ -19,6 +19,7 @@ public final class Surveillance implements Conduct {
     private final Map<Threshold, Double> thresholds;
     private final Consumer<Alert> alerts;
     private final Profiles profiles = new Profiles(market);
+    private final Bulletin bulletin;
     private final Conduct[] rules;
 
     /** Starts a date. @param carry the state at its start; empty for a new venue */
@@ -26,9 +27,10 @@ public final class Surveillance implements Conduct {
         this.thresholds = thresholds;
         this.alerts = alerts;
         Watch watch = new Watch(market, thresholds, alerts);
+        bulletin = new Bulletin(watch);
         rules = new Conduct[] {profiles, new Spoofing(watch, false), new Spoofing(watch, true), new WashTrades(watch),
             new Marking(watch), new PumpAndDump(watch), new FrontRunning(watch), new OrderTraffic(watch), new Sizes(watch),
-            new OwnRules(watch, profiles)};
+            new OwnRules(watch, profiles), bulletin};
         carry.forEach(event -> market.apply(0, event));
     }
 
@@ -42,6 +44,11 @@ public final class Surveillance implements Conduct {
     /** The market after the events so far. */
     public Market market() {
         return market;
+    }
+
+    /** The day's public figures so far. */
+    public List<Bulletin.Line> bulletin() {
+        return bulletin.lines();
     }
 
     /** The day's counts by control group, in the order of {@link Measure}. */

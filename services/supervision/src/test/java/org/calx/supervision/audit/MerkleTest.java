@@ -143,8 +143,8 @@ class MerkleTest {
     @Tag("long")
     void goVerifiesAReceipt() throws IOException, InterruptedException {
         Path file = Files.writeString(folder.resolve("trade.tlog-proof"), receipt().disclosing("priceTicks"::equals).toString());
-        Path program = SharedData.checkout().resolve("services/supervision/verifiers/receipt");
-        ForeignProgram.Run run = ForeignProgram.run(program, Map.of(), "go", "run", ".", key.toString(), file.toString());
+        Path program = SharedData.checkout().resolve("services/supervision/verifiers");
+        ForeignProgram.Run run = ForeignProgram.run(program, Map.of(), "go", "run", "./receipt", key.toString(), file.toString());
         assertThat(run.status()).as(run.output()).isZero();
         assertThat(run.output()).contains("priceTicks=250").doesNotContain("Trade");
     }

@@ -1,0 +1,30 @@
+package org.calx.app.supervision;
+
+import java.time.LocalDate;
+import java.util.function.Consumer;
+import org.calx.service.store.Store;
+import org.calx.supervision.market.Facts;
+import org.calx.supervision.report.Reports;
+import org.calx.supervision.service.Published;
+import org.calx.supervision.surveillance.Alert;
+import org.calx.supervision.surveillance.Surveillance;
+import picocli.CommandLine.Option;
+
+/** Where the supervision service keeps its data. */
+final class StoreOption {
+    @Option(names = "--store", required = true, paramLabel = "FILE|URL", defaultValue = "${env:CALX_SUPERVISION_STORE}",
+            description = "The supervision service's SQLite file or PostgreSQL URL; CALX_SUPERVISION_STORE if left out.")
+    private String place;
+
+    Store open() {
+        return Published.open(place);
+    }
+
+    static Reports reports(Store store) {
+        return new Reports(store, store.transact(transaction -> Published.read(transaction).parties(transaction)));
+    }
+
+    static Surveillance endOf(Store store, LocalDate date, Facts.RuleSet trial, Consumer<Alert> alerts) {
+        return reports(store).endOf(date, store.transact(Published::read).thresholds(), trial, alerts);
+    }
+}

@@ -1,0 +1,2 @@
+/** Past business dates, replayed from the audit log: order records, books and backtests. */
+package org.calx.supervision.history;

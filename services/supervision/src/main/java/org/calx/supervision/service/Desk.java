@@ -1,0 +1,90 @@
+package org.calx.supervision.service;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.calx.service.ServiceRuntime;
+import org.calx.service.method.Access;
+import org.calx.service.method.ApiError;
+import org.calx.service.method.ApiException;
+import org.calx.service.method.Caller;
+import org.calx.service.method.MethodSpec;
+import org.calx.service.method.NoParams;
+import org.calx.service.method.ServiceApi;
+import org.calx.service.store.Transaction;
+import org.calx.supervision.audit.AuditLog;
+import org.calx.supervision.audit.Checkpoint;
+
+/** What all method handlers share: transactions, long work in slices, and what a regulator may see. */
+record Desk(ServiceRuntime runtime, ServiceApi api, Settings settings, Journal journal, Cases cases, Executor serviceThread) {
+    static final ApiError TOO_LONG = new ApiError(34_003, "replay_too_long", "The replay takes too long for a call; use the command line.");
+
+    private static final Duration MAX_REPLAY = Duration.ofSeconds(8);
+
+    /** A handler that runs in one transaction. */
+    interface Handler<P, R> {
+        R handle(Transaction transaction, Caller caller, P params);
+    }
+
+    static MethodSpec<NoParams, String> query(String name, Access access, String description) {
+        return MethodSpec.query(name(name, access), access, description);
+    }
+
+    static MethodSpec<NoParams, String> command(String name, Access access, String description) {
+        return MethodSpec.command(name(name, access), access, description);
+    }
+
+    private static String name(String name, Access access) {
+        return (access == Access.PUBLIC ? "public/" : "private/") + SupervisionProvider.NAME + "." + name;
+    }
+
+    <P extends Record, R> void add(MethodSpec<P, R> spec, Handler<P, R> handler) {
+        api.method(spec, (caller, params) -> runtime.transact(transaction -> handler.handle(transaction, caller, params)));
+    }
+
+    /** From a blocking method: one transaction on the service's thread. */
+    <T> T transact(Function<Transaction, T> work) {
+        try {
+            return CompletableFuture.supplyAsync(() -> runtime.transact(work), serviceThread).orTimeout(MAX_REPLAY.toSeconds(), TimeUnit.SECONDS).join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof ApiException answer ? answer : ApiError.SERVICE_UNAVAILABLE.because(e.getCause().toString());
+        }
+    }
+
+    /** From a blocking method: repeats a slice while it returns true. Live events are handled between the slices. */
+    void finish(Function<Transaction, Boolean> slice, String command) {
+        long endNs = System.nanoTime() + MAX_REPLAY.toNanos();
+        while (transact(slice)) {
+            if (System.nanoTime() - endNs > 0) {
+                throw TOO_LONG.because("run " + command);
+            }
+        }
+    }
+
+    /** Compliance sees everyone, and a regulator the accounts of its jurisdictions. */
+    boolean sees(Transaction transaction, Caller caller, int accountId) {
+        return caller.has(Access.COMPLIANCE) || caller.has(Access.REGULATOR) && transaction
+                .first("SELECT jurisdictions FROM regulator WHERE name = ?", row -> List.of(row.getString(1).split(" ")), caller.name())
+                .orElse(settings.regulatorJurisdictions()).contains(settings.published().jurisdictionOf(transaction, accountId));
+    }
+
+    boolean seesGroup(Transaction transaction, Caller caller, int groupId) {
+        return Cases.accountsOf(transaction, groupId).stream().anyMatch(account -> sees(transaction, caller, account));
+    }
+
+    /** A proof for each entry under one checkpoint, with the fields that pass a test of the entry's fields. */
+    List<String> receipts(Transaction transaction, List<AuditLog.Logged> entries, Function<Map<String, String>, Predicate<String>> shown) {
+        Checkpoint checkpoint = journal.covering(transaction, entries.stream().mapToLong(AuditLog.Logged::leaf).max().orElse(0));
+        return entries.stream().map(logged -> AuditLog.receipt(transaction, logged, checkpoint).disclosing(shown.apply(logged.entry().fields())).toString()).toList();
+    }
+
+    static long parseId(String text, long otherwise) {
+        return text.matches("\\d{1,18}") ? Long.parseLong(text) : otherwise;
+    }
+}

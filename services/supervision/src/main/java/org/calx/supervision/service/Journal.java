@@ -1,0 +1,141 @@
+package org.calx.supervision.service;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.service.method.ApiJson;
+import org.calx.service.store.Transaction;
+import org.calx.supervision.audit.AuditLog;
+import org.calx.supervision.audit.Checkpoint;
+import org.calx.supervision.audit.NoteKey;
+import org.calx.supervision.history.Backtest;
+import org.calx.supervision.history.Replay;
+import org.calx.supervision.surveillance.Alert;
+import org.calx.supervision.surveillance.Surveillance;
+
+/** The audit log and the surveillance that follows it. Both are caches of the store, and are rebuilt whenever they differ from it. */
+final class Journal {
+    /** The thresholds from here on, by which an alert can be explained later. */
+    record ThresholdsSet(String thresholds) {}
+
+    private final Settings settings;
+    private final LongSupplier clockNs;
+    private final List<Alert> raised = new ArrayList<>();
+    private BiConsumer<Transaction, Alert> alerts;
+    private Transaction checked;
+    private AuditLog log;
+    private Surveillance surveillance;
+    private NoteKey key;
+
+    Journal(Settings settings, LongSupplier clockNs) {
+        this.settings = settings;
+        this.clockNs = clockNs;
+    }
+
+    void onAlert(BiConsumer<Transaction, Alert> taker) {
+        alerts = taker;
+    }
+
+    long nowNs() {
+        return clockNs.getAsLong();
+    }
+
+    /** Appends an event of supervision's own. @return its leaf */
+    long record(Transaction transaction, Record event) {
+        return append(transaction, 0, nowNs(), event);
+    }
+
+    long append(Transaction transaction, long sequence, long timeNs, Record event) {
+        load(transaction);
+        long leaf = log.append(transaction, sequence, timeNs, event);
+        if (Replay.uses(event)) {
+            Surveillance ended = surveillance;
+            surveillance = ended.apply(timeNs, event);
+            if (surveillance != ended) {
+                transaction.update("INSERT INTO day_summary VALUES (?, ?, ?)", transaction.number("SELECT MAX(day) FROM market_day"),
+                        ApiJson.MAPPER.writeValueAsString(ended.bulletin()), ApiJson.MAPPER.writeValueAsString(ended.profiles()));
+                Replay.beginDay(transaction, leaf + 1, surveillance.market());
+            }
+            while (!raised.isEmpty()) {
+                alerts.accept(transaction, raised.removeFirst());
+            }
+        }
+        return leaf;
+    }
+
+    Surveillance surveillance(Transaction transaction) {
+        load(transaction);
+        return surveillance;
+    }
+
+    NoteKey key(Transaction transaction) {
+        load(transaction);
+        return key;
+    }
+
+    Checkpoint checkpoint(Transaction transaction) {
+        load(transaction);
+        return log.checkpoint(transaction, key);
+    }
+
+    /** The newest cosigned checkpoint that covers this leaf, or else one that is signed now. */
+    Checkpoint covering(Transaction transaction, long leaf) {
+        long cosigned = Long.parseLong(Published.setting(transaction, "cosigned").orElse("0"));
+        return cosigned > leaf ? stored(transaction, cosigned) : checkpoint(transaction);
+    }
+
+    static Checkpoint stored(Transaction transaction, long size) {
+        return transaction.first("SELECT note FROM audit_checkpoint WHERE size = ?", row -> Checkpoint.parse(row.getString(1)), size).orElseThrow();
+    }
+
+    /** The sizes differ after a start, a takeover and a rollback. */
+    private void load(Transaction transaction) {
+        if (transaction == checked) {
+            return;
+        }
+        checked = transaction;
+        if (log != null && log.size() == AuditLog.size(transaction)) {
+            return;
+        }
+        log = new AuditLog(transaction);
+        key = loadKey(transaction);
+        Backtest today = new Backtest(Replay.around(transaction, log.size(), log.size()), settings.published().thresholds(), null, raised::add);
+        boolean more = true;
+        while (more) {
+            more = today.advance(transaction);
+            raised.clear();
+        }
+        surveillance = today.surveillance();
+        Published.set(transaction, "published", ApiJson.MAPPER.writeValueAsString(settings.published()));
+        String thresholds = settings.published().thresholds().toString();
+        if (!Published.setting(transaction, "thresholds").equals(Optional.of(thresholds))) {
+            Published.set(transaction, "thresholds", thresholds);
+            log.append(transaction, 0, nowNs(), new ThresholdsSet(thresholds));
+        }
+    }
+
+    private NoteKey loadKey(Transaction transaction) {
+        NoteKey loaded;
+        if (settings.auditKey().isPresent()) {
+            try {
+                loaded = NoteKey.inFile(settings.auditKey().get(), settings.origin(), NoteKey.LOG);
+            } catch (IOException | IllegalArgumentException e) {
+                throw new UserError(ExitCode.USAGE, "the audit key " + settings.auditKey().get() + " cannot be used: " + e, e);
+            }
+        } else {
+            loaded = Published.setting(transaction, "secret").map(NoteKey::parse).orElseGet(() -> NoteKey.generate(settings.origin(), NoteKey.LOG));
+            Published.set(transaction, "secret", loaded.secret());
+        }
+        String known = Published.setting(transaction, "verifier").orElse(loaded.toString());
+        if (!known.equals(loaded.toString())) {
+            throw new UserError(ExitCode.CONFLICT, "the audit log is signed by " + known + "; set audit-key to the file of that key");
+        }
+        Published.set(transaction, "verifier", known);
+        return loaded;
+    }
+}

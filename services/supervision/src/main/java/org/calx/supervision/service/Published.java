@@ -1,0 +1,81 @@
+package org.calx.supervision.service;
+
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.service.method.ApiJson;
+import org.calx.service.store.Store;
+import org.calx.service.store.StoreException;
+import org.calx.service.store.Transaction;
+import org.calx.supervision.audit.NoteKey;
+import org.calx.supervision.customer.Application;
+import org.calx.supervision.history.Parties;
+import org.calx.supervision.report.TaxYear;
+import org.calx.supervision.surveillance.Threshold;
+
+/**
+ * The settings that reports need. The service keeps them in its store, so that a copy of the store is enough to make reports.
+ *
+ * @param jurisdiction that of accounts which have not been onboarded
+ * @param taxes by country
+ */
+public record Published(String mic, String lei, Map<String, String> isins, String jurisdiction, Map<String, TaxYear.Rates> taxes,
+        Map<Threshold, Double> thresholds) {
+
+    /** Opens the service's store: a SQLite file or a PostgreSQL URL. @throws UserError if it is no store of this service */
+    public static Store open(String place) {
+        if (!place.startsWith("jdbc:") && !Files.isRegularFile(Path.of(place))) {
+            throw new UserError(ExitCode.NOT_FOUND, "there is no store " + place);
+        }
+        Store store = place.startsWith("jdbc:") ? Store.postgresql(place, SupervisionProvider.NAME) : Store.sqlite(Path.of(place));
+        try {
+            store.transact(Published::read);
+            return store;
+        } catch (StoreException | NoSuchElementException e) {
+            store.close();
+            throw new UserError(ExitCode.USAGE, store + " is not one that the supervision service has written", e);
+        }
+    }
+
+    /** As the service last stored them. */
+    public static Published read(Transaction transaction) {
+        return ApiJson.MAPPER.readValue(setting(transaction, "published").orElseThrow(), Published.class);
+    }
+
+    /** The key that the store names as its log's. */
+    public static NoteKey verifierKey(Transaction transaction) {
+        return NoteKey.parse(setting(transaction, "verifier").orElseThrow());
+    }
+
+    /** These identifiers with those of all onboarded customers. */
+    public Parties parties(Transaction transaction) {
+        Map<Integer, Application> customers = new HashMap<>();
+        transaction.query("SELECT account, application FROM customer",
+                row -> customers.put(row.getInt(1), ApiJson.MAPPER.readValue(row.getString(2), Application.class)));
+        return new Parties(mic, lei, isins, customers);
+    }
+
+    /** The country of an account. */
+    public String jurisdictionOf(Transaction transaction, int accountId) {
+        return transaction.first("SELECT country FROM customer WHERE account = ?", row -> row.getString(1), accountId).orElse(jurisdiction);
+    }
+
+    /** The rates for an account; 0 where its country has none. */
+    public TaxYear.Rates ratesOf(Transaction transaction, int accountId) {
+        return taxes.getOrDefault(jurisdictionOf(transaction, accountId), new TaxYear.Rates(BigDecimal.ZERO, BigDecimal.ZERO));
+    }
+
+    static Optional<String> setting(Transaction transaction, String name) {
+        return transaction.first("SELECT value FROM setting WHERE name = ?", row -> row.getString(1), name);
+    }
+
+    static void set(Transaction transaction, String name, String value) {
+        transaction.update("INSERT INTO setting VALUES (?, ?) ON CONFLICT (name) DO UPDATE SET value = excluded.value", name, value);
+    }
+}

@@ -1,0 +1,81 @@
+package org.calx.supervision.service;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.calx.service.store.Transaction;
+import org.calx.supervision.audit.AuditLog;
+import org.calx.supervision.audit.Checkpoint;
+import org.calx.supervision.audit.MerkleTree;
+import org.calx.supervision.audit.NoteKey;
+import org.calx.supervision.audit.Witness;
+
+/** Asks each witness to cosign the newest checkpoint, without blocking. A witness that is down delays nothing. */
+final class Witnesses {
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    private static final class Contact {
+        long knownSize;
+        long askedSize;
+        CompletableFuture<HttpResponse<String>> answer;
+    }
+
+    private final Map<NoteKey, URI> witnesses;
+    private final Map<NoteKey, Contact> contacts = new HashMap<>();
+    private final Map<String, String> states = new ConcurrentHashMap<>();
+    private HttpClient http;
+
+    Witnesses(Map<NoteKey, URI> witnesses) {
+        this.witnesses = witnesses;
+        witnesses.keySet().forEach(key -> contacts.put(key, new Contact()));
+    }
+
+    /** Takes the answers that have come, and asks again. */
+    void work(Transaction transaction, Checkpoint newest) {
+        contacts.forEach((key, contact) -> {
+            if (contact.answer != null && contact.answer.isDone()) {
+                states.put(key.name(), contact.answer.isCompletedExceptionally() ? "unreachable" : take(transaction, key, contact, contact.answer.join()));
+                contact.answer = null;
+            }
+            if (contact.answer == null && contact.knownSize < newest.size()) {
+                http = http == null ? HttpClient.newHttpClient() : http;
+                String body = Witness.request(contact.knownSize, MerkleTree.consistency(AuditLog.hashes(transaction), contact.knownSize, newest.size()), newest);
+                contact.askedSize = newest.size();
+                contact.answer = http.sendAsync(HttpRequest.newBuilder(witnesses.get(key)).POST(HttpRequest.BodyPublishers.ofString(body)).build(),
+                        HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofString(UTF_8), 1 << 16)).orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            }
+        });
+    }
+
+    private static String take(Transaction transaction, NoteKey key, Contact contact, HttpResponse<String> answer) {
+        if (answer.statusCode() == 409) {
+            contact.knownSize = Desk.parseId(answer.body().strip(), 0);
+            return "knows size " + contact.knownSize;
+        }
+        Checkpoint asked = Journal.stored(transaction, contact.askedSize);
+        Optional<String> line = answer.body().lines().filter(each -> key.verifies(asked.text(), each)).findFirst();
+        if (line.isEmpty()) {
+            return "no valid cosignature; HTTP " + answer.statusCode();
+        }
+        contact.knownSize = asked.size();
+        if (!asked.isSignedBy(key)) {
+            transaction.update("UPDATE audit_checkpoint SET note = ? WHERE size = ?", asked.with(line.get() + "\n").toString(), asked.size());
+        }
+        Published.set(transaction, "cosigned", "" + Math.max(asked.size(), Long.parseLong(Published.setting(transaction, "cosigned").orElse("0"))));
+        return "cosigned size " + asked.size();
+    }
+
+    Map<String, String> states() {
+        return Map.copyOf(states);
+    }
+}

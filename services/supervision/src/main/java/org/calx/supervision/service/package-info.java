@@ -1,0 +1,3 @@
+/** /** The supervision service: its store, its API methods, and the actions that it has the venue enforce. */
+package org.calx.supervision.service; */
+package org.calx.supervision.service;

@@ -1,5 +1,0 @@
-module calx/verifiers/receipt
-
-go 1.22
-
-require golang.org/x/mod v0.20.0
