@@ -16,6 +16,7 @@
     <dependency><groupId>org.calx</groupId><artifactId>index</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>operations</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>grid</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>supervision</artifactId></dependency>
     <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
   </dependencies>

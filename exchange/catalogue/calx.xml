@@ -1055,6 +1055,9 @@
         <field name="auctionOnly" id="27" type="AuctionOnly" sinceVersion="10" calx:protocol="SPREADS_AND_PROTECTIONS" description="The auction that it takes part in, and in nothing else."/>
         <field name="profitTicks" id="28" type="int64" presence="optional" sinceVersion="10" calx:protocol="SPREADS_AND_PROTECTIONS" description="The limit of the exit that its fills bring; null for none."/>
         <field name="lossTicks" id="29" type="int64" presence="optional" sinceVersion="10" calx:protocol="SPREADS_AND_PROTECTIONS" description="The stop price of the exit that its fills bring; null for none."/>
+        <field name="decisionMaker" id="30" type="int32" sinceVersion="12" calx:protocol="OPEN_VENUE" description="The member's short code for who decided on it, 0 for none."/>
+        <field name="algorithm" id="31" type="int32" sinceVersion="12" calx:protocol="OPEN_VENUE" description="The member's short code for the algorithm that sent it, 0 for none."/>
+        <field name="origin" id="32" type="int64" sinceVersion="12" calx:protocol="OPEN_VENUE" description="The protocol and the key by which it came, as OrderOrigin packs them; 0 for none."/>
     </sbe:message>
     <sbe:message name="SetMarketGuards" id="77" sinceVersion="10" description="Sets all of a product's price controls." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
         <field name="envelope" id="1" type="commandEnvelope"/>
@@ -1734,6 +1737,31 @@
         <field name="accountId" id="2" type="int32"/>
         <field name="orderId" id="3" type="int64"/>
         <field name="shownLots" id="4" type="int64"/>
+    </sbe:message>
+    <sbe:message name="OrderAttributed" id="360" sinceVersion="12" description="Who is behind the preceding order, for order records. Only for an order with a decision maker, an algorithm or an origin; state images do not repeat it.">
+        <field name="envelope" id="1" type="eventEnvelope"/>
+        <field name="accountId" id="2" type="int32"/>
+        <field name="orderId" id="3" type="int64"/>
+        <field name="decisionMaker" id="4" type="int32"/>
+        <field name="algorithm" id="5" type="int32"/>
+        <field name="origin" id="6" type="int64"/>
+        <field name="sessionNumber" id="7" type="int64"/>
+        <field name="minimumLots" id="8" type="int64"/>
+    </sbe:message>
+    <sbe:message name="OrderRejected" id="361" sinceVersion="12" description="The terms of a rejected order that has a decision maker, an algorithm or an origin. The command's result follows.">
+        <field name="envelope" id="1" type="eventEnvelope"/>
+        <field name="accountId" id="2" type="int32"/>
+        <field name="instrumentId" id="3" type="int32"/>
+        <field name="side" id="4" type="Side"/>
+        <field name="orderType" id="5" type="OrderType" calx:name="type"/>
+        <field name="timeInForce" id="6" type="TimeInForce"/>
+        <field name="priceTicks" id="7" type="int64"/>
+        <field name="quantityLots" id="8" type="int64"/>
+        <field name="clientOrderId" id="9" type="ShortText"/>
+        <field name="reason" id="10" type="RejectReason"/>
+        <field name="decisionMaker" id="11" type="int32"/>
+        <field name="algorithm" id="12" type="int32"/>
+        <field name="origin" id="13" type="int64"/>
     </sbe:message>
     <sbe:message name="OrderInstructed" id="183" sinceVersion="10" description="The preceding order's additional instructions.">
         <field name="envelope" id="1" type="eventEnvelope"/>

@@ -19,16 +19,23 @@ final class Output {
     }
 
     static void row(Object... cells) {
-        System.out.println(CsvText.line(Stream.of(cells).map(cell -> cell == null ? "" : cell.toString()).toList()));
+        System.out.println(CsvText.line(Stream.of(cells)
+                .map(cell -> cell == null ? "" : cell.toString())
+                .toList()));
     }
 
     /** Records as CSV, with the names and values that they have in JSON. */
     static <T extends Record> void table(Class<T> type, List<T> rows) {
-        List<String> names = Stream.of(type.getRecordComponents()).map(part -> part.getName().replaceAll("([A-Z])", "_$1").toLowerCase(Locale.ROOT)).toList();
+        List<String> names = Stream.of(type.getRecordComponents())
+                .map(part -> part.getName().replaceAll("([A-Z])", "_$1").toLowerCase(Locale.ROOT))
+                .toList();
         row(names.toArray());
         for (T each : rows) {
             JsonNode json = ApiJson.MAPPER.valueToTree(each);
-            row(names.stream().map(json::path).map(cell -> cell.isNumber() ? cell.decimalValue().toPlainString() : cell.asString("")).toArray());
+            row(names.stream()
+                    .map(json::path)
+                    .map(cell -> cell.isNumber() ? cell.decimalValue().toPlainString() : cell.asString(""))
+                    .toArray());
         }
     }
 

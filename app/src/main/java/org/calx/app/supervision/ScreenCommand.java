@@ -22,7 +22,12 @@ public final class ScreenCommand {
 
     @Command(name = "match", description = "Score each pair of names in a file.")
     void match(
-            @Option(names = "--pairs", required = true, paramLabel = "FILE", description = "CSV with the columns name1 and name2.") Path file,
+            @Option(
+                            names = "--pairs",
+                            required = true,
+                            paramLabel = "FILE",
+                            description = "CSV with the columns name1 and name2.")
+                    Path file,
             @Option(names = "--json", description = "Print JSON instead of CSV with reasons.") boolean json) {
         CsvTable pairs = CsvTable.read(file);
         pairs.requireColumns(List.of("name1", "name2"));
@@ -35,32 +40,63 @@ public final class ScreenCommand {
             }
         }
         if (json) {
-            Output.json(matches.stream().map(match -> new Score(match.score(), match.match())).toList());
+            Output.json(matches.stream()
+                    .map(match -> new Score(match.score(), match.match()))
+                    .toList());
             return;
         }
         Output.row("name1", "name2", "score", "match", "reasons");
         for (int row = 0; row < pairs.size(); row++) {
             NameMatch match = matches.get(row);
-            Output.row(pairs.text(row, "name1"), pairs.text(row, "name2"), match.score(), match.match(), String.join("; ", match.reasons()));
+            Output.row(
+                    pairs.text(row, "name1"),
+                    pairs.text(row, "name2"),
+                    match.score(),
+                    match.match(),
+                    String.join("; ", match.reasons()));
         }
     }
 
-    @Command(name = "name", description = "Screen one party against OFAC, UN and EU lists. Exits with 1 if there is a hit.")
+    @Command(
+            name = "name",
+            description = "Screen one party against OFAC, UN and EU lists. Exits with 1 if there is a hit.")
     int name(
             @Parameters(paramLabel = "NAME", description = "The name, in any script.") String name,
-            @Option(names = "--list", required = true, paramLabel = "PATH", description = "A list as published, or a folder of lists.") List<Path> paths,
+            @Option(
+                            names = "--list",
+                            required = true,
+                            paramLabel = "PATH",
+                            description = "A list as published, or a folder of lists.")
+                    List<Path> paths,
             @Option(names = "--born", paramLabel = "YEAR", description = "Year of birth.") int born,
-            @Option(names = "--country", defaultValue = "", paramLabel = "CODE", description = "Country of citizenship.") String country,
-            @Option(names = "--id", defaultValue = "", paramLabel = "NUMBER", description = "A passport or registration number.") String id,
-            @Option(names = "--json", description = "Print JSON.") boolean json) throws IOException {
+            @Option(
+                            names = "--country",
+                            defaultValue = "",
+                            paramLabel = "CODE",
+                            description = "Country of citizenship.")
+                    String country,
+            @Option(
+                            names = "--id",
+                            defaultValue = "",
+                            paramLabel = "NUMBER",
+                            description = "A passport or registration number.")
+                    String id,
+            @Option(names = "--json", description = "Print JSON.") boolean json)
+            throws IOException {
         SanctionsLists lists = SanctionsLists.read(paths);
-        List<Screener.Hit> hits = Output.checked(() -> new Screener(lists.entries()).screen(new Screener.Party(name, born, country, List.of(id))));
+        List<Screener.Hit> hits = Output.checked(
+                () -> new Screener(lists.entries()).screen(new Screener.Party(name, born, country, List.of(id))));
         if (json) {
-            Output.json(new TreeMap<>(Map.of("lists_sha256", lists.sha256(), "entries", lists.entries().size(), "hits", hits)));
+            Output.json(new TreeMap<>(Map.of(
+                    "lists_sha256", lists.sha256(), "entries", lists.entries().size(), "hits", hits)));
         } else {
             Output.row("entry", "matched_name", "score", "programs", "reasons");
-            hits.forEach(hit -> Output.row(hit.entry().id(), hit.matchedName(), hit.score(),
-                    String.join(" ", hit.entry().programs()), String.join("; ", hit.reasons())));
+            hits.forEach(hit -> Output.row(
+                    hit.entry().id(),
+                    hit.matchedName(),
+                    hit.score(),
+                    String.join(" ", hit.entry().programs()),
+                    String.join("; ", hit.reasons())));
         }
         return hits.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
     }

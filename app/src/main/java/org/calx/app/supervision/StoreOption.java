@@ -12,8 +12,13 @@ import picocli.CommandLine.Option;
 
 /** Where the supervision service keeps its data. */
 final class StoreOption {
-    @Option(names = "--store", required = true, paramLabel = "FILE|URL", defaultValue = "${env:CALX_SUPERVISION_STORE}",
-            description = "The supervision service's SQLite file or PostgreSQL URL; CALX_SUPERVISION_STORE if left out.")
+    @Option(
+            names = "--store",
+            required = true,
+            paramLabel = "FILE|URL",
+            defaultValue = "${env:CALX_SUPERVISION_STORE}",
+            description =
+                    "The supervision service's SQLite file or PostgreSQL URL; CALX_SUPERVISION_STORE if left out.")
     private String place;
 
     Store open() {
@@ -21,7 +26,8 @@ final class StoreOption {
     }
 
     static Reports reports(Store store) {
-        return new Reports(store, store.transact(transaction -> Published.read(transaction).parties(transaction)));
+        return new Reports(
+                store, store.transact(transaction -> Published.read(transaction).parties(transaction)));
     }
 
     static Surveillance endOf(Store store, LocalDate date, Facts.RuleSet trial, Consumer<Alert> alerts) {

@@ -26,6 +26,7 @@ import picocli.CommandLine.Command;
             RiskArraysBench.class,
             IndexBench.class,
             RecordsBench.class,
+            SupervisionBench.class,
             GatewayBench.class,
             FixBench.class,
             UiBench.class

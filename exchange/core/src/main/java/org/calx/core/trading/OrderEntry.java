@@ -105,6 +105,15 @@ public final class OrderEntry {
     /** Price in ticks of a trade at which what it fills is to end a loss, {@link #NO_TRIGGER} for none. */
     public long lossTicks = NO_TRIGGER;
 
+    /** The member's short code for who decided on it, 0 for none. The core passes this and the next two on, and does not keep them. */
+    public int decisionMaker;
+
+    /** The member's short code for its algorithm, 0 for none. */
+    public int algorithm;
+
+    /** The protocol and key by which it came, 0 for none. */
+    public long origin;
+
     /** The entry that the exchange makes it for, 0 for none. */
     long entryOrderId;
 
@@ -139,8 +148,15 @@ public final class OrderEntry {
         auctionOnly = AuctionOnly.NONE;
         profitTicks = NO_TRIGGER;
         lossTicks = NO_TRIGGER;
+        decisionMaker = 0;
+        algorithm = 0;
+        origin = 0;
         entryOrderId = 0;
         isQuote = false;
+    }
+
+    boolean isAttributed() {
+        return (decisionMaker | algorithm | origin) != 0;
     }
 
     /** Says that the label ends with its low half. */

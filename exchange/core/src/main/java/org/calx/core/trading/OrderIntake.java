@@ -74,6 +74,9 @@ public final class OrderIntake {
             reason = rates.take(order.accountId, nowNs);
         }
         if (reason != RejectReason.NONE) {
+            if (order.isAttributed()) {
+                emitRejected(order, reason);
+            }
             tellRefusal(order, reason, nowNs);
             return reason;
         }
@@ -88,6 +91,16 @@ public final class OrderIntake {
         boolean isReserved = !crosses || !matching.tradesPlainly(order);
         int slot = accept(order, hasRareTerms, limitTicks, isReserved, nowNs);
         orderId = orders.orderId(slot);
+        if (order.isAttributed()) {
+            events.orderAttributed(
+                    order.accountId,
+                    orderId,
+                    order.decisionMaker,
+                    order.algorithm,
+                    order.origin,
+                    order.sessionNumber,
+                    order.minimumLots);
+        }
         boolean mayRest = order.type == OrderType.LIMIT && order.timeInForce.mayRest();
         if (!hasRareTerms && !crosses && mayRest && !checks.isCall(order.instrumentId)) {
             matching.restPlainly(
@@ -95,6 +108,23 @@ public final class OrderIntake {
         } else if (!orders.isResting(slot)) {
             matching.enter(slot, order, isReserved);
         }
+    }
+
+    private void emitRejected(OrderEntry order, RejectReason reason) {
+        events.orderRejected(
+                order.accountId,
+                order.instrumentId,
+                order.side,
+                order.type,
+                order.timeInForce,
+                order.priceTicks,
+                order.quantityLots,
+                order.clientOrderIdHigh,
+                order.clientOrderIdLow,
+                reason,
+                order.decisionMaker,
+                order.algorithm,
+                order.origin);
     }
 
     private void tellRefusal(OrderEntry order, RejectReason reason, long nowNs) {

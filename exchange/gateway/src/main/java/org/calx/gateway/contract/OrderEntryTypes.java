@@ -71,6 +71,18 @@ final class OrderEntryTypes {
             @Field(value = "The least that must trade on entry.", unit = Units.LOTS)
             Optional<Long> minimumAmount,
 
+            @Field(
+                    value = "Your short code for the person who decided on the order, for order records.",
+                    min = 0,
+                    max = Integer.MAX_VALUE)
+            Optional<Long> decisionMaker,
+
+            @Field(
+                    value = "Your short code for the algorithm that sent the order, for order records.",
+                    min = 0,
+                    max = Integer.MAX_VALUE)
+            Optional<Long> algorithm,
+
             @Field(value = "Makes an iceberg order that shows this much at a time.", unit = Units.LOTS)
             Optional<Long> displayAmount,
 

@@ -95,6 +95,9 @@ final class QualifierParameters {
 
     /** The parameter that an earlier protocol version of the venue cannot carry out, or null. */
     static String later(OrderTerms terms) {
+        if (terms.origin() == 0 && (terms.decisionMaker() | terms.algorithm()) != 0) {
+            return terms.algorithm() == 0 ? "decision_maker" : "algorithm";
+        }
         if (terms.selfMatch() != SelfMatch.TRADE) {
             return SELF_MATCH;
         }

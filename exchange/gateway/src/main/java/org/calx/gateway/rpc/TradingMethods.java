@@ -4,11 +4,13 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.calx.api.client.CommandOutcome;
+import org.calx.api.client.OrderOrigin;
 import org.calx.api.client.OrderRequest;
 import org.calx.api.client.OrderTerms;
 import org.calx.gateway.shape.Codes;
 import org.calx.model.LongLabel;
 import org.calx.model.OrderType;
+import org.calx.model.ProtocolVersion;
 import org.calx.model.RejectReason;
 import org.calx.model.ShortText;
 import org.calx.model.Side;
@@ -99,11 +101,28 @@ final class TradingMethods {
                 clientOrderId(params),
                 label(params));
         long minimumLots = params.has("minimum_amount") ? OrderNumbers.lots(params, "minimum_amount") : 0;
-        OrderTerms terms = QualifierParameters.in(params, order.terms().withMinimumLots(minimumLots));
+        OrderTerms terms =
+                QualifierParameters.in(params, attributed(call, order.terms()).withMinimumLots(minimumLots));
         return ExitParameters.withStop(
                         StopParameters.withTrigger(order.with(terms), params, instrument), params, instrument)
                 .inSession(call.session().guards().number(accountId))
                 .linkedWith(linkedOrderId(params));
+    }
+
+    /** Who is behind the order, for order records. An older venue would reject an order with an origin. */
+    private OrderTerms attributed(Call call, OrderTerms terms) {
+        boolean isRecorded = context.mirror().venue().protocolVersion() >= ProtocolVersion.OPEN_VENUE.number();
+        return terms.withDecisionMaker(shortCode(call.params(), "decision_maker"))
+                .withAlgorithm(shortCode(call.params(), "algorithm"))
+                .withOrigin(isRecorded ? OrderOrigin.JSON_RPC.of(call.identity().keyId()) : 0);
+    }
+
+    private static int shortCode(Params params, String name) {
+        long code = params.optionalWhole(name).orElse(0L);
+        if (code < 0 || code > Integer.MAX_VALUE) {
+            throw RpcException.invalid(name, "must be a short code from 0 to " + Integer.MAX_VALUE);
+        }
+        return (int) code;
     }
 
     /** The working order of which one is to cancel the other, 0 for none. */

@@ -24,8 +24,20 @@ public final class AuditLog {
 
     private static final int PAGE = 2_000;
     /** Free text that may name a person. */
-    private static final Set<String> PERSONAL = Set.of("name", "address", "bankReference", "text", "allowedIps",
-            "labelHigh", "labelLow", "third", "fourth", "fifth", "sixth", "seventh", "eighth");
+    private static final Set<String> PERSONAL = Set.of(
+            "name",
+            "address",
+            "bankReference",
+            "text",
+            "allowedIps",
+            "labelHigh",
+            "labelLow",
+            "third",
+            "fourth",
+            "fifth",
+            "sixth",
+            "seventh",
+            "eighth");
 
     /** What entries can be found by. */
     public enum Key {
@@ -33,7 +45,7 @@ public final class AuditLog {
         TRADE("tradeId"),
         DELIVERY("deliveryId"),
         HOLD("holdId"),
- DISPUTE("disputeId"),
+        DISPUTE("disputeId"),
         CASE("caseId"),
         /** The entries of an account that may have personal data. */
         PERSON;
@@ -95,7 +107,12 @@ public final class AuditLog {
             }
         }
         byte[] hash = entry.leafHash();
-        transaction.update("INSERT INTO audit_entry VALUES (?, ?, ?, ?)", leaf, event.getClass().getSimpleName(), entry.bytes(), hash);
+        transaction.update(
+                "INSERT INTO audit_entry VALUES (?, ?, ?, ?)",
+                leaf,
+                event.getClass().getSimpleName(),
+                entry.bytes(),
+                hash);
         tree.append(hashes(transaction), hash);
         return leaf;
     }
@@ -115,13 +132,19 @@ public final class AuditLog {
 
     /** The newest checkpoint. */
     public static Optional<Checkpoint> latest(Transaction transaction) {
-        return transaction.first("SELECT note FROM audit_checkpoint ORDER BY size DESC LIMIT 1", row -> Checkpoint.parse(row.getString(1)));
+        return transaction.first(
+                "SELECT note FROM audit_checkpoint ORDER BY size DESC LIMIT 1",
+                row -> Checkpoint.parse(row.getString(1)));
     }
 
     /** The entries with this key, oldest first. */
     public static List<Logged> find(Transaction transaction, Key key, long id) {
-        return transaction.query("SELECT e.* FROM audit_key k JOIN audit_entry e ON e.leaf = k.leaf WHERE k.kind = ? AND k.id = ?"
-                + " ORDER BY k.leaf", AuditLog::logged, key.name(), id);
+        return transaction.query(
+                "SELECT e.* FROM audit_key k JOIN audit_entry e ON e.leaf = k.leaf WHERE k.kind = ? AND k.id = ?"
+                        + " ORDER BY k.leaf",
+                AuditLog::logged,
+                key.name(),
+                id);
     }
 
     /** One entry. */
@@ -134,7 +157,11 @@ public final class AuditLog {
         List<Logged> page;
         long next = from;
         do {
-            page = transaction.query("SELECT * FROM audit_entry WHERE leaf >= ? AND leaf < ? ORDER BY leaf LIMIT " + PAGE, AuditLog::logged, next, to);
+            page = transaction.query(
+                    "SELECT * FROM audit_entry WHERE leaf >= ? AND leaf < ? ORDER BY leaf LIMIT " + PAGE,
+                    AuditLog::logged,
+                    next,
+                    to);
             page.forEach(taker);
             next = page.isEmpty() ? to : page.getLast().leaf() + 1;
         } while (page.size() == PAGE);
@@ -142,14 +169,20 @@ public final class AuditLog {
 
     /** The proof that an entry is under a checkpoint. */
     public static Receipt receipt(Transaction transaction, Logged logged, Checkpoint checkpoint) {
-        return new Receipt(logged.entry(), logged.leaf(), MerkleTree.inclusion(hashes(transaction), logged.leaf(), checkpoint.size()), checkpoint);
+        return new Receipt(
+                logged.entry(),
+                logged.leaf(),
+                MerkleTree.inclusion(hashes(transaction), logged.leaf(), checkpoint.size()),
+                checkpoint);
     }
 
     /** Drops the values and salts of an account's personal fields, now and in later entries. No hash changes. @return entries changed */
     public static int erase(Transaction transaction, int accountId) {
         List<Logged> entries = find(transaction, Key.PERSON, accountId);
-        entries.forEach(logged -> transaction.update("UPDATE audit_entry SET body = ? WHERE leaf = ?",
-                logged.entry().disclosing(name -> !PERSONAL.contains(name)).bytes(), logged.leaf()));
+        entries.forEach(logged -> transaction.update(
+                "UPDATE audit_entry SET body = ? WHERE leaf = ?",
+                logged.entry().disclosing(name -> !PERSONAL.contains(name)).bytes(),
+                logged.leaf()));
         transaction.update("DELETE FROM audit_key WHERE kind = ? AND id = ?", Key.PERSON.name(), accountId);
         transaction.update("INSERT INTO audit_erased VALUES (?) ON CONFLICT DO NOTHING", accountId);
         return entries.size();
@@ -160,9 +193,16 @@ public final class AuditLog {
         return new MerkleTree.Hashes() {
             @Override
             public byte[] get(int level, long index) {
-                return (level == 0 ? transaction.first("SELECT hash FROM audit_entry WHERE leaf = ?", row -> row.getBytes(1), index)
-                        : transaction.first("SELECT hash FROM audit_node WHERE level = ? AND place = ?", row -> row.getBytes(1), level, index))
-                        .orElseThrow(() -> new IllegalStateException("the audit log lacks entries from " + (index << level) + "; run calx audit check"));
+                return (level == 0
+                                ? transaction.first(
+                                        "SELECT hash FROM audit_entry WHERE leaf = ?", row -> row.getBytes(1), index)
+                                : transaction.first(
+                                        "SELECT hash FROM audit_node WHERE level = ? AND place = ?",
+                                        row -> row.getBytes(1),
+                                        level,
+                                        index))
+                        .orElseThrow(() -> new IllegalStateException(
+                                "the audit log lacks entries from " + (index << level) + "; run calx audit check"));
             }
 
             @Override
@@ -173,6 +213,7 @@ public final class AuditLog {
     }
 
     private static Logged logged(ResultSet row) throws SQLException {
-        return new Logged(row.getLong("leaf"), row.getString("kind"), new Entry(row.getBytes("body")), row.getBytes("hash"));
+        return new Logged(
+                row.getLong("leaf"), row.getString("kind"), new Entry(row.getBytes("body")), row.getBytes("hash"));
     }
 }

@@ -24,10 +24,15 @@ public record Checkpoint(String text, String origin, long size, byte[] root, Lis
         int gap = note.indexOf("\n\n");
         String[] lines = note.substring(0, Math.max(0, gap)).split("\n");
         if (lines.length < 3 || !lines[1].matches("0|[1-9]\\d{0,17}")) {
-            throw new IllegalArgumentException("a checkpoint needs an origin, a size, a root, an empty line and signatures");
+            throw new IllegalArgumentException(
+                    "a checkpoint needs an origin, a size, a root, an empty line and signatures");
         }
         byte[] root = Base64.getDecoder().decode(lines[2]);
-        List<String> signatures = note.substring(gap + 2).lines().filter(line -> !line.isBlank()).map(line -> line + "\n").toList();
+        List<String> signatures = note.substring(gap + 2)
+                .lines()
+                .filter(line -> !line.isBlank())
+                .map(line -> line + "\n")
+                .toList();
         if (root.length != Sha256.BYTES || signatures.size() > MAX_SIGNATURES) {
             throw new IllegalArgumentException("a checkpoint needs a root of 32 bytes and at most 100 signatures");
         }
@@ -41,17 +46,26 @@ public record Checkpoint(String text, String origin, long size, byte[] root, Lis
 
     /** The same with one more signature line. */
     public Checkpoint with(String signature) {
-        return new Checkpoint(text, origin, size, root, Stream.concat(signatures.stream(), Stream.of(signature)).toList());
+        return new Checkpoint(
+                text,
+                origin,
+                size,
+                root,
+                Stream.concat(signatures.stream(), Stream.of(signature)).toList());
     }
 
     /** @throws IllegalArgumentException unless the log and every one of these witnesses have signed it */
     public void requireSignatures(NoteKey log, List<NoteKey> witnesses) {
         if (log.type() != NoteKey.LOG || !origin.equals(log.name())) {
-            throw new IllegalArgumentException("the checkpoint is of log " + origin + ", but the key is not that log's");
+            throw new IllegalArgumentException(
+                    "the checkpoint is of log " + origin + ", but the key is not that log's");
         }
-        Stream.concat(Stream.of(log), witnesses.stream()).filter(key -> !isSignedBy(key)).findFirst().ifPresent(key -> {
-            throw new IllegalArgumentException("the checkpoint has no valid signature of " + key.name());
-        });
+        Stream.concat(Stream.of(log), witnesses.stream())
+                .filter(key -> !isSignedBy(key))
+                .findFirst()
+                .ifPresent(key -> {
+                    throw new IllegalArgumentException("the checkpoint has no valid signature of " + key.name());
+                });
     }
 
     /** The signed note. */

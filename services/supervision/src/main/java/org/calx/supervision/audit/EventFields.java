@@ -58,7 +58,9 @@ public final class EventFields {
             return HexFormat.of().formatHex(bytes);
         }
         return value.getClass().isArray()
-                ? IntStream.range(0, Array.getLength(value)).mapToObj(i -> text(Array.get(value, i))).collect(Collectors.joining(","))
+                ? IntStream.range(0, Array.getLength(value))
+                        .mapToObj(i -> text(Array.get(value, i)))
+                        .collect(Collectors.joining(","))
                 : value instanceof Enum<?> constant ? constant.name() : value.toString();
     }
 
@@ -73,17 +75,25 @@ public final class EventFields {
         } else if (type == String.class) {
             return text == null ? "" : text;
         } else if (type.isEnum()) {
-            return Stream.of(type.getEnumConstants()).filter(c -> ((Enum<?>) c).name().equals(text)).findFirst().orElse(null);
+            return Stream.of(type.getEnumConstants())
+                    .filter(c -> ((Enum<?>) c).name().equals(text))
+                    .findFirst()
+                    .orElse(null);
         }
         String prefix = name.isEmpty() ? "" : name + ".";
-        return type.isRecord() && fields.keySet().stream().anyMatch(key -> key.startsWith(prefix)) ? build(type, prefix, fields) : null;
+        return type.isRecord() && fields.keySet().stream().anyMatch(key -> key.startsWith(prefix))
+                ? build(type, prefix, fields)
+                : null;
     }
 
     private static Object build(Class<?> type, String prefix, Map<String, String> fields) {
         RecordComponent[] components = COMPONENTS.get(type);
         try {
-            return type.getDeclaredConstructor(Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new))
-                    .newInstance(Stream.of(components).map(c -> value(c.getType(), prefix + c.getName(), fields)).toArray());
+            return type.getDeclaredConstructor(
+                            Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new))
+                    .newInstance(Stream.of(components)
+                            .map(c -> value(c.getType(), prefix + c.getName(), fields))
+                            .toArray());
         } catch (ReflectiveOperationException e) {
             throw new IllegalArgumentException("the fields do not make a " + type.getSimpleName(), e);
         }

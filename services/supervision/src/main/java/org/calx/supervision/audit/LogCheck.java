@@ -37,7 +37,9 @@ public final class LogCheck implements MerkleTree.Hashes {
     public static Optional<Damage> run(Store store, NoteKey key, List<Checkpoint> kept) {
         LogCheck check = new LogCheck(key);
         kept.forEach(checkpoint -> check.kept.put(checkpoint.size(), checkpoint));
-        long signed = Math.max(store.transact(AuditLog::latest).map(Checkpoint::size).orElse(0L), kept.isEmpty() ? 0 : check.kept.lastKey());
+        long signed = Math.max(
+                store.transact(AuditLog::latest).map(Checkpoint::size).orElse(0L),
+                kept.isEmpty() ? 0 : check.kept.lastKey());
         long size = store.transact(AuditLog::size);
         for (long leaf = 0; leaf < size && check.damage == null; leaf += PAGE) {
             long from = leaf;
@@ -81,7 +83,8 @@ public final class LogCheck implements MerkleTree.Hashes {
         long leaf = logged.leaf();
         Map<String, String> fields = logged.entry().fields();
         long sequence = Long.parseLong(fields.getOrDefault("eventSequence", "0"));
-        if (!Arrays.equals(logged.entry().leafHash(), logged.hash()) || !logged.kind().equals(fields.get("event"))) {
+        if (!Arrays.equals(logged.entry().leafHash(), logged.hash())
+                || !logged.kind().equals(fields.get("event"))) {
             found(leaf, leaf, "the entry was changed");
         } else if (sequence != 0 && lastSequence != 0 && sequence != lastSequence + 1) {
             found(leaf, leaf, "event " + sequence + " stands where event " + (lastSequence + 1) + " belongs");
@@ -92,22 +95,31 @@ public final class LogCheck implements MerkleTree.Hashes {
     }
 
     private boolean isErased(Map<String, String> fields) {
-        return transaction.number("SELECT COUNT(*) FROM audit_erased WHERE account = ?", Long.parseLong(fields.getOrDefault("accountId", "0"))) > 0;
+        return transaction.number(
+                        "SELECT COUNT(*) FROM audit_erased WHERE account = ?",
+                        Long.parseLong(fields.getOrDefault("accountId", "0")))
+                > 0;
     }
 
     private void compare(Checkpoint checkpoint) {
         if (!checkpoint.isSignedBy(key)) {
             found(provenSize, tree.size() - 1, "the checkpoint of size " + tree.size() + " is not signed by this key");
         } else if (!Arrays.equals(checkpoint.root(), tree.root())) {
-            found(checkpoint == nextStored ? provenSize : Objects.requireNonNullElse(kept.lowerKey(tree.size()), 0L),
-                    tree.size() - 1, "the entries do not have the signed root");
+            found(
+                    checkpoint == nextStored ? provenSize : Objects.requireNonNullElse(kept.lowerKey(tree.size()), 0L),
+                    tree.size() - 1,
+                    "the entries do not have the signed root");
         }
         provenSize = tree.size();
     }
 
     private Checkpoint storedAfter(long size) {
-        return transaction.first("SELECT note FROM audit_checkpoint WHERE size > ? ORDER BY size LIMIT 1",
-                row -> Checkpoint.parse(row.getString(1)), size).orElse(null);
+        return transaction
+                .first(
+                        "SELECT note FROM audit_checkpoint WHERE size > ? ORDER BY size LIMIT 1",
+                        row -> Checkpoint.parse(row.getString(1)),
+                        size)
+                .orElse(null);
     }
 
     @Override
@@ -117,8 +129,16 @@ public final class LogCheck implements MerkleTree.Hashes {
 
     @Override
     public void put(int level, long index, byte[] hash) {
-        if (transaction.number("SELECT COUNT(*) FROM audit_node WHERE level = ? AND place = ? AND hash = ?", level, index, hash) == 0) {
-            found(Math.max(provenSize, index << level), (index + 1 << level) - 1, "the entries do not have their stored hash");
+        if (transaction.number(
+                        "SELECT COUNT(*) FROM audit_node WHERE level = ? AND place = ? AND hash = ?",
+                        level,
+                        index,
+                        hash)
+                == 0) {
+            found(
+                    Math.max(provenSize, index << level),
+                    (index + 1 << level) - 1,
+                    "the entries do not have their stored hash");
         }
     }
 

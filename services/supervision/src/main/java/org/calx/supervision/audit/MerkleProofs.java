@@ -26,8 +26,11 @@ public final class MerkleProofs {
         }
         int complete = Long.numberOfTrailingZeros(oldSize);
         boolean whole = Long.bitCount(oldSize) == 1;
-        byte[][] roots = climb((oldSize - 1) >>> complete, (size - 1) >>> complete,
-                whole ? oldRoot : path.getFirst(), whole ? path : path.subList(1, path.size()));
+        byte[][] roots = climb(
+                (oldSize - 1) >>> complete,
+                (size - 1) >>> complete,
+                whole ? oldRoot : path.getFirst(),
+                whole ? path : path.subList(1, path.size()));
         return roots != null && Arrays.equals(roots[0], oldRoot) && Arrays.equals(roots[1], root);
     }
 

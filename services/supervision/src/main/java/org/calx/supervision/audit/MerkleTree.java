@@ -104,7 +104,8 @@ public final class MerkleTree {
     }
 
     private static byte[] subtree(Hashes hashes, int level, long index) {
-        return level % STORED_LEVELS == 0 ? hashes.get(level, index)
+        return level % STORED_LEVELS == 0
+                ? hashes.get(level, index)
                 : Sha256.node(subtree(hashes, level - 1, 2 * index), subtree(hashes, level - 1, 2 * index + 1));
     }
 }

@@ -49,7 +49,10 @@ public record NoteKey(String name, byte type, byte[] publicKey, byte[] seed) {
         try {
             KeyPair pair = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
             byte[] encoded = pair.getPublic().getEncoded();
-            return new NoteKey(name, type, Arrays.copyOfRange(encoded, X509_PREFIX.length, encoded.length),
+            return new NoteKey(
+                    name,
+                    type,
+                    Arrays.copyOfRange(encoded, X509_PREFIX.length, encoded.length),
                     ((EdECPrivateKey) pair.getPrivate()).getBytes().orElseThrow());
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
@@ -64,7 +67,10 @@ public record NoteKey(String name, byte type, byte[] publicKey, byte[] seed) {
         if (key.length != KEY_BYTES + 1 || key[0] != LOG && key[0] != WITNESS) {
             throw new IllegalArgumentException("not an Ed25519 verifier key of the form name+id+key");
         }
-        NoteKey parsed = new NoteKey(parts[0], key[0], Arrays.copyOfRange(key, 1, key.length),
+        NoteKey parsed = new NoteKey(
+                parts[0],
+                key[0],
+                Arrays.copyOfRange(key, 1, key.length),
                 lines.length > 1 ? Base64.getDecoder().decode(lines[1]) : null);
         if (!HexFormat.of().formatHex(parsed.id()).equals(parts[1])) {
             throw new IllegalArgumentException("the id of key " + parts[0] + " does not belong to its name and bytes");
@@ -86,7 +92,11 @@ public record NoteKey(String name, byte type, byte[] publicKey, byte[] seed) {
     @Override
     public String toString() {
         return name + "+" + HexFormat.of().formatHex(id()) + "+"
-                + Base64.getEncoder().encodeToString(ByteBuffer.allocate(KEY_BYTES + 1).put(type).put(publicKey).array());
+                + Base64.getEncoder()
+                        .encodeToString(ByteBuffer.allocate(KEY_BYTES + 1)
+                                .put(type)
+                                .put(publicKey)
+                                .array());
     }
 
     /** The verifier key and the private seed, a line each. */
@@ -96,12 +106,19 @@ public record NoteKey(String name, byte type, byte[] publicKey, byte[] seed) {
 
     /** The signature line for a note's text. @param epochSeconds signed by a witness only */
     public String sign(String text, long epochSeconds) {
-        byte[] time = type == WITNESS ? ByteBuffer.allocate(Long.BYTES).putLong(epochSeconds).array() : new byte[0];
+        byte[] time = type == WITNESS
+                ? ByteBuffer.allocate(Long.BYTES).putLong(epochSeconds).array()
+                : new byte[0];
         try {
             Signature signer = Signature.getInstance("Ed25519");
-            signer.initSign(KeyFactory.getInstance("Ed25519").generatePrivate(new EdECPrivateKeySpec(NamedParameterSpec.ED25519, seed)));
+            signer.initSign(KeyFactory.getInstance("Ed25519")
+                    .generatePrivate(new EdECPrivateKeySpec(NamedParameterSpec.ED25519, seed)));
             signer.update(message(text, epochSeconds));
-            byte[] line = ByteBuffer.allocate(68 + time.length).put(id()).put(time).put(signer.sign()).array();
+            byte[] line = ByteBuffer.allocate(68 + time.length)
+                    .put(id())
+                    .put(time)
+                    .put(signer.sign())
+                    .array();
             return "— " + name + " " + Base64.getEncoder().encodeToString(line) + "\n";
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
@@ -115,12 +132,16 @@ public record NoteKey(String name, byte type, byte[] publicKey, byte[] seed) {
             return false;
         }
         try {
-            ByteBuffer signed = ByteBuffer.wrap(Base64.getDecoder().decode(line.substring(start.length()).strip()));
+            ByteBuffer signed = ByteBuffer.wrap(
+                    Base64.getDecoder().decode(line.substring(start.length()).strip()));
             if (signed.getInt() != ByteBuffer.wrap(id()).getInt()) {
                 return false;
             }
             Signature verifier = Signature.getInstance("Ed25519");
-            byte[] encoded = ByteBuffer.allocate(X509_PREFIX.length + KEY_BYTES).put(X509_PREFIX).put(publicKey).array();
+            byte[] encoded = ByteBuffer.allocate(X509_PREFIX.length + KEY_BYTES)
+                    .put(X509_PREFIX)
+                    .put(publicKey)
+                    .array();
             verifier.initVerify(KeyFactory.getInstance("Ed25519").generatePublic(new X509EncodedKeySpec(encoded)));
             verifier.update(message(text, type == WITNESS ? signed.getLong() : 0));
             return verifier.verify(signed.array(), signed.position(), signed.remaining());

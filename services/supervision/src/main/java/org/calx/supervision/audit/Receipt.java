@@ -15,13 +15,20 @@ public record Receipt(Entry entry, long index, List<byte[]> path, Checkpoint che
     public static Receipt parse(String file) {
         String[] parts = file.replace("\r\n", "\n").stripLeading().split("\n\n", 2);
         List<String> lines = parts[0].lines().toList();
-        if (parts.length < 2 || lines.size() < 3 || !lines.get(0).equals(HEADER) || !lines.get(1).startsWith("extra ")
+        if (parts.length < 2
+                || lines.size() < 3
+                || !lines.get(0).equals(HEADER)
+                || !lines.get(1).startsWith("extra ")
                 || !lines.get(2).matches("index \\d{1,18}")) {
-            throw new IllegalArgumentException("not a receipt: it must start with the lines " + HEADER + ", extra and index");
+            throw new IllegalArgumentException(
+                    "not a receipt: it must start with the lines " + HEADER + ", extra and index");
         }
         Base64.Decoder base64 = Base64.getDecoder();
-        return new Receipt(new Entry(base64.decode(lines.get(1).substring(6))), Long.parseLong(lines.get(2).substring(6)),
-                lines.stream().skip(3).map(base64::decode).toList(), Checkpoint.parse(parts[1]));
+        return new Receipt(
+                new Entry(base64.decode(lines.get(1).substring(6))),
+                Long.parseLong(lines.get(2).substring(6)),
+                lines.stream().skip(3).map(base64::decode).toList(),
+                Checkpoint.parse(parts[1]));
     }
 
     /**
@@ -51,6 +58,8 @@ public record Receipt(Entry entry, long index, List<byte[]> path, Checkpoint che
     }
 
     static String lines(List<byte[]> hashes) {
-        return hashes.stream().map(hash -> Base64.getEncoder().encodeToString(hash) + "\n").collect(Collectors.joining());
+        return hashes.stream()
+                .map(hash -> Base64.getEncoder().encodeToString(hash) + "\n")
+                .collect(Collectors.joining());
     }
 }

@@ -44,9 +44,11 @@ public final class Witness {
             try (exchange) {
                 String body = new String(exchange.getRequestBody().readNBytes(MAX_REQUEST_BYTES), UTF_8);
                 Answer answer = exchange.getRequestMethod().equals("POST")
-                        ? addCheckpoint(body, Instant.now().getEpochSecond()) : new Answer(405, "use POST\n");
+                        ? addCheckpoint(body, Instant.now().getEpochSecond())
+                        : new Answer(405, "use POST\n");
                 byte[] bytes = answer.body().getBytes(UTF_8);
-                exchange.getResponseHeaders().set("Content-Type", answer.status() == 409 ? "text/x.tlog.size" : "text/plain; charset=utf-8");
+                exchange.getResponseHeaders()
+                        .set("Content-Type", answer.status() == 409 ? "text/x.tlog.size" : "text/plain; charset=utf-8");
                 exchange.sendResponseHeaders(answer.status(), bytes.length);
                 exchange.getResponseBody().write(bytes);
             }
@@ -59,12 +61,18 @@ public final class Witness {
     public synchronized Answer addCheckpoint(String request, long epochSeconds) throws IOException {
         String[] parts = request.split("\n\n", 2);
         List<String> lines = parts[0].lines().toList();
-        if (parts.length < 2 || lines.isEmpty() || lines.size() > Long.SIZE || !lines.getFirst().matches("old \\d{1,18}")) {
+        if (parts.length < 2
+                || lines.isEmpty()
+                || lines.size() > Long.SIZE
+                || !lines.getFirst().matches("old \\d{1,18}")) {
             return new Answer(400, "expected the old size, a proof, an empty line and a checkpoint\n");
         }
         try {
-            return cosign(Long.parseLong(lines.getFirst().substring(4)),
-                    lines.stream().skip(1).map(Base64.getDecoder()::decode).toList(), Checkpoint.parse(parts[1]), epochSeconds);
+            return cosign(
+                    Long.parseLong(lines.getFirst().substring(4)),
+                    lines.stream().skip(1).map(Base64.getDecoder()::decode).toList(),
+                    Checkpoint.parse(parts[1]),
+                    epochSeconds);
         } catch (IllegalArgumentException e) {
             return new Answer(400, e.getMessage() + "\n");
         }
@@ -83,11 +91,18 @@ public final class Witness {
         if (oldSize != known) {
             return new Answer(409, known + "\n");
         }
-        if (known == 0 ? !proof.isEmpty() : !MerkleProofs.extendsTree(known, next.size(), last.root(), next.root(), proof)) {
+        if (known == 0
+                ? !proof.isEmpty()
+                : !MerkleProofs.extendsTree(known, next.size(), last.root(), next.root(), proof)) {
             return new Answer(422, "the checkpoint does not extend the last one\n");
         }
         Path draft = lastCheckpoint.resolveSibling(lastCheckpoint.getFileName() + ".new");
-        Files.writeString(draft, next.toString(), StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.SYNC);
+        Files.writeString(
+                draft,
+                next.toString(),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.TRUNCATE_EXISTING,
+                StandardOpenOption.SYNC);
         Files.move(draft, lastCheckpoint, StandardCopyOption.ATOMIC_MOVE);
         return new Answer(200, key.sign(next.text(), epochSeconds));
     }

@@ -34,19 +34,35 @@ public final class Companies {
     public static List<Company> read(Path file) throws IOException {
         String text;
         try (InputStream in = Files.newInputStream(file)) {
-            text = TextFile.open(file.toString(), file.toString().endsWith(".gz") ? new GZIPInputStream(in) : in).readAllAsString();
+            text = TextFile.open(file.toString(), file.toString().endsWith(".gz") ? new GZIPInputStream(in) : in)
+                    .readAllAsString();
         }
         Matcher data = Pattern.compile("(?im)^@data\\s*").matcher(text);
         if (data.find()) {
-            text = IntStream.rangeClosed(1, POLISH_RATIOS).mapToObj(i -> "Attr" + i + ",").collect(Collectors.joining())
-                    + (Pattern.compile("(?im)^@attribute").matcher(text).results().count() > POLISH_RATIOS ? "class" : "") + "\n" + text.substring(data.end());
+            text = IntStream.rangeClosed(1, POLISH_RATIOS)
+                            .mapToObj(i -> "Attr" + i + ",")
+                            .collect(Collectors.joining())
+                    + (Pattern.compile("(?im)^@attribute")
+                                            .matcher(text)
+                                            .results()
+                                            .count()
+                                    > POLISH_RATIOS
+                            ? "class"
+                            : "")
+                    + "\n" + text.substring(data.end());
         }
         try (TableRows rows = TableRows.ofText(file.toString(), text.replaceFirst("^(.*),\n", "$1\n"))) {
             Columns columns = rows.columns();
-            int[] places = Stream.of(Ratio.values()).mapToInt(r -> Math.max(columns.place(r.key()), columns.place("Attr" + r.attribute))).toArray();
-            int label = Stream.of("class", "bankruptcy", "failed").mapToInt(columns::place).max().orElseThrow();
+            int[] places = Stream.of(Ratio.values())
+                    .mapToInt(r -> Math.max(columns.place(r.key()), columns.place("Attr" + r.attribute)))
+                    .toArray();
+            int label = Stream.of("class", "bankruptcy", "failed")
+                    .mapToInt(columns::place)
+                    .max()
+                    .orElseThrow();
             if (columns.place("total_assets") < 0 && IntStream.of(places).allMatch(place -> place < 0)) {
-                throw rows.headerFault("expected the items of a statement (" + String.join(", ", Statement.ITEMS) + "), or Attr1 to Attr64");
+                throw rows.headerFault("expected the items of a statement (" + String.join(", ", Statement.ITEMS)
+                        + "), or Attr1 to Attr64");
             }
             List<Company> companies = new ArrayList<>();
             for (Row row = rows.next(); row != null; row = rows.next()) {
@@ -59,11 +75,16 @@ public final class Companies {
     }
 
     private static double[] ratios(Row row, Columns columns, int[] places) {
-        return Stream.of(Ratio.values()).mapToDouble(ratio -> places[ratio.ordinal()] >= 0 ? number(row, places[ratio.ordinal()])
-                : ratio.of(item -> number(row, columns.place(item)))).toArray();
+        return Stream.of(Ratio.values())
+                .mapToDouble(ratio -> places[ratio.ordinal()] >= 0
+                        ? number(row, places[ratio.ordinal()])
+                        : ratio.of(item -> number(row, columns.place(item))))
+                .toArray();
     }
 
     private static double number(Row row, int place) {
-        return place < 0 || Set.of("", "?", "NA", "NaN", "nan").contains(row.cells()[place].strip()) ? Double.NaN : row.number(place);
+        return place < 0 || Set.of("", "?", "NA", "NaN", "nan").contains(row.cells()[place].strip())
+                ? Double.NaN
+                : row.number(place);
     }
 }

@@ -57,6 +57,9 @@ public enum Ratio {
     }
 
     private static double sum(String terms, ToDoubleFunction<String> items) {
-        return Stream.of(terms.split(" ")).mapToDouble(term -> term.startsWith("-") ? -items.applyAsDouble(term.substring(1)) : items.applyAsDouble(term)).sum();
+        return Stream.of(terms.split(" "))
+                .mapToDouble(term ->
+                        term.startsWith("-") ? -items.applyAsDouble(term.substring(1)) : items.applyAsDouble(term))
+                .sum();
     }
 }

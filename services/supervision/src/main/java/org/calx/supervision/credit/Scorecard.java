@@ -31,8 +31,10 @@ public record Scorecard(String source, double intercept, List<Bands> bands) {
 
     /** @throws IllegalArgumentException unless it has points for each band of each ratio */
     public Scorecard {
-        if (bands.size() != Ratio.values().length || bands.stream().anyMatch(each -> each.points.length != each.limits.length + 1)) {
-            throw new IllegalArgumentException("a scorecard needs points for each band of " + Ratio.values().length + " ratios");
+        if (bands.size() != Ratio.values().length
+                || bands.stream().anyMatch(each -> each.points.length != each.limits.length + 1)) {
+            throw new IllegalArgumentException(
+                    "a scorecard needs points for each band of " + Ratio.values().length + " ratios");
         }
     }
 
@@ -55,9 +57,14 @@ public record Scorecard(String source, double intercept, List<Bands> bands) {
     }
 
     /** A proposed rating. */
-    public record Assessment(@Field("The proposed rating.") Rating rating,
-            @Field("The probability of failing within a year, at the failure rate of the training data.") BigDecimal probability,
-            @Field("What weighs most, with its points in log odds; positive is worse.") List<String> reasons) {}
+    public record Assessment(
+            @Field("The proposed rating.") Rating rating,
+
+            @Field("The probability of failing within a year, at the failure rate of the training data.")
+            BigDecimal probability,
+
+            @Field("What weighs most, with its points in log odds; positive is worse.")
+            List<String> reasons) {}
 
     /** The scorecard that comes with Calx. */
     public static Scorecard builtIn() {
@@ -66,39 +73,58 @@ public record Scorecard(String source, double intercept, List<Bands> bands) {
 
     /** The log odds of failing. */
     public double logOdds(double[] ratios) {
-        return intercept + IntStream.range(0, ratios.length).mapToDouble(i -> bands.get(i).pointsOf(ratios[i])).sum();
+        return intercept
+                + IntStream.range(0, ratios.length)
+                        .mapToDouble(i -> bands.get(i).pointsOf(ratios[i]))
+                        .sum();
     }
 
     /** Rates a company. With under half of the ratios known it gets no better than C, so that withholding does not pay. */
     public Assessment assess(double[] ratios, Conduct conduct) {
         Map<String, Double> points = new LinkedHashMap<>();
-        IntStream.range(0, ratios.length).forEach(i ->
-                points.put(String.format(Locale.ROOT, "%s %.3f", bands.get(i).ratio, ratios[i]), bands.get(i).pointsOf(ratios[i])));
+        IntStream.range(0, ratios.length)
+                .forEach(i -> points.put(
+                        String.format(Locale.ROOT, "%s %.3f", bands.get(i).ratio, ratios[i]),
+                        bands.get(i).pointsOf(ratios[i])));
         points.put(conduct.marginCalls + " margin calls", 0.3 * Math.min(5, conduct.marginCalls));
         points.put(conduct.liquidations + " liquidations", 1.5 * Math.min(2, conduct.liquidations));
         points.put(conduct.sanctions + " cases upheld", 0.7 * Math.min(3, conduct.sanctions));
-        double probability = logistic(intercept + points.values().stream().mapToDouble(each -> each).sum());
-        List<String> reasons = new ArrayList<>(points.keySet().stream().filter(reason -> points.get(reason) != 0)
-                .sorted(Comparator.comparingDouble(reason -> -Math.abs(points.get(reason)))).limit(5)
-                .map(reason -> String.format(Locale.ROOT, "%s: %+.2f", reason, points.get(reason))).toList());
-        int grade = (int) Arrays.stream(MAX_PROBABILITY).filter(max -> probability > max).count();
+        double probability = logistic(
+                intercept + points.values().stream().mapToDouble(each -> each).sum());
+        List<String> reasons = new ArrayList<>(points.keySet().stream()
+                .filter(reason -> points.get(reason) != 0)
+                .sorted(Comparator.comparingDouble(reason -> -Math.abs(points.get(reason))))
+                .limit(5)
+                .map(reason -> String.format(Locale.ROOT, "%s: %+.2f", reason, points.get(reason)))
+                .toList());
+        int grade = (int)
+                Arrays.stream(MAX_PROBABILITY).filter(max -> probability > max).count();
         if (2 * Arrays.stream(ratios).filter(Double::isNaN).count() > ratios.length) {
             grade = Math.max(grade, Rating.C.ordinal());
             reasons.addFirst("most ratios are missing");
         }
-        return new Assessment(Rating.values()[grade], BigDecimal.valueOf(probability).setScale(6, RoundingMode.HALF_EVEN), reasons);
+        return new Assessment(
+                Rating.values()[grade], BigDecimal.valueOf(probability).setScale(6, RoundingMode.HALF_EVEN), reasons);
     }
 
     /** Fits a scorecard. @throws IllegalArgumentException unless some companies failed and some did not */
     public static Scorecard fit(String source, List<Companies.Company> companies) {
         double failed = companies.stream().filter(Companies.Company::failed).count();
         if (failed == 0 || failed == companies.size()) {
-            throw new IllegalArgumentException("training needs companies that failed and others that did not, in a column 'class'");
+            throw new IllegalArgumentException(
+                    "training needs companies that failed and others that did not, in a column 'class'");
         }
-        Scorecard card = new Scorecard(source, Math.log(failed / (companies.size() - failed)),
-                Stream.of(Ratio.values()).map(ratio -> quantiles(ratio, companies)).toList());
-        int[][] band = IntStream.range(0, card.bands.size()).mapToObj(f ->
-                companies.stream().mapToInt(company -> card.bands.get(f).band(company.ratios()[f])).toArray()).toArray(int[][]::new);
+        Scorecard card = new Scorecard(
+                source,
+                Math.log(failed / (companies.size() - failed)),
+                Stream.of(Ratio.values())
+                        .map(ratio -> quantiles(ratio, companies))
+                        .toList());
+        int[][] band = IntStream.range(0, card.bands.size())
+                .mapToObj(f -> companies.stream()
+                        .mapToInt(company -> card.bands.get(f).band(company.ratios()[f]))
+                        .toArray())
+                .toArray(int[][]::new);
         double[] odds = new double[companies.size()];
         double[] residual = new double[odds.length];
         double[] weight = new double[odds.length];
@@ -110,8 +136,10 @@ public record Scorecard(String source, double intercept, List<Bands> bands) {
                 weight[i] = p * (1 - p);
             }
             intercept += Arrays.stream(residual).sum() / Arrays.stream(weight).sum();
-            Split best = IntStream.range(0, band.length).mapToObj(f -> split(f, band[f], residual, weight))
-                    .max(Comparator.comparingDouble(Split::gain)).orElseThrow();
+            Split best = IntStream.range(0, band.length)
+                    .mapToObj(f -> split(f, band[f], residual, weight))
+                    .max(Comparator.comparingDouble(Split::gain))
+                    .orElseThrow();
             double[] points = card.bands.get(best.ratio).points;
             Arrays.setAll(points, b -> points[b] + best.pointsOf(b));
             Arrays.setAll(odds, i -> odds[i] + best.pointsOf(band[best.ratio][i]));
@@ -144,14 +172,23 @@ public record Scorecard(String source, double intercept, List<Bands> bands) {
         for (int b = 0; b < BANDS - 1; b++) {
             double gap = g[b] / (h[b] + RIDGE) - (g[BANDS - 1] - g[b]) / (all - h[b] + RIDGE);
             double gain = gap * gap * h[b] * (all - h[b]) / all;
-            best = gain > best.gain ? new Split(ratio, b, STEP * gap * (all - h[b]) / all, -STEP * gap * h[b] / all, gain) : best;
+            best = gain > best.gain
+                    ? new Split(ratio, b, STEP * gap * (all - h[b]) / all, -STEP * gap * h[b] / all, gain)
+                    : best;
         }
         return best;
     }
 
     private static Bands quantiles(Ratio ratio, List<Companies.Company> companies) {
-        double[] known = companies.stream().mapToDouble(company -> company.ratios()[ratio.ordinal()]).filter(Double::isFinite).sorted().toArray();
-        double[] limits = IntStream.range(1, known.length == 0 ? 0 : BANDS).mapToDouble(b -> known[b * known.length / BANDS]).distinct().toArray();
+        double[] known = companies.stream()
+                .mapToDouble(company -> company.ratios()[ratio.ordinal()])
+                .filter(Double::isFinite)
+                .sorted()
+                .toArray();
+        double[] limits = IntStream.range(1, known.length == 0 ? 0 : BANDS)
+                .mapToDouble(b -> known[b * known.length / BANDS])
+                .distinct()
+                .toArray();
         return new Bands(ratio.key(), limits, new double[limits.length + 1]);
     }
 
@@ -162,7 +199,8 @@ public record Scorecard(String source, double intercept, List<Bands> bands) {
     /** The chance that a company that failed scores worse than one that did not; NaN without both. */
     public double auc(List<Companies.Company> companies) {
         Map<Double, long[]> byScore = new TreeMap<>();
-        companies.forEach(company -> byScore.computeIfAbsent(logOdds(company.ratios()), score -> new long[2])[company.failed() ? 1 : 0]++);
+        companies.forEach(company ->
+                byScore.computeIfAbsent(logOdds(company.ratios()), score -> new long[2])[company.failed() ? 1 : 0]++);
         double sound = 0;
         double wins = 0;
         for (long[] counts : byScore.values()) {

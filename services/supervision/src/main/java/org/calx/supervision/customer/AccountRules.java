@@ -13,7 +13,8 @@ public final class AccountRules {
     public static final Duration MEMORY = Duration.ofDays(400);
 
     /** Rules that a customer must not learn of, since that would tip them off. */
-    public static final Set<String> CONFIDENTIAL = Set.of("structuring", "pass_through", "third_party_account", "loss_transfer", "sanctions");
+    public static final Set<String> CONFIDENTIAL =
+            Set.of("structuring", "pass_through", "third_party_account", "loss_transfer", "sanctions");
 
     private static final Duration WINDOW = Duration.ofDays(7);
     private static final Duration DORMANT = Duration.ofDays(180);
@@ -22,7 +23,11 @@ public final class AccountRules {
 
     /** What happened. */
     public enum Kind {
-        DEPOSIT, WITHDRAWAL, TRADING, SIGN_IN, NEW_KEY
+        DEPOSIT,
+        WITHDRAWAL,
+        TRADING,
+        SIGN_IN,
+        NEW_KEY
     }
 
     /**
@@ -65,7 +70,8 @@ public final class AccountRules {
         Predicate<Act> justBelow = each -> each.micros < levelMicros && each.micros >= levelMicros / 10 * 7;
         long count = 1 + recent(act.kind, WINDOW).filter(justBelow).count();
         if (justBelow.test(act) && count >= SPLIT_DEPOSITS) {
-            findings.add(new Finding("structuring", count + " payments just below " + amount(levelMicros) + " within a week.", false));
+            findings.add(new Finding(
+                    "structuring", count + " payments just below " + amount(levelMicros) + " within a week.", false));
         }
     }
 
@@ -74,34 +80,50 @@ public final class AccountRules {
         long in = sum(Kind.DEPOSIT);
         long out = sum(Kind.WITHDRAWAL) + act.micros;
         if (in >= levelMicros && out >= in / 10 * 8 && sum(Kind.TRADING) < in / 10) {
-            findings.add(new Finding("pass_through", amount(in) + " came in and " + amount(out) + " is going out within a week, with "
-                    + amount(sum(Kind.TRADING)) + " traded.", true));
+            findings.add(new Finding(
+                    "pass_through",
+                    amount(in) + " came in and " + amount(out) + " is going out within a week, with "
+                            + amount(sum(Kind.TRADING)) + " traded.",
+                    true));
         }
         if (toThirdParty) {
-            findings.add(new Finding("third_party_account", amount(act.micros) + " is going to an undeclared bank account.", true));
+            findings.add(new Finding(
+                    "third_party_account", amount(act.micros) + " is going to an undeclared bank account.", true));
         }
         List<Act> withdrawals = recent(Kind.WITHDRAWAL, MEMORY).toList();
-        if (withdrawals.isEmpty() || act.micros < levelMicros || withdrawals.stream().anyMatch(each -> each.destination.equals(act.destination))) {
+        if (withdrawals.isEmpty()
+                || act.micros < levelMicros
+                || withdrawals.stream().anyMatch(each -> each.destination.equals(act.destination))) {
             return;
         }
         if (recent(Kind.NEW_KEY, Duration.ofDays(1)).findAny().isPresent()) {
-            findings.add(new Finding("unusual_withdrawal", amount(act.micros) + " is going to a new bank account within a day of a new API key.", true));
+            findings.add(new Finding(
+                    "unusual_withdrawal",
+                    amount(act.micros) + " is going to a new bank account within a day of a new API key.",
+                    true));
         } else if (withdrawals.stream().allMatch(each -> each.micros <= act.micros / 5)) {
-            findings.add(new Finding("unusual_withdrawal", amount(act.micros) + " is going to a new bank account, five times any earlier withdrawal.", true));
+            findings.add(new Finding(
+                    "unusual_withdrawal",
+                    amount(act.micros) + " is going to a new bank account, five times any earlier withdrawal.",
+                    true));
         }
     }
 
     private void signIn() {
         if (recent(Kind.SIGN_IN, Duration.ofMinutes(10)).count() + 1 >= SIGN_IN_BURST) {
             findings.add(new Finding("unusual_sign_in", SIGN_IN_BURST + " sign-ins within ten minutes.", false));
-        } else if (!earlier.isEmpty() && earlier.stream().allMatch(each -> act.timeNs - each.timeNs >= DORMANT.toNanos())) {
-            findings.add(new Finding("unusual_sign_in", "The first activity after " + DORMANT.toDays() + " days or more.", false));
+        } else if (!earlier.isEmpty()
+                && earlier.stream().allMatch(each -> act.timeNs - each.timeNs >= DORMANT.toNanos())) {
+            findings.add(new Finding(
+                    "unusual_sign_in", "The first activity after " + DORMANT.toDays() + " days or more.", false));
         }
     }
 
     private Stream<Act> recent(Kind kind, Duration window) {
-        return earlier.stream().filter(each -> each.kind == kind && act.timeNs - each.timeNs <= window.toNanos()
-                && (each.currency.isEmpty() || each.currency.equals(act.currency)));
+        return earlier.stream()
+                .filter(each -> each.kind == kind
+                        && act.timeNs - each.timeNs <= window.toNanos()
+                        && (each.currency.isEmpty() || each.currency.equals(act.currency)));
     }
 
     private long sum(Kind kind) {

@@ -15,7 +15,8 @@ public final class Identifiers {
 
     /** Whether it has the form and check digits of an LEI. */
     public static boolean isLei(String code) {
-        return code.matches("[A-Z0-9]{18}\\d\\d") && new BigInteger(digits(code)).mod(MODULUS).equals(BigInteger.ONE);
+        return code.matches("[A-Z0-9]{18}\\d\\d")
+                && new BigInteger(digits(code)).mod(MODULUS).equals(BigInteger.ONE);
     }
 
     /** Whether it has the form and check digit of an ISIN. */
@@ -40,6 +41,8 @@ public final class Identifiers {
     }
 
     private static String digits(String code) {
-        return code.chars().mapToObj(c -> Integer.toString(Character.digit(c, Character.MAX_RADIX))).collect(Collectors.joining());
+        return code.chars()
+                .mapToObj(c -> Integer.toString(Character.digit(c, Character.MAX_RADIX)))
+                .collect(Collectors.joining());
     }
 }

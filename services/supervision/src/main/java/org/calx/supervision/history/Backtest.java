@@ -20,8 +20,11 @@ public final class Backtest {
     public Backtest(Replay replay, Map<Threshold, Double> thresholds, Facts.RuleSet trial, Consumer<Alert> alerts) {
         this.replay = replay;
         withArmedRules = trial == null;
-        surveillance = new Surveillance(thresholds,
-                Stream.concat(replay.carry().stream().filter(this::applies), Stream.ofNullable(trial)).toList(), alerts);
+        surveillance = new Surveillance(
+                thresholds,
+                Stream.concat(replay.carry().stream().filter(this::applies), Stream.ofNullable(trial))
+                        .toList(),
+                alerts);
     }
 
     /** Does a slice of the work. @return whether more is to do */

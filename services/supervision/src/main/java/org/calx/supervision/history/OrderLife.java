@@ -21,12 +21,18 @@ public final class OrderLife {
     private static final int TAIL_ENTRIES = 20_000;
 
     /** A price level. */
-    public record Level(@Field("The price.") BigDecimal price, @Field(value = "What is shown.", unit = "lots") long lots,
-            @Field(value = "The part of the order's control group.", unit = "lots") long groupLots) {}
+    public record Level(
+            @Field("The price.") BigDecimal price,
+            @Field(value = "What is shown.", unit = "lots") long lots,
+
+            @Field(value = "The part of the order's control group.", unit = "lots")
+            long groupLots) {}
 
     /** One event of the order. */
-    public record Moment(@Field("The known dimensions.") Map<String, String> record,
-            @Field("The best bids afterwards.") List<Level> bids, @Field("The best asks afterwards.") List<Level> asks) {}
+    public record Moment(
+            @Field("The known dimensions.") Map<String, String> record,
+            @Field("The best bids afterwards.") List<Level> bids,
+            @Field("The best asks afterwards.") List<Level> asks) {}
 
     private final List<Moment> moments = new ArrayList<>();
     private final Replay replay;
@@ -37,7 +43,8 @@ public final class OrderLife {
     /** @param entries those of the order; not empty */
     public OrderLife(Transaction transaction, long orderId, List<AuditLog.Logged> entries, Parties parties) {
         lastLeaf = entries.getLast().leaf();
-        replay = Replay.around(transaction, entries.getFirst().leaf(), Math.min(AuditLog.size(transaction), lastLeaf + TAIL_ENTRIES));
+        replay = Replay.around(
+                transaction, entries.getFirst().leaf(), Math.min(AuditLog.size(transaction), lastLeaf + TAIL_ENTRIES));
         Market market = replay.market(new Conduct() {});
         recorder = new OrderRecorder(market, parties, id -> id == orderId, id -> entries, record -> {
             Book book = market.book(Integer.parseInt(record.get(Dimension.BOOK)));
@@ -68,8 +75,19 @@ public final class OrderLife {
     }
 
     private static List<Level> levels(Book book, Side side, int group) {
-        return book == null ? List.of() : book.levels(side).entrySet().stream().limit(LEVELS).map(level -> new Level(book.price(level.getKey()),
-                level.getValue().stream().mapToLong(order -> order.shownLots).sum(),
-                level.getValue().stream().filter(order -> order.groupId == group).mapToLong(order -> order.shownLots).sum())).toList();
+        return book == null
+                ? List.of()
+                : book.levels(side).entrySet().stream()
+                        .limit(LEVELS)
+                        .map(level -> new Level(
+                                book.price(level.getKey()),
+                                level.getValue().stream()
+                                        .mapToLong(order -> order.shownLots)
+                                        .sum(),
+                                level.getValue().stream()
+                                        .filter(order -> order.groupId == group)
+                                        .mapToLong(order -> order.shownLots)
+                                        .sum()))
+                        .toList();
     }
 }

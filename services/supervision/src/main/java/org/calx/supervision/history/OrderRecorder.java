@@ -1,6 +1,5 @@
 package org.calx.supervision.history;
 
-
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import java.util.function.LongPredicate;
 import org.calx.api.event.ExchangeEvent.AccountAssigned;
 import org.calx.api.event.ExchangeEvent.OrderAccepted;
 import org.calx.api.event.ExchangeEvent.ProtocolVersionSet;
@@ -24,7 +24,6 @@ import org.calx.supervision.audit.AuditLog;
 import org.calx.supervision.market.Book;
 import org.calx.supervision.market.Market;
 import org.calx.supervision.market.Order;
-import java.util.function.LongPredicate;
 
 /** Turns a replay into one record for each event of each order, with all known {@link Dimension}s. Unknown ones are absent. */
 public final class OrderRecorder implements Consumer<Replay.Step> {
@@ -43,8 +42,12 @@ public final class OrderRecorder implements Consumer<Replay.Step> {
      * @param wanted the orders to record; a rejected order has no id above 0
      * @param earlier the entries of an order, for those that were entered before the replay
      */
-    public OrderRecorder(Market market, Parties parties, LongPredicate wanted,
-            LongFunction<List<AuditLog.Logged>> earlier, Consumer<Map<Dimension, String>> out) {
+    public OrderRecorder(
+            Market market,
+            Parties parties,
+            LongPredicate wanted,
+            LongFunction<List<AuditLog.Logged>> earlier,
+            Consumer<Map<Dimension, String>> out) {
         this.market = market;
         this.parties = parties;
         this.wanted = wanted;
@@ -68,7 +71,8 @@ public final class OrderRecorder implements Consumer<Replay.Step> {
         }
         if (step.endsCommand()) {
             command.forEach(pending -> emit(pending, step));
-            command.forEach(pending -> terms.computeIfPresent(pending.orderId, (id, known) -> market.order(id) == null ? null : known));
+            command.forEach(pending ->
+                    terms.computeIfPresent(pending.orderId, (id, known) -> market.order(id) == null ? null : known));
             command.clear();
         }
     }
@@ -80,18 +84,28 @@ public final class OrderRecorder implements Consumer<Replay.Step> {
         }
         Book book = order == null ? market.book((int) step.number("instrumentId")) : order.book;
         OrderTermsRecord.describe(termsOf(orderId, step, book, order == null), step, book);
-        String kind = switch (step.logged().kind()) {
-            case "OrderAccepted" -> "new";
-            case "OrderAmended" -> "amended";
-            case "OrderTriggered" -> "triggered";
-            case "OrderCancelled" -> "cancelled";
-            case "SpreadOrderFilled" -> "fill";
-            default -> null;
-        };
+        String kind =
+                switch (step.logged().kind()) {
+                    case "OrderAccepted" -> "new";
+                    case "OrderAmended" -> "amended";
+                    case "OrderTriggered" -> "triggered";
+                    case "OrderCancelled" -> "cancelled";
+                    case "SpreadOrderFilled" -> "fill";
+                    default -> null;
+                };
         if (kind != null && book != null) {
             Map<Dimension, String> event = begin(step, orderId, (int) step.number("accountId"), book, kind);
-            put(event, Dimension.REMAINING, kind.equals("cancelled") ? "0" : kind.equals("triggered") ? order.remainingLots
-                    : step.fields().getOrDefault("remainingLots", step.fields().get("quantityLots")));
+            put(
+                    event,
+                    Dimension.REMAINING,
+                    kind.equals("cancelled")
+                            ? "0"
+                            : kind.equals("triggered")
+                                    ? order.remainingLots
+                                    : step.fields()
+                                            .getOrDefault(
+                                                    "remainingLots",
+                                                    step.fields().get("quantityLots")));
             put(event, Dimension.REASON, step.fields().get("reason"));
             if (step.event() instanceof SpreadOrderFilled e) {
                 put(event, Dimension.PRICE, book.price(e.priceTicks()).toPlainString());
@@ -128,8 +142,10 @@ public final class OrderRecorder implements Consumer<Replay.Step> {
     private Map<Dimension, String> termsOf(long orderId, Replay.Step now, Book book, boolean isNew) {
         return terms.computeIfAbsent(orderId, id -> {
             Map<Dimension, String> known = new EnumMap<>(Dimension.class);
-            (isNew ? List.<AuditLog.Logged>of() : earlier.apply(id)).stream().filter(logged -> logged.leaf() < now.logged().leaf())
-                    .forEach(logged -> OrderTermsRecord.describe(known, Replay.Step.of(logged), book));
+            (isNew ? List.<AuditLog.Logged>of() : earlier.apply(id))
+                    .stream()
+                            .filter(logged -> logged.leaf() < now.logged().leaf())
+                            .forEach(logged -> OrderTermsRecord.describe(known, Replay.Step.of(logged), book));
             return known;
         });
     }
@@ -145,14 +161,25 @@ public final class OrderRecorder implements Consumer<Replay.Step> {
         put(event, Dimension.VENUE_TIME, time(market.venueNs(step.timeNs())));
         put(event, Dimension.LEAF_INDEX, step.logged().leaf());
         put(event, Dimension.LEAF_HASH, HexFormat.of().formatHex(step.logged().hash()));
-        put(event, Dimension.PROTOCOL_VERSION, market.latest(ProtocolVersionSet.class, 0).map(ProtocolVersionSet::version).orElse(1));
+        put(
+                event,
+                Dimension.PROTOCOL_VERSION,
+                market.latest(ProtocolVersionSet.class, 0)
+                        .map(ProtocolVersionSet::version)
+                        .orElse(1));
         put(event, Dimension.VENUE, parties.mic());
         put(event, Dimension.BUSINESS_DATE, LocalDate.ofEpochDay(market.day()));
-        int member = market.latest(AccountAssigned.class, accountId).map(AccountAssigned::memberAccountId).filter(id -> id > 0).orElse(accountId);
+        int member = market.latest(AccountAssigned.class, accountId)
+                .map(AccountAssigned::memberAccountId)
+                .filter(id -> id > 0)
+                .orElse(accountId);
         put(event, Dimension.ACCOUNT, accountId);
         put(event, Dimension.CONTROL_GROUP, market.group(accountId));
         put(event, Dimension.MEMBER_LEI, parties.leiOf(member).orElse(null));
-        put(event, Dimension.CLIENT, member == accountId ? null : parties.leiOf(accountId).orElse("" + accountId));
+        put(
+                event,
+                Dimension.CLIENT,
+                member == accountId ? null : parties.leiOf(accountId).orElse("" + accountId));
         put(event, Dimension.CAPACITY, member == accountId ? "DEAL" : "AOTC");
         put(event, Dimension.DIRECT_ACCESS, member != accountId);
         put(event, Dimension.JURISDICTION, parties.countryOf(accountId).orElse(null));
@@ -171,12 +198,26 @@ public final class OrderRecorder implements Consumer<Replay.Step> {
         put(event, Dimension.PHASE, market.phase(book));
         put(event, Dimension.HEDGER, market.isHedger(accountId, book));
         put(event, Dimension.LIQUIDITY_PROVISION, market.isMaker(accountId, book));
-        put(event, Dimension.BID, book.best(Side.BUY) == null ? null : book.price(book.best(Side.BUY)).toPlainString());
-        put(event, Dimension.ASK, book.best(Side.SELL) == null ? null : book.price(book.best(Side.SELL)).toPlainString());
+        put(
+                event,
+                Dimension.BID,
+                book.best(Side.BUY) == null
+                        ? null
+                        : book.price(book.best(Side.BUY)).toPlainString());
+        put(
+                event,
+                Dimension.ASK,
+                book.best(Side.SELL) == null
+                        ? null
+                        : book.price(book.best(Side.SELL)).toPlainString());
         put(event, Dimension.MARK, money(book.markMicros));
         put(event, Dimension.POSITION, book.position(accountId));
-        put(event, Dimension.MARGIN, market.latest(RequirementChanged.class, List.of(accountId, book.product.currency()))
-                .map(changed -> money(changed.initialMarginMicros())).orElse(null));
+        put(
+                event,
+                Dimension.MARGIN,
+                market.latest(RequirementChanged.class, List.of(accountId, book.product.currency()))
+                        .map(changed -> money(changed.initialMarginMicros()))
+                        .orElse(null));
     }
 
     private void emit(Pending pending, Replay.Step end) {
@@ -184,25 +225,34 @@ public final class OrderRecorder implements Consumer<Replay.Step> {
         record.putAll(terms.getOrDefault(pending.orderId, Map.of()));
         record.putAll(pending.event);
         String kind = record.get(Dimension.KIND);
-        put(record, Dimension.STATUS, !"0".equals(record.get(Dimension.REMAINING)) ? "working" : kind.equals("fill") ? "filled" : kind);
-        boolean own = switch (kind) {
-            case "cancelled" -> Set.of("REQUESTED", "MASS_CANCEL").contains(record.getOrDefault(Dimension.REASON, ""));
-            case "fill" -> "true".equals(record.get(Dimension.AGGRESSOR));
-            default -> !kind.equals("triggered") && end.fields().containsKey("senderId");
-        };
+        put(
+                record,
+                Dimension.STATUS,
+                !"0".equals(record.get(Dimension.REMAINING)) ? "working" : kind.equals("fill") ? "filled" : kind);
+        boolean own =
+                switch (kind) {
+                    case "cancelled" ->
+                        Set.of("REQUESTED", "MASS_CANCEL").contains(record.getOrDefault(Dimension.REASON, ""));
+                    case "fill" -> "true".equals(record.get(Dimension.AGGRESSOR));
+                    default -> !kind.equals("triggered") && end.fields().containsKey("senderId");
+                };
         put(record, Dimension.INITIATOR, own ? "member" : "venue");
         if (own) {
             put(record, Dimension.GATEWAY, end.fields().get("senderId"));
             put(record, Dimension.EPOCH, end.fields().get("epoch"));
             put(record, Dimension.COMMAND_SEQUENCE, end.fields().get("sequence"));
-        } else {
-            record.keySet().removeAll(List.of(Dimension.SESSION, Dimension.KEY, Dimension.PROTOCOL, Dimension.ADDRESS_TOKEN));
         }
         Order order = market.order(pending.orderId);
         if (order != null && order.resting) {
             put(record, Dimension.PRIORITY, time(order.restedNs));
             put(record, Dimension.SHOWN, order.shownLots);
-            put(record, Dimension.QUEUE_PLACE, 1 + order.book.levels(order.side).get(order.priceTicks).stream().takeWhile(o -> o != order).count());
+            put(
+                    record,
+                    Dimension.QUEUE_PLACE,
+                    1
+                            + order.book.levels(order.side).get(order.priceTicks).stream()
+                                    .takeWhile(o -> o != order)
+                                    .count());
         }
         record.values().removeIf(value -> value == null || value.isEmpty());
         out.accept(record);

@@ -2,6 +2,7 @@ package org.calx.supervision.history;
 
 import java.util.List;
 import java.util.Map;
+import org.calx.api.client.OrderOrigin;
 import org.calx.model.ShortText;
 import org.calx.supervision.market.Book;
 
@@ -9,12 +10,38 @@ import org.calx.supervision.market.Book;
 final class OrderTermsRecord {
     private static final String NULL = Long.toString(Long.MIN_VALUE);
     private static final List<String> LABEL_PARTS = List.of("third", "fourth", "fifth", "sixth", "seventh", "eighth");
-    private static final Map<String, Dimension> ALWAYS = Map.of("timeInForce", Dimension.VALIDITY, "postOnly", Dimension.POST_ONLY,
-            "reduceOnly", Dimension.REDUCE_ONLY, "selfMatch", Dimension.SELF_MATCH, "auctionOnly", Dimension.AUCTION_RESTRICTION,
-            "triggerPrice", Dimension.TRIGGER, "type", Dimension.TYPE, "side", Dimension.SIDE, "protocol", Dimension.PROTOCOL);
-    private static final Map<String, Dimension> UNLESS_ZERO = Map.of("quoteGroup", Dimension.QUOTE_GROUP,
-            "linkedOrderId", Dimension.LINKED_ORDER, "entryOrderId", Dimension.PARENT, "decisionMaker", Dimension.DECISION_MAKER,
-            "algorithm", Dimension.ALGORITHM, "minimumLots", Dimension.MINIMUM, "sessionNumber", Dimension.SESSION);
+    private static final Map<String, Dimension> ALWAYS = Map.of(
+            "timeInForce",
+            Dimension.VALIDITY,
+            "postOnly",
+            Dimension.POST_ONLY,
+            "reduceOnly",
+            Dimension.REDUCE_ONLY,
+            "selfMatch",
+            Dimension.SELF_MATCH,
+            "auctionOnly",
+            Dimension.AUCTION_RESTRICTION,
+            "triggerPrice",
+            Dimension.TRIGGER,
+            "type",
+            Dimension.TYPE,
+            "side",
+            Dimension.SIDE);
+    private static final Map<String, Dimension> UNLESS_ZERO = Map.of(
+            "quoteGroup",
+            Dimension.QUOTE_GROUP,
+            "linkedOrderId",
+            Dimension.LINKED_ORDER,
+            "entryOrderId",
+            Dimension.PARENT,
+            "decisionMaker",
+            Dimension.DECISION_MAKER,
+            "algorithm",
+            Dimension.ALGORITHM,
+            "minimumLots",
+            Dimension.MINIMUM,
+            "sessionNumber",
+            Dimension.SESSION);
 
     private OrderTermsRecord() {}
 
@@ -25,24 +52,41 @@ final class OrderTermsRecord {
             } else if (book != null && !value.equals(NULL)) {
                 switch (name) {
                     case "triggerTicks", "stopTicks" -> terms.put(Dimension.STOP, price(book, value));
-                    case "trailTicks" -> terms.put(Dimension.TRAILING_DISTANCE, value.equals("0") ? null : price(book, value));
-                    case "goodTilNs" -> terms.put(Dimension.EXPIRY, value.equals("0") ? null : OrderRecorder.time(Long.parseLong(value)));
+                    case "trailTicks" ->
+                        terms.put(Dimension.TRAILING_DISTANCE, value.equals("0") ? null : price(book, value));
+                    case "goodTilNs" ->
+                        terms.put(
+                                Dimension.EXPIRY, value.equals("0") ? null : OrderRecorder.time(Long.parseLong(value)));
                     default -> {}
                 }
             }
         });
+        if (step.number("origin") != 0) {
+            terms.put(
+                    Dimension.PROTOCOL,
+                    OrderOrigin.protocol(step.number("origin")).map(Enum::name).orElse(null));
+            terms.put(Dimension.KEY, OrderOrigin.keyToken(step.number("origin")));
+        }
         String kind = step.logged().kind();
         if (kind.equals("OrderAccepted") || kind.equals("OrderRejected") || kind.equals("OrderAmended")) {
-            terms.put(Dimension.LIMIT, book == null ? null : price(book, step.fields().get("priceTicks")));
+            terms.put(
+                    Dimension.LIMIT,
+                    book == null ? null : price(book, step.fields().get("priceTicks")));
             terms.put(Dimension.QUANTITY, step.fields().get("quantityLots"));
         }
         if (step.fields().containsKey("clientOrderIdHigh")) {
-            terms.put(Dimension.CLIENT_ORDER, ShortText.text(step.number("clientOrderIdHigh"), step.number("clientOrderIdLow")));
+            terms.put(
+                    Dimension.CLIENT_ORDER,
+                    ShortText.text(step.number("clientOrderIdHigh"), step.number("clientOrderIdLow")));
             terms.putIfAbsent(Dimension.LABEL, ShortText.text(step.number("labelHigh"), step.number("labelLow")));
         }
-        if (kind.equals("OrderLabelled") && terms.getOrDefault(Dimension.LABEL, "").length() == ShortText.MAX_LENGTH) {
+        if (kind.equals("OrderLabelled")
+                && terms.getOrDefault(Dimension.LABEL, "").length() == ShortText.MAX_LENGTH) {
             for (int i = 0; i < LABEL_PARTS.size(); i += 2) {
-                terms.merge(Dimension.LABEL, ShortText.text(step.number(LABEL_PARTS.get(i)), step.number(LABEL_PARTS.get(i + 1))), String::concat);
+                terms.merge(
+                        Dimension.LABEL,
+                        ShortText.text(step.number(LABEL_PARTS.get(i)), step.number(LABEL_PARTS.get(i + 1))),
+                        String::concat);
             }
         }
     }

@@ -31,7 +31,7 @@ import org.calx.api.event.ExchangeEvent.OrderAccepted;
 import org.calx.api.event.ExchangeEvent.OrderAmended;
 import org.calx.api.event.ExchangeEvent.OrderCancelled;
 import org.calx.api.event.ExchangeEvent.OrderQualified;
-import org.calx.api.event.ExchangeEvent.OrderRefused;
+import org.calx.api.event.ExchangeEvent.OrderRejected;
 import org.calx.api.event.ExchangeEvent.OrderRested;
 import org.calx.api.event.ExchangeEvent.OrderShown;
 import org.calx.api.event.ExchangeEvent.OrderWaiting;
@@ -59,17 +59,49 @@ import org.calx.supervision.market.Market;
 /** Replays the audit log from the start of a business date, a page in each transaction, so that it never holds the store for long. */
 public final class Replay {
     /** The table of business dates: where each begins in the log, and the market at that moment. */
-    public static final String TABLE = "CREATE TABLE market_day (day INTEGER PRIMARY KEY, first_leaf BIGINT NOT NULL, carry BYTEA NOT NULL);";
+    public static final String TABLE =
+            "CREATE TABLE market_day (day INTEGER PRIMARY KEY, first_leaf BIGINT NOT NULL, carry BYTEA NOT NULL);";
 
     private static final int PAGE = 1_000;
-    private static final Map<String, Class<?>> KINDS = Stream.of(OrderAccepted.class, OrderRested.class, OrderAmended.class,
-                    OrderCancelled.class, OrderQualified.class, OrderShown.class, OrderWaiting.class, OrderRefused.class,
-                    ImageBegin.class, ImageEnd.class, ImageOrder.class, Trade.class, SpreadOrderFilled.class, BlockProposed.class, BlockWithdrawn.class,
-                    BlockTraded.class, TradeBusted.class, TradeAdjusted.class, PositionChanged.class, PositionMoved.class,
-                    MarkSet.class, ProductDefined.class, ProductParametersSet.class, InstrumentListed.class,
-                    InstrumentExpired.class, SettlementPriceSet.class, MarketPhaseChanged.class, VenueClockSet.class, ProtocolVersionSet.class, RequirementChanged.class,
-                    AccountAssigned.class, HedgerSet.class, MakerDutySet.class, Market.Carried.class, Facts.GroupSet.class,
-                    Facts.RuleSet.class, Facts.ClientOrderReceived.class, Facts.IndexInfluence.class)
+    private static final Map<String, Class<?>> KINDS = Stream.of(
+                    OrderAccepted.class,
+                    OrderRested.class,
+                    OrderAmended.class,
+                    OrderCancelled.class,
+                    OrderQualified.class,
+                    OrderShown.class,
+                    OrderWaiting.class,
+                    OrderRejected.class,
+                    ImageBegin.class,
+                    ImageEnd.class,
+                    ImageOrder.class,
+                    Trade.class,
+                    SpreadOrderFilled.class,
+                    BlockProposed.class,
+                    BlockWithdrawn.class,
+                    BlockTraded.class,
+                    TradeBusted.class,
+                    TradeAdjusted.class,
+                    PositionChanged.class,
+                    PositionMoved.class,
+                    MarkSet.class,
+                    ProductDefined.class,
+                    ProductParametersSet.class,
+                    InstrumentListed.class,
+                    InstrumentExpired.class,
+                    SettlementPriceSet.class,
+                    MarketPhaseChanged.class,
+                    VenueClockSet.class,
+                    ProtocolVersionSet.class,
+                    RequirementChanged.class,
+                    AccountAssigned.class,
+                    HedgerSet.class,
+                    MakerDutySet.class,
+                    Market.Carried.class,
+                    Facts.GroupSet.class,
+                    Facts.RuleSet.class,
+                    Facts.ClientOrderReceived.class,
+                    Facts.IndexInfluence.class)
             .collect(Collectors.toMap(Class::getSimpleName, kind -> kind));
 
     /** An entry of the log. @param event null unless the market or a rule has a use for its kind */
@@ -92,23 +124,27 @@ public final class Replay {
     }
 
     private final List<Record> carry;
-    
+
     private final long to;
     private long next;
 
     private Replay(Transaction transaction, String condition, long value, long to) {
         long from = transaction.number("SELECT MAX(first_leaf) FROM market_day WHERE " + condition, value);
-        carry = transaction.first("SELECT carry FROM market_day WHERE first_leaf = ?", row -> decode(row.getBytes(1)), from).orElse(List.of());
+        carry = transaction
+                .first("SELECT carry FROM market_day WHERE first_leaf = ?", row -> decode(row.getBytes(1)), from)
+                .orElse(List.of());
         next = from;
         this.to = to;
     }
 
     /** These business dates, both included; nothing if the log has none of them. */
     public static Replay ofDays(Transaction transaction, long firstDay, long lastDay) {
-        long first = transaction.number("SELECT MIN(day) FROM market_day WHERE day >= ? AND day <= ?", firstDay, lastDay);
+        long first =
+                transaction.number("SELECT MIN(day) FROM market_day WHERE day >= ? AND day <= ?", firstDay, lastDay);
         long after = transaction.number("SELECT MIN(first_leaf) FROM market_day WHERE day > ?", lastDay);
         // A date's first leaf follows the event that began it, which is no part of the date before.
-        return new Replay(transaction, "day = ?", first, first == 0 ? 0 : after == 0 ? AuditLog.size(transaction) : after - 1);
+        return new Replay(
+                transaction, "day = ?", first, first == 0 ? 0 : after == 0 ? AuditLog.size(transaction) : after - 1);
     }
 
     /** From the start of the business date of one entry up to another, excluded. */
@@ -120,7 +156,11 @@ public final class Replay {
     public static void beginDay(Transaction transaction, long firstLeaf, Market market) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (OutputStream out = new GZIPOutputStream(bytes)) {
-            ApiJson.MAPPER.writeValue(out, market.carry().stream().map(event -> EventFields.of(0, 0, event)).toList());
+            ApiJson.MAPPER.writeValue(
+                    out,
+                    market.carry().stream()
+                            .map(event -> EventFields.of(0, 0, event))
+                            .toList());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -162,8 +202,6 @@ public final class Replay {
         }
     }
 
-    
-
     private static Record decode(Map<String, String> fields) {
         Class<?> kind = KINDS.get(fields.get("event"));
         return kind == null ? null : (Record) EventFields.read(kind, fields);
@@ -171,8 +209,11 @@ public final class Replay {
 
     private static List<Record> decode(byte[] carry) {
         try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(carry))) {
-            return Stream.of(ApiJson.MAPPER.readValue(in, String[][].class)).map(fields -> decode(Stream.of(fields)
-                    .map(field -> field.split("=", 2)).collect(Collectors.toMap(pair -> pair[0], pair -> pair[1])))).toList();
+            return Stream.of(ApiJson.MAPPER.readValue(in, String[][].class))
+                    .map(fields -> decode(Stream.of(fields)
+                            .map(field -> field.split("=", 2))
+                            .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]))))
+                    .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -22,6 +22,7 @@ public final class Book {
     public long lastTicks;
     /** The day's volume on the book. */
     public long volumeLots;
+
     public long openInterestLots;
 
     final Map<Integer, Long> positions = new TreeMap<>();
@@ -57,8 +58,12 @@ public final class Book {
 
     /** The lots shown on the best levels of a side by the orders that pass a test. */
     public long depth(Side side, int maxLevels, Predicate<Order> counted) {
-        return levels(side).values().stream().limit(maxLevels).flatMap(Set::stream).filter(counted)
-                .mapToLong(order -> order.shownLots).sum();
+        return levels(side).values().stream()
+                .limit(maxLevels)
+                .flatMap(Set::stream)
+                .filter(counted)
+                .mapToLong(order -> order.shownLots)
+                .sum();
     }
 
     /** An account's signed position. */
@@ -78,7 +83,9 @@ public final class Book {
 
     /** A price in the currency. */
     public BigDecimal price(long ticks) {
-        return BigDecimal.valueOf(ticks * product.tickMicros(), 6).stripTrailingZeros();
+        return BigDecimal.valueOf(ticks)
+                .multiply(BigDecimal.valueOf(product.tickMicros(), 6))
+                .stripTrailingZeros();
     }
 
     /** The mark in ticks. */
@@ -92,7 +99,9 @@ public final class Book {
     }
 
     void add(Order order) {
-        levels(order.side).computeIfAbsent(order.priceTicks, price -> new LinkedHashSet<>()).add(order);
+        levels(order.side)
+                .computeIfAbsent(order.priceTicks, price -> new LinkedHashSet<>())
+                .add(order);
         order.resting = true;
     }
 

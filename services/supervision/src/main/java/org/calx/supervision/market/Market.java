@@ -51,6 +51,7 @@ public final class Market {
     private final Map<Integer, Integer> groups = new HashMap<>();
     /** The latest event that set each thing, oldest first. */
     private final Map<Key, Record> standing = new LinkedHashMap<>();
+
     private final Conduct conduct;
     private long nowNs;
     private int day;
@@ -80,8 +81,13 @@ public final class Market {
 
     /** The venue time at this log time. */
     public long venueNs(long logNs) {
-        return latest(VenueClockSet.class, 0).map(clock -> clock.venueBaseNs() + BigInteger.valueOf(logNs - clock.logBaseNs())
-                .multiply(BigInteger.valueOf(clock.rateNumerator())).divide(BigInteger.valueOf(clock.rateDenominator())).longValue()).orElse(logNs);
+        return latest(VenueClockSet.class, 0)
+                .map(clock -> clock.venueBaseNs()
+                        + BigInteger.valueOf(logNs - clock.logBaseNs())
+                                .multiply(BigInteger.valueOf(clock.rateNumerator()))
+                                .divide(BigInteger.valueOf(clock.rateDenominator()))
+                                .longValue())
+                .orElse(logNs);
     }
 
     /** The control group of an account: itself, unless it has been pooled. */
@@ -111,18 +117,23 @@ public final class Market {
 
     /** The phase of an instrument's market. */
     public MarketPhase phase(Book book) {
-        return latest(MarketPhaseChanged.class, book.product.marketId()).map(MarketPhaseChanged::phase).orElse(MarketPhase.CLOSED);
+        return latest(MarketPhaseChanged.class, book.product.marketId())
+                .map(MarketPhaseChanged::phase)
+                .orElse(MarketPhase.CLOSED);
     }
 
     /** Whether the account is an approved hedger in the instrument's product. */
     public boolean isHedger(int accountId, Book book) {
-        return latest(HedgerSet.class, List.of(accountId, book.product.productId())).filter(HedgerSet::hedger).isPresent();
+        return latest(HedgerSet.class, List.of(accountId, book.product.productId()))
+                .filter(HedgerSet::hedger)
+                .isPresent();
     }
 
     /** Whether the account has a quoting obligation in the instrument's product. */
     public boolean isMaker(int accountId, Book book) {
         return latest(MakerDutySet.class, List.of(accountId, book.product.productId()))
-                .filter(set -> set.duty().minimumLots() > 0).isPresent();
+                .filter(set -> set.duty().minimumLots() > 0)
+                .isPresent();
     }
 
     /** Events that bring an empty market to this state, without the day's trading. */
@@ -132,23 +143,49 @@ public final class Market {
             events.add(new InstrumentListed(book.spec));
             events.add(new MarkSet(book.id(), book.markMicros));
             book.positions.forEach((account, lots) -> events.add(new PositionChanged(account, book.id(), lots, 0)));
-            Stream.of(Side.values()).flatMap(side -> book.levels(side).values().stream()).flatMap(Set::stream)
+            Stream.of(Side.values())
+                    .flatMap(side -> book.levels(side).values().stream())
+                    .flatMap(Set::stream)
                     .forEach(order -> events.add(Carried.of(order)));
         }
-        orders.values().stream().filter(order -> !order.resting).sorted(Comparator.comparingLong(order -> order.id))
+        orders.values().stream()
+                .filter(order -> !order.resting)
+                .sorted(Comparator.comparingLong(order -> order.id))
                 .forEach(order -> events.add(Carried.of(order)));
         if (inImage) {
- events.add(new ImageBegin(0));
-}
- return events;
+            events.add(new ImageBegin(0));
+        }
+        return events;
     }
 
     /** An order in {@link #carry}. */
-    public record Carried(long orderId, int accountId, int instrumentId, Side side, TimeInForce timeInForce, long enteredNs,
-            long priceTicks, long quantityLots, long remainingLots, long displayLots, long shownLots, long restedNs) {
+    public record Carried(
+            long orderId,
+            int accountId,
+            int instrumentId,
+            Side side,
+            TimeInForce timeInForce,
+            long enteredNs,
+            long priceTicks,
+            long quantityLots,
+            long remainingLots,
+            long displayLots,
+            long shownLots,
+            long restedNs) {
         static Carried of(Order o) {
-            return new Carried(o.id, o.accountId, o.book.id(), o.side, o.timeInForce, o.enteredNs, o.priceTicks, o.quantityLots,
-                    o.remainingLots, o.displayLots, o.resting ? o.shownLots : 0, o.restedNs);
+            return new Carried(
+                    o.id,
+                    o.accountId,
+                    o.book.id(),
+                    o.side,
+                    o.timeInForce,
+                    o.enteredNs,
+                    o.priceTicks,
+                    o.quantityLots,
+                    o.remainingLots,
+                    o.displayLots,
+                    o.resting ? o.shownLots : 0,
+                    o.restedNs);
         }
     }
 
@@ -160,52 +197,102 @@ public final class Market {
             conduct.saw(event);
         }
         switch (event) {
-            case OrderAccepted e -> with(open(new Carried(e.orderId(), e.accountId(), e.instrumentId(), e.side(), e.timeInForce(),
-                    nowNs, e.priceTicks(), e.quantityLots(), e.quantityLots(), 0, 0, nowNs)), conduct::entered);
-            case OrderRested e -> with(orders.get(e.orderId()), order -> rest(order, e.priceTicks(), e.remainingLots()));
-            case OrderCancelled e -> with(orders.get(e.orderId()), order -> {
-                conduct.cancelled(order, e.reason());
-                fill(order, order.remainingLots, 0);
-            });
+            case OrderAccepted e ->
+                with(
+                        open(new Carried(
+                                e.orderId(),
+                                e.accountId(),
+                                e.instrumentId(),
+                                e.side(),
+                                e.timeInForce(),
+                                nowNs,
+                                e.priceTicks(),
+                                e.quantityLots(),
+                                e.quantityLots(),
+                                0,
+                                0,
+                                nowNs)),
+                        conduct::entered);
+            case OrderRested e ->
+                with(orders.get(e.orderId()), order -> rest(order, e.priceTicks(), e.remainingLots()));
+            case OrderCancelled e ->
+                with(orders.get(e.orderId()), order -> {
+                    conduct.cancelled(order, e.reason());
+                    fill(order, order.remainingLots, 0);
+                });
             case OrderAmended e -> with(orders.get(e.orderId()), order -> amend(order, e));
             case Trade e -> with(books.get(e.instrumentId()), book -> trade(book, e));
-            case BlockTraded e -> with(books.get(e.instrumentId()), book -> conduct.traded(
-                    offBook(book, e.buyerAccountId(), Side.BUY, e), offBook(book, e.sellerAccountId(), Side.SELL, e), false));
-            case SpreadOrderFilled e -> with(orders.get(e.orderId()), order -> fill(order, e.quantityLots(), e.remainingLots()));
+            case BlockTraded e ->
+                with(
+                        books.get(e.instrumentId()),
+                        book -> conduct.traded(
+                                offBook(book, e.buyerAccountId(), Side.BUY, e),
+                                offBook(book, e.sellerAccountId(), Side.SELL, e),
+                                false));
+            case SpreadOrderFilled e ->
+                with(orders.get(e.orderId()), order -> fill(order, e.quantityLots(), e.remainingLots()));
             case OrderQualified e -> with(orders.get(e.orderId()), order -> order.displayLots = e.displayLots());
             case OrderShown e -> with(orders.get(e.orderId()), order -> show(order, e.shownLots()));
-            case PositionChanged e -> with(books.get(e.instrumentId()), book -> hold(book, e.accountId(), e.positionLots()));
+            case PositionChanged e ->
+                with(books.get(e.instrumentId()), book -> hold(book, e.accountId(), e.positionLots()));
             case MarkSet e -> with(books.get(e.instrumentId()), book -> book.markMicros = e.markMicros());
             case Carried e -> open(e);
-            case ImageOrder e -> open(new Carried(e.orderId(), e.accountId(), e.instrumentId(), e.side(), e.timeInForce(),
-                    e.enteredNs(), e.priceTicks(), e.quantityLots(), e.remainingLots(), 0, e.remainingLots(), e.enteredNs()));
-            case OrderWaiting e -> open(new Carried(e.orderId(), e.accountId(), e.instrumentId(), e.side(), e.timeInForce(),
-                    e.enteredNs(), e.priceTicks(), e.quantityLots(), e.quantityLots(), 0, 0, e.enteredNs()));
+            case ImageOrder e ->
+                open(new Carried(
+                        e.orderId(),
+                        e.accountId(),
+                        e.instrumentId(),
+                        e.side(),
+                        e.timeInForce(),
+                        e.enteredNs(),
+                        e.priceTicks(),
+                        e.quantityLots(),
+                        e.remainingLots(),
+                        0,
+                        e.remainingLots(),
+                        e.enteredNs()));
+            case OrderWaiting e ->
+                open(new Carried(
+                        e.orderId(),
+                        e.accountId(),
+                        e.instrumentId(),
+                        e.side(),
+                        e.timeInForce(),
+                        e.enteredNs(),
+                        e.priceTicks(),
+                        e.quantityLots(),
+                        e.quantityLots(),
+                        0,
+                        0,
+                        e.enteredNs()));
             default -> applyStanding(event);
         }
     }
 
     private void applyStanding(Record event) {
-        Object subject = switch (event) {
-            case ProductDefined e -> e.product().productId();
-            case ProductParametersSet e -> e.parameters().productId();
-            case MarketPhaseChanged e -> e.marketId();
-            case VenueClockSet e -> 0;
-            case ProtocolVersionSet e -> 0;
-            case RequirementChanged e -> List.of(e.accountId(), e.currency());
-            case AccountAssigned e -> e.accountId();
-            case HedgerSet e -> List.of(e.accountId(), e.productId());
-            case MakerDutySet e -> List.of(e.duty().accountId(), e.duty().productId());
-            case Facts.GroupSet e -> e.accountId();
-            case Facts.RuleSet e -> e.name();
-            default -> null;
-        };
+        Object subject =
+                switch (event) {
+                    case ProductDefined e -> e.product().productId();
+                    case ProductParametersSet e -> e.parameters().productId();
+                    case MarketPhaseChanged e -> e.marketId();
+                    case VenueClockSet e -> 0;
+                    case ProtocolVersionSet e -> 0;
+                    case RequirementChanged e -> List.of(e.accountId(), e.currency());
+                    case AccountAssigned e -> e.accountId();
+                    case HedgerSet e -> List.of(e.accountId(), e.productId());
+                    case MakerDutySet e ->
+                        List.of(e.duty().accountId(), e.duty().productId());
+                    case Facts.GroupSet e -> e.accountId();
+                    case Facts.RuleSet e -> e.name();
+                    default -> null;
+                };
         if (subject != null) {
             standing.put(new Key(event.getClass(), subject), event);
         }
         switch (event) {
             case InstrumentListed e -> list(e.instrument());
-            case InstrumentExpired e -> with(books.remove(e.instrumentId()), book -> orders.values().removeIf(o -> o.book == book));
+            case InstrumentExpired e ->
+                with(books.remove(e.instrumentId()), book -> orders.values().removeIf(o -> o.book == book));
             case MarketPhaseChanged e -> day = Math.max(day, e.businessDay());
             case Facts.GroupSet e -> regroup(e);
             default -> {}
@@ -243,7 +330,8 @@ public final class Market {
         if (book == null || orders.containsKey(e.orderId())) {
             return null;
         }
-        Order order = new Order(e.orderId(), e.accountId(), group(e.accountId()), book, e.side(), e.timeInForce(), e.enteredNs());
+        Order order = new Order(
+                e.orderId(), e.accountId(), group(e.accountId()), book, e.side(), e.timeInForce(), e.enteredNs());
         order.priceTicks = e.priceTicks();
         order.quantityLots = e.quantityLots();
         order.remainingLots = e.remainingLots();
@@ -317,12 +405,23 @@ public final class Market {
 
     private Fill onBook(Book book, Trade e, int accountId, long orderId, boolean aggressor, long moved) {
         Order order = orders.get(orderId);
-        return new Fill(book, accountId, group(accountId), aggressor ? e.aggressorSide() : e.aggressorSide().opposite(),
-                e.priceTicks(), e.quantityLots(), orderId, order != null && order.book == book ? order : null, aggressor, moved, nowNs);
+        return new Fill(
+                book,
+                accountId,
+                group(accountId),
+                aggressor ? e.aggressorSide() : e.aggressorSide().opposite(),
+                e.priceTicks(),
+                e.quantityLots(),
+                orderId,
+                order != null && order.book == book ? order : null,
+                aggressor,
+                moved,
+                nowNs);
     }
 
     private Fill offBook(Book book, int accountId, Side side, BlockTraded e) {
-        return new Fill(book, accountId, group(accountId), side, e.priceTicks(), e.quantityLots(), 0, null, false, 0, nowNs);
+        return new Fill(
+                book, accountId, group(accountId), side, e.priceTicks(), e.quantityLots(), 0, null, false, 0, nowNs);
     }
 
     private static <T> void with(T known, Consumer<T> action) {

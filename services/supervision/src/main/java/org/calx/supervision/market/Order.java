@@ -21,6 +21,7 @@ public final class Order {
     public long shownLots;
     /** What it showed when it took its place. */
     public long firstShownLots;
+
     public boolean resting;
     long displayLots;
 

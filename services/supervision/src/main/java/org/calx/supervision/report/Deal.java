@@ -16,7 +16,9 @@ import org.calx.supervision.market.Market;
 /** A trade on or off the book, or its correction, as reports need it. */
 record Deal(Action action, long tradeId, long timeNs, Book book, long priceTicks, long lots, int buyer, int seller) {
     enum Action {
-        NEW, ADJUSTED, BUSTED
+        NEW,
+        ADJUSTED,
+        BUSTED
     }
 
     /** The deal in this step, if it has one. A spread counts by the trades of its legs, which follow it. */
@@ -26,15 +28,61 @@ record Deal(Action action, long tradeId, long timeNs, Book book, long priceTicks
             return Optional.empty();
         }
         long time = step.timeNs();
-        return Optional.ofNullable(switch (step.event()) {
-            case Trade e when e.aggressorSide() == Side.BUY ->
-                new Deal(Action.NEW, e.tradeId(), time, book, e.priceTicks(), e.quantityLots(), e.aggressorAccountId(), e.restingAccountId());
-            case Trade e -> new Deal(Action.NEW, e.tradeId(), time, book, e.priceTicks(), e.quantityLots(), e.restingAccountId(), e.aggressorAccountId());
-            case BlockTraded e -> new Deal(Action.NEW, e.tradeId(), time, book, e.priceTicks(), e.quantityLots(), e.buyerAccountId(), e.sellerAccountId());
-            case TradeBusted e -> new Deal(Action.BUSTED, e.tradeId(), time, book, e.priceTicks(), e.quantityLots(), e.buyerAccountId(), e.sellerAccountId());
-            case TradeAdjusted e -> new Deal(Action.ADJUSTED, e.tradeId(), time, book, e.newPriceTicks(), e.quantityLots(), e.buyerAccountId(), e.sellerAccountId());
-            default -> null;
-        });
+        return Optional.ofNullable(
+                switch (step.event()) {
+                    case Trade e
+                    when e.aggressorSide() == Side.BUY ->
+                        new Deal(
+                                Action.NEW,
+                                e.tradeId(),
+                                time,
+                                book,
+                                e.priceTicks(),
+                                e.quantityLots(),
+                                e.aggressorAccountId(),
+                                e.restingAccountId());
+                    case Trade e ->
+                        new Deal(
+                                Action.NEW,
+                                e.tradeId(),
+                                time,
+                                book,
+                                e.priceTicks(),
+                                e.quantityLots(),
+                                e.restingAccountId(),
+                                e.aggressorAccountId());
+                    case BlockTraded e ->
+                        new Deal(
+                                Action.NEW,
+                                e.tradeId(),
+                                time,
+                                book,
+                                e.priceTicks(),
+                                e.quantityLots(),
+                                e.buyerAccountId(),
+                                e.sellerAccountId());
+                    case TradeBusted e ->
+                        new Deal(
+                                Action.BUSTED,
+                                e.tradeId(),
+                                time,
+                                book,
+                                e.priceTicks(),
+                                e.quantityLots(),
+                                e.buyerAccountId(),
+                                e.sellerAccountId());
+                    case TradeAdjusted e ->
+                        new Deal(
+                                Action.ADJUSTED,
+                                e.tradeId(),
+                                time,
+                                book,
+                                e.newPriceTicks(),
+                                e.quantityLots(),
+                                e.buyerAccountId(),
+                                e.sellerAccountId());
+                    default -> null;
+                });
     }
 
     Instant time() {

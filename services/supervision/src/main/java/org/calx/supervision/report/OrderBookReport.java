@@ -1,6 +1,5 @@
 package org.calx.supervision.report;
 
-
 import java.io.Writer;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -25,8 +24,12 @@ final class OrderBookReport implements Consumer<Map<Dimension, String>>, AutoClo
     OrderBookReport(Writer out, Parties parties, LocalDate date) {
         this.parties = parties;
         this.date = date;
-        xml = new Xml(out, "auth.113.001.01").open("OrdrBookRpt").open("RptHdr")
-                .put("RptgNtty/MktIdCd", parties.mic()).put("RptgPrd/Dt", date).end();
+        xml = new Xml(out, "auth.113.001.01")
+                .open("OrdrBookRpt")
+                .open("RptHdr")
+                .put("RptgNtty/MktIdCd", parties.mic())
+                .put("RptgPrd/Dt", date)
+                .end();
     }
 
     @Override
@@ -37,27 +40,57 @@ final class OrderBookReport implements Consumer<Map<Dimension, String>>, AutoClo
         if (count++ == 0) {
             xml.open("OrdrRpt/New").put("RptId", parties.mic() + "-" + date);
         }
-        xml.newLine().open("Ordr").open("OrdrIdData").put("OrdrBookId", r.get(Dimension.BOOK)).put("SeqNb", r.get(Dimension.SEQUENCE))
-                .put("Prty/TmStmp", r.get(Dimension.PRIORITY)).put("TmStmp", r.get(Dimension.LOGGED)).put("TradVn", parties.mic())
-                .put("FinInstrm/Id", parties.isinOrPlaceholder(r.get(Dimension.INSTRUMENT))).put("OrdrId", r.get(Dimension.ORDER))
-                .put("VldtyPrd/VldtyPrdCd", r.containsKey(Dimension.EXPIRY) ? "GTSV" : VALIDITIES.get(r.getOrDefault(Dimension.VALIDITY, "")))
-                .put("VldtyDtTm", r.get(Dimension.EXPIRY)).put("EvtTp/Cd", code(r)).end()
+        xml.newLine()
+                .open("Ordr")
+                .open("OrdrIdData")
+                .put("OrdrBookId", r.get(Dimension.BOOK))
+                .put("SeqNb", r.get(Dimension.SEQUENCE))
+                .put("Prty/TmStmp", r.get(Dimension.PRIORITY))
+                .put("TmStmp", r.get(Dimension.LOGGED))
+                .put("TradVn", parties.mic())
+                .put("FinInstrm/Id", parties.isinOrPlaceholder(r.get(Dimension.INSTRUMENT)))
+                .put("OrdrId", r.get(Dimension.ORDER))
+                .put(
+                        "VldtyPrd/VldtyPrdCd",
+                        r.containsKey(Dimension.EXPIRY)
+                                ? "GTSV"
+                                : VALIDITIES.get(r.getOrDefault(Dimension.VALIDITY, "")))
+                .put("VldtyDtTm", r.get(Dimension.EXPIRY))
+                .put("EvtTp/Cd", code(r))
+                .end()
                 .put("AuctnData/TradgPhs", r.get(Dimension.PHASE));
         String client = r.get(Dimension.CLIENT);
-        xml.open("OrdrData").put("SubmitgNtty", r.get(Dimension.MEMBER_LEI)).put("DrctElctrncAccs", r.get(Dimension.DIRECT_ACCESS))
+        xml.open("OrdrData")
+                .put("SubmitgNtty", r.get(Dimension.MEMBER_LEI))
+                .put("DrctElctrncAccs", r.get(Dimension.DIRECT_ACCESS))
                 .put(client != null && Identifiers.isLei(client) ? "ClntId/LEI" : "ClntId/Prsn/Id", client)
-                .put("InvstmtDcsnPrsn/Prsn/Id", r.get(Dimension.DECISION_MAKER)).put("ExctgPrsn/Algo", r.get(Dimension.ALGORITHM))
-                .put("TradgCpcty", r.get(Dimension.CAPACITY)).put("LqdtyPrvsnActvty", r.get(Dimension.LIQUIDITY_PROVISION))
-                .open("OrdrClssfctn").put("OrdrTp", r.get(Dimension.TYPE)).put("OrdrTpClssfctn", r.containsKey(Dimension.STOP) ? "STOP" : "LMTO").end()
-                .open("OrdrPrics").signed("LmtPric/MntryVal", decimal(r, Dimension.LIMIT), r.get(Dimension.CURRENCY))
-                .signed("StopPric/MntryVal", decimal(r, Dimension.STOP), r.get(Dimension.CURRENCY)).end()
-                .open("InstrData").put("BuySellInd", "BUY".equals(r.get(Dimension.SIDE)) ? "BUYI" : "SELL")
-                .put("InitlQty/Unit", r.getOrDefault(Dimension.QUANTITY, "").length() > 18 ? null : r.get(Dimension.QUANTITY))
-                .put("RmngQty/Unit", r.get(Dimension.REMAINING)).put("DispdQty/Unit", r.get(Dimension.SHOWN))
-                .put("MinAccptblQty/Unit", r.get(Dimension.MINIMUM)).put("PssvOnlyInd", r.get(Dimension.POST_ONLY)).end();
+                .put("InvstmtDcsnPrsn/Prsn/Id", r.get(Dimension.DECISION_MAKER))
+                .put("ExctgPrsn/Algo", r.get(Dimension.ALGORITHM))
+                .put("TradgCpcty", r.get(Dimension.CAPACITY))
+                .put("LqdtyPrvsnActvty", r.get(Dimension.LIQUIDITY_PROVISION))
+                .open("OrdrClssfctn")
+                .put("OrdrTp", r.get(Dimension.TYPE))
+                .put("OrdrTpClssfctn", r.containsKey(Dimension.STOP) ? "STOP" : "LMTO")
+                .end()
+                .open("OrdrPrics")
+                .signed("LmtPric/MntryVal", decimal(r, Dimension.LIMIT), r.get(Dimension.CURRENCY))
+                .signed("StopPric/MntryVal", decimal(r, Dimension.STOP), r.get(Dimension.CURRENCY))
+                .end()
+                .open("InstrData")
+                .put("BuySellInd", "BUY".equals(r.get(Dimension.SIDE)) ? "BUYI" : "SELL")
+                .put("InitlQty/Unit", decimal(r, Dimension.QUANTITY) == null ? null : r.get(Dimension.QUANTITY))
+                .put("RmngQty/Unit", r.get(Dimension.REMAINING))
+                .put("DispdQty/Unit", r.get(Dimension.SHOWN))
+                .put("MinAccptblQty/Unit", r.get(Dimension.MINIMUM))
+                .put("PssvOnlyInd", r.get(Dimension.POST_ONLY))
+                .end();
         if (r.containsKey(Dimension.PRICE)) {
-            xml.open("TxData").signed("TxPric/Pric/MntryVal", decimal(r, Dimension.PRICE), r.get(Dimension.CURRENCY)).put("TraddQty/Unit", r.get(Dimension.LOTS))
-                    .put("PssvOrAggrssvInd", "true".equals(r.get(Dimension.AGGRESSOR)) ? "AGRE" : "PASV").put("TxId", r.get(Dimension.TRADE)).end();
+            xml.open("TxData")
+                    .signed("TxPric/Pric/MntryVal", decimal(r, Dimension.PRICE), r.get(Dimension.CURRENCY))
+                    .put("TraddQty/Unit", r.get(Dimension.LOTS))
+                    .put("PssvOrAggrssvInd", "true".equals(r.get(Dimension.AGGRESSOR)) ? "AGRE" : "PASV")
+                    .put("TxId", r.get(Dimension.TRADE))
+                    .end();
         }
         xml.end().end();
     }

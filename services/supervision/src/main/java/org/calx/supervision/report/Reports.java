@@ -39,8 +39,10 @@ public final class Reports {
     private Replay replay(LocalDate date) {
         return store.transact(transaction -> {
             if (transaction.number("SELECT COUNT(*) FROM market_day WHERE day = ?", date.toEpochDay()) == 0) {
-                throw new UserError(ExitCode.NOT_FOUND, "the audit log has no business date " + date + "; its last is "
-                        + LocalDate.ofEpochDay(transaction.number("SELECT MAX(day) FROM market_day")));
+                throw new UserError(
+                        ExitCode.NOT_FOUND,
+                        "the audit log has no business date " + date + "; its last is "
+                                + LocalDate.ofEpochDay(transaction.number("SELECT MAX(day) FROM market_day")));
             }
             return Replay.ofDays(transaction, date.toEpochDay(), date.toEpochDay());
         });
@@ -49,8 +51,14 @@ public final class Reports {
     /** Passes on every order event with its dimensions. */
     public void orderRecords(LocalDate date, Consumer<Map<Dimension, String>> taker) {
         Replay replay = replay(date);
-        replay.finish(store, new OrderRecorder(replay.market(new Conduct() {}), parties, id -> true,
-                id -> store.transact(transaction -> AuditLog.find(transaction, AuditLog.Key.ORDER, id)), taker));
+        replay.finish(
+                store,
+                new OrderRecorder(
+                        replay.market(new Conduct() {}),
+                        parties,
+                        id -> true,
+                        id -> store.transact(transaction -> AuditLog.find(transaction, AuditLog.Key.ORDER, id)),
+                        taker));
     }
 
     /** Writes {@code auth.113}. @return the number of records; the schema has no form for none */
@@ -70,10 +78,18 @@ public final class Reports {
     public long transactions(LocalDate date, Writer out) {
         List<Deal> deals = new ArrayList<>();
         deals(date, deals);
-        List<Integer> unknown = deals.stream().flatMap(deal -> Stream.of(deal.buyer(), deal.seller())).distinct()
-                .filter(account -> !TradeReports.isIdentified(parties, account)).sorted().limit(20).toList();
+        List<Integer> unknown = deals.stream()
+                .flatMap(deal -> Stream.of(deal.buyer(), deal.seller()))
+                .distinct()
+                .filter(account -> !TradeReports.isIdentified(parties, account))
+                .sorted()
+                .limit(20)
+                .toList();
         if (!unknown.isEmpty()) {
-            throw new UserError(ExitCode.FAILED, "accounts " + unknown + " traded, but have neither an LEI nor a date of birth and an identifier; onboard them first");
+            throw new UserError(
+                    ExitCode.FAILED,
+                    "accounts " + unknown
+                            + " traded, but have neither an LEI nor a date of birth and an identifier; onboard them first");
         }
         TradeReports.transactions(out, parties, deals, tradedAt(deals));
         return deals.size();
@@ -87,7 +103,8 @@ public final class Reports {
     }
 
     /** Surveillance at the end of a date, with its market, bulletin and profiles. */
-    public Surveillance endOf(LocalDate date, Map<Threshold, Double> thresholds, Facts.RuleSet trial, Consumer<Alert> alerts) {
+    public Surveillance endOf(
+            LocalDate date, Map<Threshold, Double> thresholds, Facts.RuleSet trial, Consumer<Alert> alerts) {
         return new Backtest(replay(date), thresholds, trial, alerts).finish(store);
     }
 
@@ -114,8 +131,15 @@ public final class Reports {
     /** A correction repeats the time of its trade, which may be of an earlier date. */
     private Map<Long, Instant> tradedAt(List<Deal> deals) {
         Map<Long, Instant> times = new HashMap<>();
-        deals.forEach(deal -> times.computeIfAbsent(deal.tradeId(), id -> deal.action() == Deal.Action.NEW ? deal.time()
-                : Instant.ofEpochSecond(0, Replay.Step.of(store.transact(t -> AuditLog.find(t, AuditLog.Key.TRADE, id)).getFirst()).timeNs())));
+        deals.forEach(deal -> times.computeIfAbsent(
+                deal.tradeId(),
+                id -> deal.action() == Deal.Action.NEW
+                        ? deal.time()
+                        : Instant.ofEpochSecond(
+                                0,
+                                Replay.Step.of(store.transact(t -> AuditLog.find(t, AuditLog.Key.TRADE, id))
+                                                .getFirst())
+                                        .timeNs())));
         return times;
     }
 }

@@ -14,12 +14,21 @@ import org.calx.model.Currency;
 public final class TaxLots {
     /** Which open lots a closing trade takes. */
     public enum Method {
-        FIFO, LIFO, AVERAGE
+        FIFO,
+        LIFO,
+        AVERAGE
     }
 
     /** Lots that were closed; negative for a short position. The gain is before fees. */
-    public record Disposal(String instrument, LocalDate opened, LocalDate closed, long lots, BigDecimal openPrice,
-            BigDecimal closePrice, BigDecimal gain, Currency currency) {}
+    public record Disposal(
+            String instrument,
+            LocalDate opened,
+            LocalDate closed,
+            long lots,
+            BigDecimal openPrice,
+            BigDecimal closePrice,
+            BigDecimal gain,
+            Currency currency) {}
 
     private record Lot(LocalDate opened, long lots, BigDecimal price) {}
 
@@ -45,7 +54,15 @@ public final class TaxLots {
             Lot lot = open.removeFirst();
             long taken = Long.signum(lot.lots) * Math.min(Math.abs(lot.lots), Math.abs(left));
             BigDecimal gain = price.subtract(lot.price).multiply(BigDecimal.valueOf(taken * unitsPerLot));
-            closed.add(new Disposal(instrument, lot.opened, date, taken, lot.price, price, gain.setScale(2, RoundingMode.HALF_EVEN), currency));
+            closed.add(new Disposal(
+                    instrument,
+                    lot.opened,
+                    date,
+                    taken,
+                    lot.price,
+                    price,
+                    gain.setScale(2, RoundingMode.HALF_EVEN),
+                    currency));
             if (taken != lot.lots) {
                 open.addFirst(new Lot(lot.opened, lot.lots - taken, lot.price));
             }
@@ -60,8 +77,13 @@ public final class TaxLots {
     private void add(Lot lot) {
         if (method == Method.AVERAGE && !open.isEmpty()) {
             Lot old = open.removeFirst();
-            BigDecimal cost = old.price.multiply(BigDecimal.valueOf(old.lots)).add(lot.price.multiply(BigDecimal.valueOf(lot.lots)));
-            open.add(new Lot(old.opened, old.lots + lot.lots, cost.divide(BigDecimal.valueOf(old.lots + lot.lots), MathContext.DECIMAL64)));
+            BigDecimal cost = old.price
+                    .multiply(BigDecimal.valueOf(old.lots))
+                    .add(lot.price.multiply(BigDecimal.valueOf(lot.lots)));
+            open.add(new Lot(
+                    old.opened,
+                    old.lots + lot.lots,
+                    cost.divide(BigDecimal.valueOf(old.lots + lot.lots), MathContext.DECIMAL64)));
         } else if (method == Method.LIFO) {
             open.addFirst(lot);
         } else {

@@ -24,10 +24,17 @@ public final class TaxYear implements Consumer<Replay.Step> {
     public record Rates(BigDecimal transactionTax, BigDecimal vat) {}
 
     /** The year's sums in one currency. */
-    public record Totals(Currency currency, BigDecimal gain, BigDecimal turnover, BigDecimal fees, BigDecimal transactionTax, BigDecimal vat) {}
+    public record Totals(
+            Currency currency,
+            BigDecimal gain,
+            BigDecimal turnover,
+            BigDecimal fees,
+            BigDecimal transactionTax,
+            BigDecimal vat) {}
 
     /** The report. */
-    public record Result(int account, int year, TaxLots.Method method, List<Totals> totals, List<TaxLots.Disposal> disposals) {}
+    public record Result(
+            int account, int year, TaxLots.Method method, List<Totals> totals, List<TaxLots.Disposal> disposals) {}
 
     private record Movement(long tradeId, LocalDate date, Book book, long lots, BigDecimal price) {}
 
@@ -44,7 +51,9 @@ public final class TaxYear implements Consumer<Replay.Step> {
     public TaxYear(Market market, int accountId) {
         this.market = market;
         this.accountId = accountId;
-        market.books().stream().filter(book -> book.position(accountId) != 0).forEach(book -> held.put(book, book.position(accountId)));
+        market.books().stream()
+                .filter(book -> book.position(accountId) != 0)
+                .forEach(book -> held.put(book, book.position(accountId)));
     }
 
     @Override
@@ -52,7 +61,9 @@ public final class TaxYear implements Consumer<Replay.Step> {
         int instrumentId = (int) step.number("instrumentId");
         Book book = market.book(instrumentId) == null ? known.get(instrumentId) : market.book(instrumentId);
         known.put(instrumentId, book);
-        Deal.of(step, market).filter(deal -> deal.buyer() == accountId || deal.seller() == accountId).ifPresent(this::dealt);
+        Deal.of(step, market)
+                .filter(deal -> deal.buyer() == accountId || deal.seller() == accountId)
+                .ifPresent(this::dealt);
         if (step.event() instanceof PositionMoved e && e.accountId() == accountId && book != null) {
             move(0, book, e.changeLots(), BigDecimal.valueOf(e.priceMicros(), 6));
         } else if (step.event() instanceof PositionChanged e && e.accountId() == accountId && book != null) {
@@ -61,8 +72,12 @@ public final class TaxYear implements Consumer<Replay.Step> {
             expiryMicros = e.priceMicros();
             book.markMicros = e.priceMicros();
         } else if ("TRADING_FEE".equals(step.fields().get("kind"))) {
-            long sign = (step.number("debitAccountId") == accountId ? 1 : 0) - (step.number("creditAccountId") == accountId ? 1 : 0);
-            feesMicros.merge(List.of(today().getYear(), Currency.valueOf(step.fields().get("currency"))), sign * step.number("amountMicros"), Long::sum);
+            long sign = (step.number("debitAccountId") == accountId ? 1 : 0)
+                    - (step.number("creditAccountId") == accountId ? 1 : 0);
+            feesMicros.merge(
+                    List.of(today().getYear(), Currency.valueOf(step.fields().get("currency"))),
+                    sign * step.number("amountMicros"),
+                    Long::sum);
         }
         if (step.event() != null) {
             market.apply(step.timeNs(), step.event());
@@ -74,8 +89,12 @@ public final class TaxYear implements Consumer<Replay.Step> {
 
     /** Expiry and the cascade of a strip change positions without a trade, at the expiring contract's price. */
     private void reconcile() {
-        held.forEach((book, lots) -> move(0, book, lots - explained.getOrDefault(book, 0L),
-                BigDecimal.valueOf(expiryMicros == null || market.book(book.id()) != book ? book.markMicros : expiryMicros, 6)));
+        held.forEach((book, lots) -> move(
+                0,
+                book,
+                lots - explained.getOrDefault(book, 0L),
+                BigDecimal.valueOf(
+                        expiryMicros == null || market.book(book.id()) != book ? book.markMicros : expiryMicros, 6)));
         held.clear();
         expiryMicros = null;
     }
@@ -113,20 +132,43 @@ public final class TaxYear implements Consumer<Replay.Step> {
         List<TaxLots.Disposal> disposals = new ArrayList<>();
         Map<Currency, BigDecimal> turnover = new EnumMap<>(Currency.class);
         for (Movement m : movements) {
-            List<TaxLots.Disposal> closed = lots.computeIfAbsent(m.book, book ->
-                    new TaxLots(method, book.spec.symbol(), book.spec.unitsPerLot(), book.product.currency())).trade(m.date, m.lots, m.price);
+            List<TaxLots.Disposal> closed = lots.computeIfAbsent(
+                            m.book,
+                            book -> new TaxLots(
+                                    method, book.spec.symbol(), book.spec.unitsPerLot(), book.product.currency()))
+                    .trade(m.date, m.lots, m.price);
             if (m.date.getYear() == year) {
                 disposals.addAll(closed);
-                turnover.merge(m.book.product.currency(),
-                        m.price.multiply(BigDecimal.valueOf(m.tradeId == 0 ? 0 : m.lots * m.book.spec.unitsPerLot())).abs(), BigDecimal::add);
+                turnover.merge(
+                        m.book.product.currency(),
+                        m.price
+                                .multiply(BigDecimal.valueOf(m.tradeId == 0 ? 0 : m.lots * m.book.spec.unitsPerLot()))
+                                .abs(),
+                        BigDecimal::add);
             }
         }
-        return new Result(accountId, year, method, turnover.entrySet().stream().map(each -> {
-            BigDecimal fees = BigDecimal.valueOf(feesMicros.getOrDefault(List.<Object>of(year, each.getKey()), 0L), 6);
-            BigDecimal gain = disposals.stream().filter(d -> d.currency() == each.getKey()).map(TaxLots.Disposal::gain).reduce(BigDecimal.ZERO, BigDecimal::add);
-            return new Totals(each.getKey(), cents(gain), cents(each.getValue()), cents(fees),
-                    cents(each.getValue().multiply(rates.transactionTax)), cents(fees.multiply(rates.vat)));
-        }).toList(), disposals);
+        return new Result(
+                accountId,
+                year,
+                method,
+                turnover.entrySet().stream()
+                        .map(each -> {
+                            BigDecimal fees = BigDecimal.valueOf(
+                                    feesMicros.getOrDefault(List.<Object>of(year, each.getKey()), 0L), 6);
+                            BigDecimal gain = disposals.stream()
+                                    .filter(d -> d.currency() == each.getKey())
+                                    .map(TaxLots.Disposal::gain)
+                                    .reduce(BigDecimal.ZERO, BigDecimal::add);
+                            return new Totals(
+                                    each.getKey(),
+                                    cents(gain),
+                                    cents(each.getValue()),
+                                    cents(fees),
+                                    cents(each.getValue().multiply(rates.transactionTax)),
+                                    cents(fees.multiply(rates.vat)));
+                        })
+                        .toList(),
+                disposals);
     }
 
     private static BigDecimal cents(BigDecimal amount) {

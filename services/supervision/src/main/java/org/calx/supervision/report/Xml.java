@@ -15,7 +15,8 @@ import javax.xml.stream.XMLStreamWriter;
 
 /** Writes an ISO 20022 document. A path such as {@code A/B} stands for nested elements. */
 final class Xml implements AutoCloseable {
-    private static final Pattern NOT_XML = Pattern.compile("[^\\t\\n\\r\\x20-\\uD7FF\\uE000-\\uFFFD\\x{10000}-\\x{10FFFF}]");
+    private static final Pattern NOT_XML =
+            Pattern.compile("[^\\t\\n\\r\\x20-\\uD7FF\\uE000-\\uFFFD\\x{10000}-\\x{10FFFF}]");
 
     private final XMLStreamWriter out;
     private final Deque<Integer> opened = new ArrayDeque<>();
@@ -59,7 +60,10 @@ final class Xml implements AutoCloseable {
             return this;
         }
         open(path).open("Amt").write(() -> out.writeAttribute("Ccy", currency.toString()));
-        return text(amount.abs().toPlainString()).end().put("Sgn", amount.signum() < 0 ? false : null).end();
+        return text(amount.abs().toPlainString())
+                .end()
+                .put("Sgn", amount.signum() < 0 ? false : null)
+                .end();
     }
 
     Xml newLine() {

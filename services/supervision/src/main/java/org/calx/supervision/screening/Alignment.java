@@ -35,8 +35,11 @@ final class Alignment {
     private Alignment(Name a, Name b) {
         this.a = a;
         this.b = b;
-        byConsonants = a.script() != b.script() && (a.lacksVowels() || b.lacksVowels()
-                || a.script() == Character.UnicodeScript.KATAKANA || b.script() == Character.UnicodeScript.KATAKANA);
+        byConsonants = a.script() != b.script()
+                && (a.lacksVowels()
+                        || b.lacksVowels()
+                        || a.script() == Character.UnicodeScript.KATAKANA
+                        || b.script() == Character.UnicodeScript.KATAKANA);
     }
 
     /** @param company whether one of them is known to be an organisation */
@@ -45,9 +48,11 @@ final class Alignment {
             return new NameMatch(0, List.of("a name is empty"));
         }
         if (a.joined().equals(b.joined())) {
-            boolean homophones = a.script() == Character.UnicodeScript.HAN && b.script() == a.script()
+            boolean homophones = a.script() == Character.UnicodeScript.HAN
+                    && b.script() == a.script()
                     && !Romanizer.simplified(a.written()).equals(Romanizer.simplified(b.written()));
-            return new NameMatch(homophones ? 0.8 : 1,
+            return new NameMatch(
+                    homophones ? 0.8 : 1,
                     List.of(homophones ? "other characters with the same reading" : "the same name: " + a.joined()));
         }
         return new Alignment(a, b).align(company || a.company() || b.company());
@@ -55,7 +60,8 @@ final class Alignment {
 
     private NameMatch align(boolean company) {
         for (Pair pair : candidates()) {
-            if (usedA.get(pair.a, pair.aEnd).isEmpty() && usedB.get(pair.b, pair.bEnd).isEmpty()) {
+            if (usedA.get(pair.a, pair.aEnd).isEmpty()
+                    && usedB.get(pair.b, pair.bEnd).isEmpty()) {
                 take(pair);
             }
         }
@@ -66,18 +72,25 @@ final class Alignment {
             reasons.add("in one name only: " + String.join(", ", rest));
         }
         double budget = budget();
-        boolean restAllowed = rest.isEmpty() || (restA.isEmpty() || restB.isEmpty())
-                && (company ? rest.stream().allMatch(word -> word.length() <= 2 || GENERIC.contains(word))
-                        : !(isSyllabic(a) && isSyllabic(b)) && usedA.cardinality() >= 2 && usedB.cardinality() >= 2);
+        boolean restAllowed = rest.isEmpty()
+                || (restA.isEmpty() || restB.isEmpty())
+                        && (company
+                                ? rest.stream().allMatch(word -> word.length() <= 2 || GENERIC.contains(word))
+                                : !(isSyllabic(a) && isSyllabic(b))
+                                        && usedA.cardinality() >= 2
+                                        && usedB.cardinality() >= 2);
         if (restAllowed && fullPairs > 0 && cost <= budget) {
             return scored(0.99 - 0.2 * cost / Math.max(1, budget) - Math.min(0.08, 0.04 * rest.size()));
         }
         double edits = Spelling.edits(a.joined(), b.joined());
-        if (edits <= Math.floor(budget) && Math.min(a.joined().length(), b.joined().length()) >= 8) {
+        if (edits <= Math.floor(budget)
+                && Math.min(a.joined().length(), b.joined().length()) >= 8) {
             reasons.add((int) edits + " letters differ in the whole name");
             return scored(0.8 - 0.04 * edits);
         }
-        return scored(0.69 * Math.max(0, pairedLetters - 2 * cost) / (a.joined().length() + b.joined().length()));
+        return scored(0.69
+                * Math.max(0, pairedLetters - 2 * cost)
+                / (a.joined().length() + b.joined().length()));
     }
 
     /** The edits that two spellings of one name may differ by. One Chinese or Korean character is a whole syllable. */
@@ -106,7 +119,8 @@ final class Alignment {
         String x = a.joined(pair.a, pair.aEnd);
         String y = b.joined(pair.b, pair.bEnd);
         fullPairs += Math.min(x.length(), y.length()) > 1 ? 1 : 0;
-        reasons.add(x.equals(y) ? "both have " + x : x + (byConsonants ? " has the consonants of " : " resembles ") + y);
+        reasons.add(
+                x.equals(y) ? "both have " + x : x + (byConsonants ? " has the consonants of " : " resembles ") + y);
     }
 
     private List<Pair> candidates() {
@@ -115,13 +129,31 @@ final class Alignment {
             for (int j = 0; j < b.words().size(); j++) {
                 Word x = a.words().get(i);
                 Word y = b.words().get(j);
-                pairs.add(new Pair(i, i + 1, j, j + 1, cost(x, y), x.text().length() + y.text().length()));
+                pairs.add(new Pair(
+                        i,
+                        i + 1,
+                        j,
+                        j + 1,
+                        cost(x, y),
+                        x.text().length() + y.text().length()));
                 for (int n = 2; n <= MAX_JOINED; n++) {
                     if (i + n <= a.words().size()) {
-                        pairs.add(new Pair(i, i + n, j, j + 1, joinedCost(a, i, n, y), 2 * y.text().length()));
+                        pairs.add(new Pair(
+                                i,
+                                i + n,
+                                j,
+                                j + 1,
+                                joinedCost(a, i, n, y),
+                                2 * y.text().length()));
                     }
                     if (j + n <= b.words().size()) {
-                        pairs.add(new Pair(i, i + 1, j, j + n, joinedCost(b, j, n, x), 2 * x.text().length()));
+                        pairs.add(new Pair(
+                                i,
+                                i + 1,
+                                j,
+                                j + n,
+                                joinedCost(b, j, n, x),
+                                2 * x.text().length()));
                     }
                 }
             }
@@ -146,7 +178,8 @@ final class Alignment {
         if (longer - shorter > 3) {
             return NO_PAIR;
         }
-        double edits = Math.min(Spelling.edits(x.text(), y.text()), SOUND_COST + Spelling.soundEdits(x.folded(), y.folded()));
+        double edits =
+                Math.min(Spelling.edits(x.text(), y.text()), SOUND_COST + Spelling.soundEdits(x.folded(), y.folded()));
         return edits <= 3 && edits < longer * 0.7 ? edits : NO_PAIR;
     }
 
@@ -161,7 +194,8 @@ final class Alignment {
     private double joinedCost(Name name, int from, int count, Word other) {
         String text = other.text();
         if (text.length() == count
-                && IntStream.range(0, count).allMatch(i -> name.words().get(from + i).text().charAt(0) == text.charAt(i))) {
+                && IntStream.range(0, count)
+                        .allMatch(i -> name.words().get(from + i).text().charAt(0) == text.charAt(i))) {
             return name.joined(from, from + count).equals(text) ? 0 : SHORT_FORM_COST;
         }
         String joined = name.joined(from, from + count);
@@ -172,12 +206,17 @@ final class Alignment {
             return NO_PAIR;
         }
         Word word = Word.of(joined);
-        return word.folded().equals(other.folded()) ? SOUND_COST
-                : byConsonants && word.skeleton().length() > 2 && sameConsonants(word, other) ? 3 * SOUND_COST : NO_PAIR;
+        return word.folded().equals(other.folded())
+                ? SOUND_COST
+                : byConsonants && word.skeleton().length() > 2 && sameConsonants(word, other)
+                        ? 3 * SOUND_COST
+                        : NO_PAIR;
     }
 
     private static List<String> rest(Name name, BitSet used) {
-        return IntStream.range(0, name.words().size()).filter(i -> !used.get(i))
-                .mapToObj(i -> name.words().get(i).text()).toList();
+        return IntStream.range(0, name.words().size())
+                .filter(i -> !used.get(i))
+                .mapToObj(i -> name.words().get(i).text())
+                .toList();
     }
 }

@@ -56,8 +56,11 @@ record Element(String name, Map<String, String> attributes, StringBuilder conten
 
     /** The texts of the children with these names, in the order of the names. */
     String text(String... names) {
-        return Stream.of(names).flatMap(wanted -> children.stream().filter(child -> child.name.equals(wanted)))
-                .map(Element::text).filter(text -> !text.isEmpty()).collect(Collectors.joining(" "));
+        return Stream.of(names)
+                .flatMap(wanted -> children.stream().filter(child -> child.name.equals(wanted)))
+                .map(Element::text)
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining(" "));
     }
 
     String attribute(String key) {

@@ -12,5 +12,12 @@ import java.util.List;
  * @param countries names or codes of citizenship, as the list writes them
  * @param identifiers numbers of passports and registrations
  */
-public record ListEntry(String id, boolean person, List<String> names, List<String> weakAliases, List<Integer> birthYears,
-        List<String> countries, List<String> identifiers, List<String> programs) {}
+public record ListEntry(
+        String id,
+        boolean person,
+        List<String> names,
+        List<String> weakAliases,
+        List<Integer> birthYears,
+        List<String> countries,
+        List<String> identifiers,
+        List<String> programs) {}

@@ -16,26 +16,40 @@ record Name(String written, Character.UnicodeScript script, List<Word> words, bo
     static final int MAX_CHARACTERS = 500;
     private static final int MAX_WORDS = 24;
 
-    private static final Pattern LONG_FORMS = Pattern.compile("\\b((open|closed|public|private) )?joint stock (compan\\w*|co)\\b"
-            + "|\\b(public |private )?limited (liability )?(company|partnership)\\b|\\bsociete (anonyme|a responsabilite limitee)"
-            + "|\\b((otkrytoe|zakrytoe|publichnoe) )?aktsionernoe obshchestvo|\\bobshchestvo s ogranichennoy otvetstvennostyu"
-            + "|\\bgesellschaft mit beschrankter haftung|\\bsociedad (anonima|limitada)|\\bsocietatea cu raspundere limitata"
-            + "|\\b(gu ?fen )?you ?xian (ze ?ren )?gong ?si\\b|\\bgong ?si\\b|\\bnaamloze vennootschap|\\bbesloten vennootschap"
-            + "|\\bsocieta per azioni|\\bkabushiki kaisha|\\bnational association");
-    private static final Set<String> FORMS = setOf("ltd limited llc llp lp inc incorporated corp corporation co company plc"
-            + " ag aktiengesellschaft gmbh kg sa sas sarl srl spa sl bv nv se ab oy oyj asa jsc ojsc cjsc pjsc oao ooo zao pao"
-            + " pte pty sdn bhd fze fzco fzc ltda kk cv tov");
-    private static final Set<String> COMPANY_WORDS = setOf("bank banco banque group gruppe holding holdings trust fund capital"
-            + " international services industries industry trading shipping airlines partners institute academy ministry"
-            + " department university foundation association organization army council committee bureau plant factory"
-            + " securities insurance technology technologies systems solutions energy oil global national government of");
-    private static final Set<String> IGNORED = setOf("the and of mr mrs ms miss dr prof sir dame monsieur madame herr frau president"
-            + " sheikh shaykh haji mullah maulavi mv al el ul");
-    private static final Map<String, String> SHORT = Map.ofEntries(Map.entry("intl", "international"),
-            Map.entry("1st", "first"), Map.entry("2nd", "second"), Map.entry("3rd", "third"), Map.entry("ibn", "bin"),
-            Map.entry("natl", "national"), Map.entry("bros", "brothers"), Map.entry("mfg", "manufacturing"),
-            Map.entry("dept", "department"), Map.entry("univ", "university"), Map.entry("st", "saint"),
-            Map.entry("mohd", "mohammed"), Map.entry("svcs", "services"), Map.entry("grp", "group"));
+    private static final Pattern LONG_FORMS =
+            Pattern.compile("\\b((open|closed|public|private) )?joint stock (compan\\w*|co)\\b"
+                    + "|\\b(public |private )?limited (liability )?(company|partnership)\\b|\\bsociete (anonyme|a responsabilite limitee)"
+                    + "|\\b((otkrytoe|zakrytoe|publichnoe) )?aktsionernoe obshchestvo|\\bobshchestvo s ogranichennoy otvetstvennostyu"
+                    + "|\\bgesellschaft mit beschrankter haftung|\\bsociedad (anonima|limitada)|\\bsocietatea cu raspundere limitata"
+                    + "|\\b(gu ?fen )?you ?xian (ze ?ren )?gong ?si\\b|\\bgong ?si\\b|\\bnaamloze vennootschap|\\bbesloten vennootschap"
+                    + "|\\bsocieta per azioni|\\bkabushiki kaisha|\\bnational association");
+    private static final Set<String> FORMS =
+            setOf("ltd limited llc llp lp inc incorporated corp corporation co company plc"
+                    + " ag aktiengesellschaft gmbh kg sa sas sarl srl spa sl bv nv se ab oy oyj asa jsc ojsc cjsc pjsc oao ooo zao pao"
+                    + " pte pty sdn bhd fze fzco fzc ltda kk cv tov");
+    private static final Set<String> COMPANY_WORDS = setOf(
+            "bank banco banque group gruppe holding holdings trust fund capital"
+                    + " international services industries industry trading shipping airlines partners institute academy ministry"
+                    + " department university foundation association organization army council committee bureau plant factory"
+                    + " securities insurance technology technologies systems solutions energy oil global national government of");
+    private static final Set<String> IGNORED =
+            setOf("the and of mr mrs ms miss dr prof sir dame monsieur madame herr frau president"
+                    + " sheikh shaykh haji mullah maulavi mv al el ul");
+    private static final Map<String, String> SHORT = Map.ofEntries(
+            Map.entry("intl", "international"),
+            Map.entry("1st", "first"),
+            Map.entry("2nd", "second"),
+            Map.entry("3rd", "third"),
+            Map.entry("ibn", "bin"),
+            Map.entry("natl", "national"),
+            Map.entry("bros", "brothers"),
+            Map.entry("mfg", "manufacturing"),
+            Map.entry("dept", "department"),
+            Map.entry("univ", "university"),
+            Map.entry("st", "saint"),
+            Map.entry("mohd", "mohammed"),
+            Map.entry("svcs", "services"),
+            Map.entry("grp", "group"));
     private static final Pattern APOSTROPHES = Pattern.compile("['’‘`ʼʻʿʾʹ\\p{Cf}]");
     private static final Pattern DOTTED = Pattern.compile("(?<![\\p{L}])(?:\\p{L}\\.){2,}(?:\\p{L}(?!\\p{L}))?");
     private static final Pattern SEPARATORS = Pattern.compile("[^\\p{L}\\p{N}]+");
@@ -52,16 +66,23 @@ record Name(String written, Character.UnicodeScript script, List<Word> words, bo
     /** @throws IllegalArgumentException if it is longer than {@link #MAX_CHARACTERS} */
     static Name of(String written) {
         if (written.length() > MAX_CHARACTERS) {
-            throw new IllegalArgumentException("a name has " + written.length() + " characters; the limit is " + MAX_CHARACTERS);
+            throw new IllegalArgumentException(
+                    "a name has " + written.length() + " characters; the limit is " + MAX_CHARACTERS);
         }
         String text = APOSTROPHES.matcher(Romanizer.latin(written)).replaceAll("");
         text = DOTTED.matcher(text).replaceAll(letters -> letters.group().replace(".", "") + " ");
         text = ABDUL.matcher(SEPARATORS.matcher(text).replaceAll(" ").strip()).replaceAll("abdul");
         List<String> all = List.of(LONG_FORMS.matcher(text).replaceAll("ltd").split(" "));
         boolean company = all.stream().anyMatch(word -> FORMS.contains(word) || COMPANY_WORDS.contains(word));
-        List<String> kept = all.stream().filter(word -> !FORMS.contains(word) && !IGNORED.contains(word)).toList();
-        List<Word> words = (kept.isEmpty() ? all : kept).stream().filter(word -> !word.isEmpty()).limit(MAX_WORDS)
-                .map(word -> Word.of(SHORT.getOrDefault(word, word))).toList();
+        List<String> kept = all.stream()
+                .filter(word -> !FORMS.contains(word) && !IGNORED.contains(word))
+                .toList();
+        List<Word> words = (kept.isEmpty() ? all : kept)
+                .stream()
+                        .filter(word -> !word.isEmpty())
+                        .limit(MAX_WORDS)
+                        .map(word -> Word.of(SHORT.getOrDefault(word, word)))
+                        .toList();
         return new Name(written, Romanizer.script(written), words, company);
     }
 

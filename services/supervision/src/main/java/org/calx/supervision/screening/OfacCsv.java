@@ -20,7 +20,8 @@ final class OfacCsv {
     private static final Pattern WEAK_ALIAS = Pattern.compile("[afn]\\.k\\.a\\. '(.+?)'(?=;|\\.?$)");
     private static final Pattern BIRTH = Pattern.compile("DOB ([^;]+)");
     private static final Pattern COUNTRY = Pattern.compile("(?:nationality|citizen) ([^;.]+)");
-    private static final Pattern DOCUMENT = Pattern.compile("(?:Passport|No\\.|Number|ID|IMO|SWIFT/BIC) ([A-Z0-9][A-Z0-9./-]{4,})");
+    private static final Pattern DOCUMENT =
+            Pattern.compile("(?:Passport|No\\.|Number|ID|IMO|SWIFT/BIC) ([A-Z0-9][A-Z0-9./-]{4,})");
 
     private final Map<String, String[]> rows = new LinkedHashMap<>();
     private final Map<String, List<String>> aliases = new HashMap<>();
@@ -34,28 +35,41 @@ final class OfacCsv {
             if (line.isBlank()) {
                 continue;
             }
-            String[] cells = Stream.of(TableRows.cells(file, line)).map(String::strip)
-                    .map(cell -> cell.equals("-0-") ? "" : cell).toArray(String[]::new);
+            String[] cells = Stream.of(TableRows.cells(file, line))
+                    .map(String::strip)
+                    .map(cell -> cell.equals("-0-") ? "" : cell)
+                    .toArray(String[]::new);
             switch (cells[0].matches("\\d+") ? cells.length : 0) {
                 case ENTRY_COLUMNS -> rows.put(cells[0], cells);
-                case ALIAS_COLUMNS -> aliases.computeIfAbsent(cells[0], id -> new ArrayList<>()).add(cells[3]);
+                case ALIAS_COLUMNS ->
+                    aliases.computeIfAbsent(cells[0], id -> new ArrayList<>()).add(cells[3]);
                 case COMMENT_COLUMNS -> comments.put(cells[0], cells[1]);
                 case ADDRESS_COLUMNS -> {}
-                default -> throw new UserError(ExitCode.USAGE, file + ", line " + number
-                        + ": not a row of OFAC's CSV files, and the file is not an XML list of OFAC, the UN or the EU");
+                default ->
+                    throw new UserError(
+                            ExitCode.USAGE,
+                            file + ", line " + number
+                                    + ": not a row of OFAC's CSV files, and the file is not an XML list of OFAC, the UN or the EU");
             }
         }
     }
 
     List<ListEntry> entries() {
-        return rows.values().stream().map(row -> {
-            String remarks = row[11] + comments.getOrDefault(row[0], "");
-            return new ListEntry("OFAC-" + row[0], row[2].equalsIgnoreCase("individual"),
-                    XmlLists.list(Stream.concat(Stream.of(row[1]), aliases.getOrDefault(row[0], List.of()).stream())),
-                    XmlLists.list(found(WEAK_ALIAS, remarks)), XmlLists.years(found(BIRTH, remarks)),
-                    XmlLists.list(found(COUNTRY, remarks)), XmlLists.list(found(DOCUMENT, remarks)),
-                    List.of(row[3].split("\\] \\[")));
-        }).toList();
+        return rows.values().stream()
+                .map(row -> {
+                    String remarks = row[11] + comments.getOrDefault(row[0], "");
+                    return new ListEntry(
+                            "OFAC-" + row[0],
+                            row[2].equalsIgnoreCase("individual"),
+                            XmlLists.list(
+                                    Stream.concat(Stream.of(row[1]), aliases.getOrDefault(row[0], List.of()).stream())),
+                            XmlLists.list(found(WEAK_ALIAS, remarks)),
+                            XmlLists.years(found(BIRTH, remarks)),
+                            XmlLists.list(found(COUNTRY, remarks)),
+                            XmlLists.list(found(DOCUMENT, remarks)),
+                            List.of(row[3].split("\\] \\[")));
+                })
+                .toList();
     }
 
     private static Stream<String> found(Pattern pattern, String remarks) {

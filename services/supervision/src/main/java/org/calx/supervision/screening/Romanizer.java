@@ -10,11 +10,13 @@ import java.util.stream.Collectors;
 
 /** Writes a name in lower-case Latin letters, as sanctions lists spell it. ICU is loaded only for scripts that need it. */
 final class Romanizer {
-    private static final Map<Integer, String> LETTERS = table("аa бb вv гg дd еe ёe жzh зz иi йy кk лl мm нn оo пp рr сs тt уu фf"
-            + " хkh цts чch шsh щshch ъ ыy ь эe юyu яya іi їyi єye ґg ўu јj љlj њnj ћc ђdj џdz қq ғg ңn өo ұu үu әa һh"
-            + " ßss øo æae œoe łl đd ðd þth ıi");
+    private static final Map<Integer, String> LETTERS =
+            table("аa бb вv гg дd еe ёe жzh зz иi йy кk лl мm нn оo пp рr сs тt уu фf"
+                    + " хkh цts чch шsh щshch ъ ыy ь эe юyu яya іi їyi єye ґg ўu јj љlj њnj ћc ђdj џdz қq ғg ңn өo ұu үu әa һh"
+                    + " ßss øo æae œoe łl đd ðd þth ıi");
     /** Characters that ICU reads otherwise than names of companies do, and Korean surnames with a customary spelling. */
     private static final Map<Integer, String> COMPANY_READINGS = table("行hang 长chang 重chong 厦xia 藏zang 乐le 都du");
+
     private static final Map<Integer, String> KOREAN_SURNAMES =
             table("김kim 이lee 리ri 박pak 최choe 정jong 강kang 조jo 윤yun 장jang 임lim 문mun 권kwon 오oh 노roh 고ko 백paek");
     private static final Pattern MARKS = Pattern.compile("\\p{M}+");
@@ -33,9 +35,12 @@ final class Romanizer {
 
     /** The script of the first letter that is not Latin; Latin if there is none. */
     static Character.UnicodeScript script(String text) {
-        return text.codePoints().filter(Character::isLetter).mapToObj(Character.UnicodeScript::of)
+        return text.codePoints()
+                .filter(Character::isLetter)
+                .mapToObj(Character.UnicodeScript::of)
                 .filter(script -> script != Character.UnicodeScript.LATIN && script != Character.UnicodeScript.COMMON)
-                .findFirst().orElse(Character.UnicodeScript.LATIN);
+                .findFirst()
+                .orElse(Character.UnicodeScript.LATIN);
     }
 
     static String simplified(String text) {
@@ -53,7 +58,8 @@ final class Romanizer {
         text.codePoints().forEach(c -> out.append(LETTERS.getOrDefault(c, Character.toString(c))));
         text = out.toString();
         if (script(text) != Character.UnicodeScript.LATIN) {
-            text = Icu.ANY.transliterate(text.replace('・', ' ').replace("ش", "sh").replace("خ", "kh").replace("چ", "ch"));
+            text = Icu.ANY.transliterate(
+                    text.replace('・', ' ').replace("ش", "sh").replace("خ", "kh").replace("چ", "ch"));
         }
         return MARKS.matcher(Normalizer.normalize(text, Normalizer.Form.NFKD)).replaceAll("");
     }
@@ -69,7 +75,9 @@ final class Romanizer {
             } else if (!personal && COMPANY_READINGS.containsKey(characters[i])) {
                 out.append(' ').append(COMPANY_READINGS.get(characters[i])).append(' ');
             } else {
-                out.append(' ').append((i == 0 && personal ? Han.SURNAME : Han.PINYIN).transliterate(one)).append(' ');
+                out.append(' ')
+                        .append((i == 0 && personal ? Han.SURNAME : Han.PINYIN).transliterate(one))
+                        .append(' ');
             }
         }
         return out.toString();
@@ -78,8 +86,13 @@ final class Romanizer {
     private static String korean(String text) {
         String name = text.strip();
         String surname = KOREAN_SURNAMES.get(name.codePointAt(0));
-        return surname == null || name.length() > 4 ? name
-                : surname + " " + Icu.ANY.transliterate(name.substring(1)).replace("eo", "o").replace("eu", "u");
+        return surname == null || name.length() > 4
+                ? name
+                : surname + " "
+                        + Icu.ANY
+                                .transliterate(name.substring(1))
+                                .replace("eo", "o")
+                                .replace("eu", "u");
     }
 
     private static Map<Integer, String> table(String entries) {

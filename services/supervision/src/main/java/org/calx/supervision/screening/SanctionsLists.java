@@ -50,7 +50,10 @@ public record SanctionsLists(List<ListEntry> entries, String sha256) {
                     csv.add(file.toString(), TextFile.open(file.toString(), in).readAllAsString());
                 }
             } catch (XMLStreamException e) {
-                throw new UserError(ExitCode.USAGE, file + " is not well-formed XML: " + e.getMessage().replace('\n', ' '), e);
+                throw new UserError(
+                        ExitCode.USAGE,
+                        file + " is not well-formed XML: " + e.getMessage().replace('\n', ' '),
+                        e);
             }
         }
         entries.addAll(csv.entries());
@@ -63,7 +66,9 @@ public record SanctionsLists(List<ListEntry> entries, String sha256) {
         for (Path path : paths) {
             if (Files.isDirectory(path)) {
                 try (Stream<Path> found = Files.walk(path)) {
-                    found.filter(file -> file.toString().matches("(?i).*\\.(xml|csv)(\\.gz)?")).sorted().forEach(files::add);
+                    found.filter(file -> file.toString().matches("(?i).*\\.(xml|csv)(\\.gz)?"))
+                            .sorted()
+                            .forEach(files::add);
                 }
             } else {
                 files.add(path);

@@ -48,10 +48,13 @@ public final class Screener {
             Stream.concat(entry.names().stream(), entry.weakAliases().stream()).forEach(written -> {
                 Name name = Name.of(written.substring(0, Math.min(written.length(), Name.MAX_CHARACTERS)));
                 Set<String> keys = keys(name);
-                keys.forEach(key -> postings.computeIfAbsent(key, absent -> IntStream.builder()).add(names.size()));
+                keys.forEach(key -> postings.computeIfAbsent(key, absent -> IntStream.builder())
+                        .add(names.size()));
                 names.add(new Listed(entry, name, !entry.names().contains(written), keys.size()));
             });
-            identifiers(entry.identifiers()).forEach(id -> byIdentifier.computeIfAbsent(id, absent -> new ArrayList<>()).add(entry));
+            identifiers(entry.identifiers()).forEach(id -> byIdentifier
+                    .computeIfAbsent(id, absent -> new ArrayList<>())
+                    .add(entry));
         }
         postings.forEach((key, posting) -> index.put(key, posting.build().toArray()));
     }
@@ -62,15 +65,23 @@ public final class Screener {
         Map<String, Hit> best = new HashMap<>();
         Consumer<Hit> keep = hit -> best.merge(hit.entry().id(), hit, (x, y) -> y.score() > x.score() ? y : x);
         for (Listed listed : candidates(name)) {
-            NameMatch match = Alignment.compare(name, listed.name(), !listed.entry().person());
+            NameMatch match =
+                    Alignment.compare(name, listed.name(), !listed.entry().person());
             if (match.match()) {
                 adjusted(party, listed, match).ifPresent(keep);
             }
         }
-        identifiers(party.identifiers()).forEach(id -> byIdentifier.getOrDefault(id, List.of()).forEach(entry ->
-                keep.accept(new Hit(entry, entry.names().stream().findFirst().orElse(""), 1, List.of("the same identifier: " + id)))));
+        identifiers(party.identifiers()).forEach(id -> byIdentifier
+                .getOrDefault(id, List.of())
+                .forEach(entry -> keep.accept(new Hit(
+                        entry,
+                        entry.names().stream().findFirst().orElse(""),
+                        1,
+                        List.of("the same identifier: " + id)))));
         return best.values().stream()
-                .sorted(Comparator.comparingDouble((Hit hit) -> -hit.score()).thenComparing(hit -> hit.entry().id())).toList();
+                .sorted(Comparator.comparingDouble((Hit hit) -> -hit.score())
+                        .thenComparing(hit -> hit.entry().id()))
+                .toList();
     }
 
     private static Optional<Hit> adjusted(Party party, Listed listed, NameMatch match) {
@@ -80,9 +91,11 @@ public final class Screener {
         boolean born = entry.birthYears().stream().anyMatch(year -> Math.abs(year - party.birthYear()) <= 1);
         if (party.birthYear() != 0 && !entry.birthYears().isEmpty()) {
             score += born ? 0.05 : -0.2;
-            reasons.add((born ? "the year of birth agrees with " : "the year of birth differs from ") + entry.birthYears());
+            reasons.add(
+                    (born ? "the year of birth agrees with " : "the year of birth differs from ") + entry.birthYears());
         }
-        boolean country = entry.countries().stream().anyMatch(c -> countryName(c).equalsIgnoreCase(countryName(party.country())));
+        boolean country =
+                entry.countries().stream().anyMatch(c -> countryName(c).equalsIgnoreCase(countryName(party.country())));
         if (country) {
             score += 0.03;
             reasons.add("the same country");
@@ -90,8 +103,10 @@ public final class Screener {
         if (listed.weak()) {
             reasons.add("a weak alias");
         }
-        return score < NameMatch.THRESHOLD || listed.weak() && !born && !country ? Optional.empty()
-                : Optional.of(new Hit(entry, listed.name().written(), Math.min(1, Math.round(score * 1e4) / 1e4), reasons));
+        return score < NameMatch.THRESHOLD || listed.weak() && !born && !country
+                ? Optional.empty()
+                : Optional.of(
+                        new Hit(entry, listed.name().written(), Math.min(1, Math.round(score * 1e4) / 1e4), reasons));
     }
 
     /** The names that share most keys with this one; rare keys weigh more, and long names are not favoured. */
@@ -100,7 +115,8 @@ public final class Screener {
         Set<String> keys = keys(name);
         for (String key : keys) {
             int[] posting = index.getOrDefault(key, new int[0]);
-            float weight = (float) Math.log(1 + (double) names.size() / (1 + posting.length)) * (key.charAt(0) == '#' ? 2 : 1);
+            float weight =
+                    (float) Math.log(1 + (double) names.size() / (1 + posting.length)) * (key.charAt(0) == '#' ? 2 : 1);
             for (int at : posting) {
                 weights[at] += weight;
             }
@@ -132,7 +148,8 @@ public final class Screener {
     }
 
     private static Stream<String> identifiers(List<String> written) {
-        return written.stream().map(id -> id.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", ""))
+        return written.stream()
+                .map(id -> id.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", ""))
                 .filter(id -> id.length() >= MIN_IDENTIFIER_LENGTH);
     }
 

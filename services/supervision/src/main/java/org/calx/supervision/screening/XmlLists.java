@@ -16,8 +16,8 @@ import javax.xml.stream.XMLStreamException;
 
 /** Reads the XML lists of OFAC (plain and advanced), the UN Security Council and the EU. */
 final class XmlLists {
-    private static final Set<String> RECORDS = Set.of("sdnEntry", "INDIVIDUAL", "ENTITY", "sanctionEntity",
-            "DistinctParty", "IDRegDocument", "SanctionsEntry");
+    private static final Set<String> RECORDS = Set.of(
+            "sdnEntry", "INDIVIDUAL", "ENTITY", "sanctionEntity", "DistinctParty", "IDRegDocument", "SanctionsEntry");
     private static final Pattern YEAR = Pattern.compile("\\b(19|20)\\d\\d\\b");
     private static final String INDIVIDUAL_SUBTYPE = "4";
     private static final String BIRTH_DATE_FEATURE = "8";
@@ -26,6 +26,7 @@ final class XmlLists {
     private final List<ListEntry> entries = new ArrayList<>();
     /** The advanced format keeps documents and programs apart from their parties, before and after them. */
     private final Map<String, List<String>> documents = new HashMap<>();
+
     private final Map<String, List<String>> programs = new HashMap<>();
 
     static List<ListEntry> read(InputStream in) throws XMLStreamException {
@@ -40,34 +41,48 @@ final class XmlLists {
             case "sanctionEntity" -> entries.add(eu(e));
             case "DistinctParty" -> e.all("Profile").forEach(profile -> entries.add(ofacAdvanced(e, profile)));
             case "IDRegDocument" -> of(documents, e.attribute("IdentityID")).addAll(list(e.texts("IDRegistrationNo")));
-            case "SanctionsEntry" -> of(programs, e.attribute("ProfileID")).addAll(list(e.all("SanctionsMeasure")
-                    .filter(measure -> measure.attribute("SanctionsTypeID").equals(PROGRAM_MEASURE))
-                    .map(measure -> measure.text("Comment"))));
+            case "SanctionsEntry" ->
+                of(programs, e.attribute("ProfileID"))
+                        .addAll(list(e.all("SanctionsMeasure")
+                                .filter(measure ->
+                                        measure.attribute("SanctionsTypeID").equals(PROGRAM_MEASURE))
+                                .map(measure -> measure.text("Comment"))));
             default -> entries.add(un(e));
         }
     }
 
     private static ListEntry ofac(Element e) {
         Function<Boolean, Stream<String>> aliases = weak -> e.all("aka")
-                .filter(aka -> aka.text("category").equals("weak") == weak).map(aka -> aka.text("firstName", "lastName"));
-        return new ListEntry("OFAC-" + e.text("uid"), e.text("sdnType").equals("Individual"),
+                .filter(aka -> aka.text("category").equals("weak") == weak)
+                .map(aka -> aka.text("firstName", "lastName"));
+        return new ListEntry(
+                "OFAC-" + e.text("uid"),
+                e.text("sdnType").equals("Individual"),
                 list(Stream.concat(Stream.of(e.text("firstName", "lastName")), aliases.apply(false))),
-                list(aliases.apply(true)), years(e.texts("dateOfBirth")),
+                list(aliases.apply(true)),
+                years(e.texts("dateOfBirth")),
                 list(Stream.concat(e.all("nationality"), e.all("citizenship")).map(c -> c.text("country"))),
-                list(e.texts("idNumber").filter(number -> number.length() <= 64)), list(e.texts("program")));
+                list(e.texts("idNumber").filter(number -> number.length() <= 64)),
+                list(e.texts("program")));
     }
 
     private ListEntry ofacAdvanced(Element party, Element e) {
         Function<Boolean, Stream<String>> aliases = weak -> e.all("Alias")
                 .filter(alias -> alias.attribute("LowQuality").equals("true") == weak)
-                .sorted(Comparator.comparing(alias -> !alias.attribute("Primary").equals("true")))
+                .sorted(Comparator.comparing(
+                        alias -> !alias.attribute("Primary").equals("true")))
                 .flatMap(alias -> alias.all("DocumentedName"))
                 .map(name -> name.texts("NamePartValue").collect(Collectors.joining(" ")));
-        return new ListEntry("OFAC-" + party.attribute("FixedRef"), e.attribute("PartySubTypeID").equals(INDIVIDUAL_SUBTYPE),
-                list(aliases.apply(false)), list(aliases.apply(true)),
-                years(e.all("Feature").filter(f -> f.attribute("FeatureTypeID").equals(BIRTH_DATE_FEATURE))
+        return new ListEntry(
+                "OFAC-" + party.attribute("FixedRef"),
+                e.attribute("PartySubTypeID").equals(INDIVIDUAL_SUBTYPE),
+                list(aliases.apply(false)),
+                list(aliases.apply(true)),
+                years(e.all("Feature")
+                        .filter(f -> f.attribute("FeatureTypeID").equals(BIRTH_DATE_FEATURE))
                         .map(f -> f.texts("Year").collect(Collectors.joining(" ")))),
-                List.of(), list(e.all("Identity").flatMap(identity -> of(documents, identity.attribute("ID")).stream())),
+                List.of(),
+                list(e.all("Identity").flatMap(identity -> of(documents, identity.attribute("ID")).stream())),
                 of(programs, e.attribute("ID")));
     }
 
@@ -75,21 +90,33 @@ final class XmlLists {
         Function<Boolean, Stream<String>> aliases = weak -> e.all(e.name() + "_ALIAS")
                 .filter(alias -> alias.text("QUALITY").equalsIgnoreCase("low") == weak)
                 .flatMap(alias -> Stream.of(alias.text("ALIAS_NAME").split(";")));
-        Stream<String> own = Stream.of(e.text("FIRST_NAME", "SECOND_NAME", "THIRD_NAME", "FOURTH_NAME"), e.text("NAME_ORIGINAL_SCRIPT"));
-        return new ListEntry("UN-" + e.text("REFERENCE_NUMBER"), e.name().equals("INDIVIDUAL"),
-                list(Stream.concat(own, aliases.apply(false))), list(aliases.apply(true)),
-                years(e.all("INDIVIDUAL_DATE_OF_BIRTH").map(birth -> birth.text("DATE", "YEAR", "FROM_YEAR", "TO_YEAR"))),
-                list(e.all("NATIONALITY").flatMap(n -> n.texts("VALUE"))), list(e.texts("NUMBER")), list(e.texts("UN_LIST_TYPE")));
+        Stream<String> own = Stream.of(
+                e.text("FIRST_NAME", "SECOND_NAME", "THIRD_NAME", "FOURTH_NAME"), e.text("NAME_ORIGINAL_SCRIPT"));
+        return new ListEntry(
+                "UN-" + e.text("REFERENCE_NUMBER"),
+                e.name().equals("INDIVIDUAL"),
+                list(Stream.concat(own, aliases.apply(false))),
+                list(aliases.apply(true)),
+                years(e.all("INDIVIDUAL_DATE_OF_BIRTH")
+                        .map(birth -> birth.text("DATE", "YEAR", "FROM_YEAR", "TO_YEAR"))),
+                list(e.all("NATIONALITY").flatMap(n -> n.texts("VALUE"))),
+                list(e.texts("NUMBER")),
+                list(e.texts("UN_LIST_TYPE")));
     }
 
     private static ListEntry eu(Element e) {
         Function<Boolean, List<String>> aliases = weak -> list(e.all("nameAlias")
-                .filter(alias -> alias.attribute("strong").equals("false") == weak).map(alias -> alias.attribute("wholeName")));
+                .filter(alias -> alias.attribute("strong").equals("false") == weak)
+                .map(alias -> alias.attribute("wholeName")));
         String reference = e.attribute("euReferenceNumber");
-        return new ListEntry(reference.isEmpty() ? "EU-" + e.attribute("logicalId") : reference,
+        return new ListEntry(
+                reference.isEmpty() ? "EU-" + e.attribute("logicalId") : reference,
                 e.all("subjectType").anyMatch(type -> type.attribute("code").equals("person")),
-                aliases.apply(false), aliases.apply(true),
-                years(e.all("birthdate").map(b -> b.attribute("year") + " " + b.attribute("yearRangeFrom") + " " + b.attribute("yearRangeTo"))),
+                aliases.apply(false),
+                aliases.apply(true),
+                years(e.all("birthdate")
+                        .map(b -> b.attribute("year") + " " + b.attribute("yearRangeFrom") + " "
+                                + b.attribute("yearRangeTo"))),
                 list(e.all("citizenship").map(c -> c.attribute("countryIso2Code"))),
                 list(e.all("identification").map(id -> id.attribute("number"))),
                 list(e.all("regulation").map(regulation -> regulation.attribute("programme"))));
@@ -98,13 +125,21 @@ final class XmlLists {
     /** The years of dates; a text with two years is a range. */
     static List<Integer> years(Stream<String> dates) {
         return dates.flatMap(date -> {
-            var found = YEAR.matcher(date).results().mapToInt(year -> Integer.parseInt(year.group())).summaryStatistics();
-            return IntStream.rangeClosed(found.getMin(), found.getMax()).boxed();
-        }).distinct().toList();
+                    var found = YEAR.matcher(date)
+                            .results()
+                            .mapToInt(year -> Integer.parseInt(year.group()))
+                            .summaryStatistics();
+                    return IntStream.rangeClosed(found.getMin(), found.getMax()).boxed();
+                })
+                .distinct()
+                .toList();
     }
 
     static List<String> list(Stream<String> texts) {
-        return texts.map(String::strip).filter(text -> !text.isEmpty()).distinct().toList();
+        return texts.map(String::strip)
+                .filter(text -> !text.isEmpty())
+                .distinct()
+                .toList();
     }
 
     private static List<String> of(Map<String, List<String>> map, String key) {

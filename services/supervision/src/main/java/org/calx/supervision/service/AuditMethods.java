@@ -25,23 +25,41 @@ final class AuditMethods {
 
     /** What a receipt can be about. */
     enum Subject {
-        TRADE, ORDER, DELIVERY, HOLD;
+        TRADE,
+        ORDER,
+        DELIVERY,
+        HOLD;
 
         AuditLog.Key key() {
             return AuditLog.Key.valueOf(name());
         }
     }
 
-    record Since(@Field(value = "The size of an earlier checkpoint.", min = 0, byDefault = "0") long oldSize) {}
+    record Since(
+            @Field(value = "The size of an earlier checkpoint.", min = 0, byDefault = "0")
+            long oldSize) {}
 
-    record Head(@Field("The log's public key.") String verifierKey, @Field("The newest signed checkpoint.") String checkpoint,
-            @Field("The proof that it extends the earlier one, in base64.") List<String> consistency) {}
+    record Head(
+            @Field("The log's public key.") String verifierKey,
+            @Field("The newest signed checkpoint.") String checkpoint,
 
-    record Wanted(@Field("What the id is of. A hold's entries are the payments for metered hours.") Subject kind, @Field("The id.") long id,
-            @Field(value = "Only these fields; all of the caller's own if left out.", max = 50) Optional<List<String>> fields,
+            @Field("The proof that it extends the earlier one, in base64.")
+            List<String> consistency) {}
+
+    record Wanted(
+            @Field("What the id is of. A hold's entries are the payments for metered hours.")
+            Subject kind,
+
+            @Field("The id.") long id,
+
+            @Field(value = "Only these fields; all of the caller's own if left out.", max = 50)
+            Optional<List<String>> fields,
+
             @Field("From the last page.") Optional<String> continuation) {}
 
-    record Receipts(@Field("The log's public key.") String verifierKey, @Field("A proof file for each event.") List<String> receipts,
+    record Receipts(
+            @Field("The log's public key.") String verifierKey,
+            @Field("A proof file for each event.") List<String> receipts,
             @Field("For the next page.") Optional<String> continuation) {}
 
     record OrderId(@Field("The order.") long orderId) {}
@@ -50,40 +68,77 @@ final class AuditMethods {
 
     AuditMethods(Desk desk) {
         this.desk = desk;
-        desk.add(Desk.query("get_checkpoint", Access.PUBLIC, "Returns the audit log's newest checkpoint.").params(Since.class).returns(Head.class)
-                .example(new Since(0), new Head("calx/audit+…", "calx/audit\n7\n…", List.of())), (t, caller, p) -> head(t, p.oldSize));
-        desk.add(Desk.query("get_receipts", Access.READ, "Returns proofs of the account's trade, order, delivery or held funds.")
-                .params(Wanted.class).returns(Receipts.class).errors(Cases.NOT_FOUND)
-                .example(new Wanted(Subject.TRADE, 7, Optional.empty(), Optional.empty()), new Receipts("calx/audit+…", List.of(Receipt.HEADER + "\n…"), Optional.empty())), this::receipts);
-        desk.api().blockingMethod(Desk.query("get_order_life", Access.REGULATOR, "Returns each event of an order, with the book at that moment.")
-                .params(OrderId.class).returnsList(OrderLife.Moment.class).errors(Cases.NOT_FOUND, Desk.TOO_LONG)
-                .example(new OrderId(7), List.of(new OrderLife.Moment(Map.of("kind", "new"), List.of(), List.of()))), this::orderLife);
+        desk.add(
+                Desk.query("get_checkpoint", Access.PUBLIC, "Returns the audit log's newest checkpoint.")
+                        .params(Since.class)
+                        .returns(Head.class)
+                        .example(new Since(0), new Head("calx/audit+…", "calx/audit\n7\n…", List.of())),
+                (t, caller, p) -> head(t, p.oldSize));
+        desk.add(
+                Desk.query(
+                                "get_receipts",
+                                Access.READ,
+                                "Returns proofs of the account's trade, order, delivery or held funds.")
+                        .params(Wanted.class)
+                        .returns(Receipts.class)
+                        .errors(Cases.NOT_FOUND)
+                        .example(
+                                new Wanted(Subject.TRADE, 7, Optional.empty(), Optional.empty()),
+                                new Receipts("calx/audit+…", List.of(Receipt.HEADER + "\n…"), Optional.empty())),
+                this::receipts);
+        desk.api()
+                .blockingMethod(
+                        Desk.query(
+                                        "get_order_life",
+                                        Access.REGULATOR,
+                                        "Returns each event of an order, with the book at that moment.")
+                                .params(OrderId.class)
+                                .returnsList(OrderLife.Moment.class)
+                                .errors(Cases.NOT_FOUND, Desk.TOO_LONG)
+                                .example(
+                                        new OrderId(7),
+                                        List.of(new OrderLife.Moment(Map.of("kind", "new"), List.of(), List.of()))),
+                        this::orderLife);
     }
 
     private Head head(Transaction transaction, long oldSize) {
-        Checkpoint newest = AuditLog.latest(transaction).orElseGet(() -> desk.journal().checkpoint(transaction));
+        Checkpoint newest =
+                AuditLog.latest(transaction).orElseGet(() -> desk.journal().checkpoint(transaction));
         if (oldSize > newest.size()) {
             throw ApiException.invalid("old_size", "the log has " + newest.size() + " signed entries");
         }
-        return new Head(desk.journal().key(transaction).toString(), newest.toString(),
-                MerkleTree.consistency(AuditLog.hashes(transaction), oldSize, newest.size()).stream().map(Base64.getEncoder()::encodeToString).toList());
+        return new Head(
+                desk.journal().key(transaction).toString(),
+                newest.toString(),
+                MerkleTree.consistency(AuditLog.hashes(transaction), oldSize, newest.size()).stream()
+                        .map(Base64.getEncoder()::encodeToString)
+                        .toList());
     }
 
     private Receipts receipts(Transaction transaction, Caller caller, Wanted wanted) {
         long after = Desk.parseId(wanted.continuation.orElse(""), -1);
         List<AuditLog.Logged> own = entriesOf(transaction, wanted.kind, wanted.id, caller.accountId()).stream()
-                .filter(logged -> logged.leaf() > after).limit(PAGE).toList();
-        return new Receipts(desk.journal().key(transaction).toString(),
+                .filter(logged -> logged.leaf() > after)
+                .limit(PAGE)
+                .toList();
+        return new Receipts(
+                desk.journal().key(transaction).toString(),
                 desk.receipts(transaction, own, fields -> ownFields(fields, caller.accountId())
-                        .and(name -> wanted.fields.map(names -> names.contains(name)).orElse(true))),
-                own.size() < PAGE ? Optional.empty() : Optional.of("" + own.getLast().leaf()));
+                        .and(name ->
+                                wanted.fields.map(names -> names.contains(name)).orElse(true))),
+                own.size() < PAGE
+                        ? Optional.empty()
+                        : Optional.of("" + own.getLast().leaf()));
     }
 
     /** The entries of a subject that name this account. @throws ApiException if there is none */
     static List<AuditLog.Logged> entriesOf(Transaction transaction, Subject kind, long id, int accountId) {
         List<AuditLog.Logged> entries = AuditLog.find(transaction, kind.key(), id);
-        List<AuditLog.Logged> own = entries.stream().filter(logged -> logged.entry().fields().entrySet().stream()
-                .anyMatch(field -> field.getKey().matches(".*[aA]ccountId") && field.getValue().equals("" + accountId))).toList();
+        List<AuditLog.Logged> own = entries.stream()
+                .filter(logged -> logged.entry().fields().entrySet().stream()
+                        .anyMatch(field -> field.getKey().matches(".*[aA]ccountId")
+                                && field.getValue().equals("" + accountId)))
+                .toList();
         // The counterparty of an order's trade has no claim to that order.
         if (own.isEmpty() || kind == Subject.ORDER && own.getFirst() != entries.getFirst()) {
             throw Cases.NOT_FOUND.because("the account has no " + kind.name().toLowerCase(Locale.ROOT) + " " + id);
@@ -93,19 +148,28 @@ final class AuditMethods {
 
     /** Trading is anonymous: the other side's account, order and fee stay behind their commitments. */
     static Predicate<String> ownFields(Map<String, String> fields, int accountId) {
-        List<String> others = SIDES.stream().filter(side -> !fields.getOrDefault(side + "AccountId", "" + accountId).equals("" + accountId)).toList();
+        List<String> others = SIDES.stream()
+                .filter(side ->
+                        !fields.getOrDefault(side + "AccountId", "" + accountId).equals("" + accountId))
+                .toList();
         return name -> name.equals("aggressorSide")
-                || others.stream().noneMatch(name::startsWith) && !(name.equals("feeMicros") && others.contains("buyer"));
+                || others.stream().noneMatch(name::startsWith)
+                        && !(name.equals("feeMicros") && others.contains("buyer"));
     }
 
     private List<OrderLife.Moment> orderLife(Caller caller, OrderId params) {
         OrderLife life = desk.transact(transaction -> {
             List<AuditLog.Logged> entries = AuditLog.find(transaction, AuditLog.Key.ORDER, params.orderId);
-            if (entries.isEmpty() || !desk.seesGroup(transaction, caller,
-                    Cases.groupOf(transaction, (int) Replay.Step.of(entries.getFirst()).number("accountId")))) {
+            if (entries.isEmpty()
+                    || !desk.seesGroup(transaction, caller, Cases.groupOf(transaction, (int)
+                            Replay.Step.of(entries.getFirst()).number("accountId")))) {
                 throw Cases.NOT_FOUND.because("no order " + params.orderId);
             }
-            return new OrderLife(transaction, params.orderId, entries, desk.settings().published().parties(transaction));
+            return new OrderLife(
+                    transaction,
+                    params.orderId,
+                    entries,
+                    desk.settings().published().parties(transaction));
         });
         desk.finish(life::advance, "calx audit order " + params.orderId);
         return life.moments();

@@ -17,38 +17,75 @@ import org.calx.supervision.customer.Application;
 final class CaseMethods {
     private static final int MAX_EXPORTED_ORDERS = 40;
 
-    record Page(@Field("Only cases in this state.") Optional<Cases.State> state,
-            @Field(value = "The max number of cases.", min = 1, max = 200, byDefault = "50") int count,
+    record Page(
+            @Field("Only cases in this state.") Optional<Cases.State> state,
+
+            @Field(value = "The max number of cases.", min = 1, max = 200, byDefault = "50")
+            int count,
+
             @Field("From the last page.") Optional<String> continuation) {}
 
-    record CaseList(@Field("Newest first.") List<Cases.Case> cases, @Field("For the next page.") Optional<String> continuation) {}
+    record CaseList(
+            @Field("Newest first.") List<Cases.Case> cases,
+            @Field("For the next page.") Optional<String> continuation) {}
 
     record CaseId(@Field("The case.") long caseId) {}
 
-    record Detail(@Field("The case.") Cases.Case summary, @Field("The group's accounts.") List<Integer> accounts,
-            @Field("Its latest alerts.") List<Cases.Raised> alerts, @Field("Notes, proposals and approvals.") List<Cases.Note> notes) {}
+    record Detail(
+            @Field("The case.") Cases.Case summary,
+            @Field("The group's accounts.") List<Integer> accounts,
+            @Field("Its latest alerts.") List<Cases.Raised> alerts,
+            @Field("Notes, proposals and approvals.") List<Cases.Note> notes) {}
 
-    record Report(@Field("The case.") Detail detail, @Field("The onboarded customers of the group.") List<Application> customers,
-            @Field("The key of the audit log.") String verifierKey, @Field("Proof files of the case and its orders.") List<String> receipts) {}
+    record Report(
+            @Field("The case.") Detail detail,
+            @Field("The onboarded customers of the group.") List<Application> customers,
+            @Field("The key of the audit log.") String verifierKey,
 
-    record AddNote(@Field("The case.") long caseId, @Field(value = "The note.", min = 1, max = 4_000) String text) {}
+            @Field("Proof files of the case and its orders.")
+            List<String> receipts) {}
 
-    record Propose(@Field("The case.") long caseId, @Field("What should happen.") Cases.Action action,
+    record AddNote(
+            @Field("The case.") long caseId,
+
+            @Field(value = "The note.", min = 1, max = 4_000)
+            String text) {}
+
+    record Propose(
+            @Field("The case.") long caseId,
+            @Field("What should happen.") Cases.Action action,
             @Field(value = "Why.", min = 1, max = 4_000) String reason) {}
 
-    record Approve(@Field("The case.") long caseId, @Field("The action that was proposed.") Cases.Action action) {}
+    record Approve(
+            @Field("The case.") long caseId,
+            @Field("The action that was proposed.") Cases.Action action) {}
 
-    record Pool(@Field(value = "The account.", min = 1) int accountId,
-            @Field(value = "An account of the group that it joins; itself to leave its group.", min = 1) int withAccountId) {}
+    record Pool(
+            @Field(value = "The account.", min = 1) int accountId,
 
-    record Scope(@Field(value = "The regulator, as person:ID or key:ID.", min = 1, max = 100) String regulator,
+            @Field(value = "An account of the group that it joins; itself to leave its group.", min = 1)
+            int withAccountId) {}
+
+    record Scope(
+            @Field(value = "The regulator, as person:ID or key:ID.", min = 1, max = 100)
+            String regulator,
+
             @Field(value = "ISO 3166 codes.", max = 250) List<String> jurisdictions) {}
 
     record ScopeSet(String regulator, String jurisdictions, String officer) {}
 
-    private static final Cases.Case CASE = new Cases.Case(1, 12, Cases.State.OPEN, 1_798_000_000_000L, List.of("layering"),
-            Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
-    private static final Cases.Raised ALERT = new Cases.Raised("layering", 1_798_000_000_000L, "H100-31DEC26", "Withdrew 261 lots.", List.of(7L));
+    private static final Cases.Case CASE = new Cases.Case(
+            1,
+            12,
+            Cases.State.OPEN,
+            1_798_000_000_000L,
+            List.of("layering"),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
+    private static final Cases.Raised ALERT =
+            new Cases.Raised("layering", 1_798_000_000_000L, "H100-31DEC26", "Withdrew 261 lots.", List.of(7L));
     private static final Detail DETAIL = new Detail(CASE, List.of(12), List.of(ALERT), List.of());
 
     private final Desk desk;
@@ -60,50 +97,117 @@ final class CaseMethods {
     }
 
     private void reading() {
-        desk.add(Desk.query("get_cases", Access.REGULATOR, "Lists cases.").params(Page.class).returns(CaseList.class)
-                .example(new Page(Optional.empty(), 50, Optional.empty()), new CaseList(List.of(CASE), Optional.empty())), this::list);
-        desk.add(Desk.query("get_case", Access.REGULATOR, "Returns a case with its alerts and notes.").params(CaseId.class)
-                .returns(Detail.class).errors(Cases.NOT_FOUND).example(new CaseId(1), DETAIL), (t, caller, p) -> detail(t, caller, p.caseId));
-        desk.add(Desk.query("export_case", Access.REGULATOR, "Returns a case as a suspicious-activity report with proofs.").params(CaseId.class)
-                .returns(Report.class).errors(Cases.NOT_FOUND).example(new CaseId(1), new Report(DETAIL, List.of(), "calx/audit+…", List.of())), this::export);
-        desk.add(Desk.query("get_market_alerts", Access.REGULATOR, "Lists the latest alerts about the market as a whole, such as thin books.")
-                .returnsList(Cases.Raised.class).example(new NoParams(), List.of(ALERT)), (t, caller, p) -> Cases.alerts(t, 0));
+        desk.add(
+                Desk.query("get_cases", Access.REGULATOR, "Lists cases.")
+                        .params(Page.class)
+                        .returns(CaseList.class)
+                        .example(
+                                new Page(Optional.empty(), 50, Optional.empty()),
+                                new CaseList(List.of(CASE), Optional.empty())),
+                this::list);
+        desk.add(
+                Desk.query("get_case", Access.REGULATOR, "Returns a case with its alerts and notes.")
+                        .params(CaseId.class)
+                        .returns(Detail.class)
+                        .errors(Cases.NOT_FOUND)
+                        .example(new CaseId(1), DETAIL),
+                (t, caller, p) -> detail(t, caller, p.caseId));
+        desk.add(
+                Desk.query(
+                                "export_case",
+                                Access.REGULATOR,
+                                "Returns a case as a suspicious-activity report with proofs.")
+                        .params(CaseId.class)
+                        .returns(Report.class)
+                        .errors(Cases.NOT_FOUND)
+                        .example(new CaseId(1), new Report(DETAIL, List.of(), "calx/audit+…", List.of())),
+                this::export);
+        desk.add(
+                Desk.query(
+                                "get_market_alerts",
+                                Access.REGULATOR,
+                                "Lists the latest alerts about the market as a whole, such as thin books.")
+                        .returnsList(Cases.Raised.class)
+                        .example(new NoParams(), List.of(ALERT)),
+                (t, caller, p) -> Cases.alerts(t, 0));
     }
 
     private void deciding() {
-        desk.add(Desk.command("add_note", Access.COMPLIANCE, "Adds a note to a case.").params(AddNote.class).returns(Detail.class)
-                .errors(Cases.NOT_FOUND).example(new AddNote(1, "Called the trader."), DETAIL),
-                (t, caller, p) -> change(t, caller, p.caseId, found -> desk.cases().note(t, found, caller, "noted", p.text)));
-        desk.add(Desk.command("propose", Access.COMPLIANCE, "Proposes how a case is decided.").params(Propose.class).returns(Detail.class)
-                .errors(Cases.NOT_FOUND).example(new Propose(1, Cases.Action.SUSPEND, "Repeated layering."), DETAIL),
-                (t, caller, p) -> change(t, caller, p.caseId, found -> desk.cases().propose(t, found, caller, p.action, p.reason)));
-        desk.add(Desk.command("approve", Access.COMPLIANCE, "Approves another officer's proposal, which the venue then enforces.")
-                .params(Approve.class).returns(Detail.class).errors(Cases.NOT_FOUND, Cases.WRONG_STATE, Cases.SECOND_PERSON)
-                .example(new Approve(1, Cases.Action.SUSPEND), DETAIL),
-                (t, caller, p) -> change(t, caller, p.caseId, found -> desk.cases().approve(t, found, caller, p.action)));
-        desk.add(Desk.command("set_control_group", Access.COMPLIANCE, "Pools an account with others under common control.").params(Pool.class)
-                .returnsList(Integer.class).example(new Pool(13, 12), List.of(12, 13)), (t, caller, p) -> {
+        desk.add(
+                Desk.command("add_note", Access.COMPLIANCE, "Adds a note to a case.")
+                        .params(AddNote.class)
+                        .returns(Detail.class)
+                        .errors(Cases.NOT_FOUND)
+                        .example(new AddNote(1, "Called the trader."), DETAIL),
+                (t, caller, p) ->
+                        change(t, caller, p.caseId, found -> desk.cases().note(t, found, caller, "noted", p.text)));
+        desk.add(
+                Desk.command("propose", Access.COMPLIANCE, "Proposes how a case is decided.")
+                        .params(Propose.class)
+                        .returns(Detail.class)
+                        .errors(Cases.NOT_FOUND)
+                        .example(new Propose(1, Cases.Action.SUSPEND, "Repeated layering."), DETAIL),
+                (t, caller, p) -> change(
+                        t, caller, p.caseId, found -> desk.cases().propose(t, found, caller, p.action, p.reason)));
+        desk.add(
+                Desk.command(
+                                "approve",
+                                Access.COMPLIANCE,
+                                "Approves another officer's proposal, which the venue then enforces.")
+                        .params(Approve.class)
+                        .returns(Detail.class)
+                        .errors(Cases.NOT_FOUND, Cases.WRONG_STATE, Cases.SECOND_PERSON)
+                        .example(new Approve(1, Cases.Action.SUSPEND), DETAIL),
+                (t, caller, p) ->
+                        change(t, caller, p.caseId, found -> desk.cases().approve(t, found, caller, p.action)));
+        desk.add(
+                Desk.command(
+                                "set_control_group",
+                                Access.COMPLIANCE,
+                                "Pools an account with others under common control.")
+                        .params(Pool.class)
+                        .returnsList(Integer.class)
+                        .example(new Pool(13, 12), List.of(12, 13)),
+                (t, caller, p) -> {
                     desk.cases().pool(t, p.accountId, p.withAccountId);
                     return Cases.accountsOf(t, Cases.groupOf(t, p.accountId));
                 });
         Scope example = new Scope("person:7", List.of("DE"));
-        desk.add(Desk.command("set_regulator_scope", Access.COMPLIANCE, "Sets the jurisdictions whose accounts a regulator sees.")
-                .params(Scope.class).returns(Scope.class).example(example, example), (t, caller, p) -> {
+        desk.add(
+                Desk.command(
+                                "set_regulator_scope",
+                                Access.COMPLIANCE,
+                                "Sets the jurisdictions whose accounts a regulator sees.")
+                        .params(Scope.class)
+                        .returns(Scope.class)
+                        .example(example, example),
+                (t, caller, p) -> {
                     if (!p.jurisdictions.stream().allMatch(code -> code.matches("[A-Z]{2}"))) {
                         throw ApiException.invalid("jurisdictions", "must be codes of two capital letters");
                     }
                     String codes = String.join(" ", p.jurisdictions);
-                    t.update("INSERT INTO regulator VALUES (?, ?) ON CONFLICT (name) DO UPDATE SET jurisdictions = excluded.jurisdictions", p.regulator, codes);
+                    t.update(
+                            "INSERT INTO regulator VALUES (?, ?) ON CONFLICT (name) DO UPDATE SET jurisdictions = excluded.jurisdictions",
+                            p.regulator,
+                            codes);
                     desk.journal().record(t, new ScopeSet(p.regulator, codes, caller.name()));
                     return p;
                 });
     }
 
     private CaseList list(Transaction transaction, Caller caller, Page page) {
-        List<Cases.Case> found = Cases.query(transaction, "id < ? AND state LIKE ? ORDER BY id DESC LIMIT " + page.count,
-                Desk.parseId(page.continuation.orElse(""), Long.MAX_VALUE), page.state.map(Enum::name).orElse("%"));
-        return new CaseList(found.stream().filter(each -> desk.seesGroup(transaction, caller, each.groupId())).toList(),
-                found.size() < page.count ? Optional.empty() : Optional.of("" + found.getLast().caseId()));
+        List<Cases.Case> found = Cases.query(
+                transaction,
+                "id < ? AND state LIKE ? ORDER BY id DESC LIMIT " + page.count,
+                Desk.parseId(page.continuation.orElse(""), Long.MAX_VALUE),
+                page.state.map(Enum::name).orElse("%"));
+        return new CaseList(
+                found.stream()
+                        .filter(each -> desk.seesGroup(transaction, caller, each.groupId()))
+                        .toList(),
+                found.size() < page.count
+                        ? Optional.empty()
+                        : Optional.of("" + found.getLast().caseId()));
     }
 
     private Detail change(Transaction transaction, Caller caller, long caseId, Consumer<Cases.Case> change) {
@@ -112,19 +216,37 @@ final class CaseMethods {
     }
 
     private Detail detail(Transaction transaction, Caller caller, long caseId) {
-        Cases.Case found = Cases.query(transaction, "id = ?", caseId).stream().filter(each -> desk.seesGroup(transaction, caller, each.groupId()))
-                .findFirst().orElseThrow(() -> Cases.NOT_FOUND.because("no case " + caseId));
-        return new Detail(found, Cases.accountsOf(transaction, found.groupId()), Cases.alerts(transaction, caseId),
+        Cases.Case found = Cases.query(transaction, "id = ?", caseId).stream()
+                .filter(each -> desk.seesGroup(transaction, caller, each.groupId()))
+                .findFirst()
+                .orElseThrow(() -> Cases.NOT_FOUND.because("no case " + caseId));
+        return new Detail(
+                found,
+                Cases.accountsOf(transaction, found.groupId()),
+                Cases.alerts(transaction, caseId),
                 Cases.notes(transaction, AuditLog.Key.CASE, caseId));
     }
 
     private Report export(Transaction transaction, Caller caller, CaseId params) {
         Detail detail = detail(transaction, caller, params.caseId);
-        List<AuditLog.Logged> entries = Stream.concat(AuditLog.find(transaction, AuditLog.Key.CASE, params.caseId).reversed().stream().limit(100),
-                detail.alerts.stream().flatMap(alert -> alert.orderIds().stream()).distinct().limit(MAX_EXPORTED_ORDERS)
-                        .flatMap(order -> AuditLog.find(transaction, AuditLog.Key.ORDER, order).stream().limit(6))).toList();
-        return new Report(detail, detail.accounts.stream().filter(account -> desk.sees(transaction, caller, account))
-                .flatMap(account -> Customers.find(transaction, account).stream()).map(Customers.Customer::application).toList(),
-                desk.journal().key(transaction).toString(), desk.receipts(transaction, entries, fields -> name -> true));
+        List<AuditLog.Logged> entries = Stream.concat(
+                        AuditLog.find(transaction, AuditLog.Key.CASE, params.caseId).reversed().stream()
+                                .limit(100),
+                        detail.alerts.stream()
+                                .flatMap(alert -> alert.orderIds().stream())
+                                .distinct()
+                                .limit(MAX_EXPORTED_ORDERS)
+                                .flatMap(order -> AuditLog.find(transaction, AuditLog.Key.ORDER, order).stream()
+                                        .limit(6)))
+                .toList();
+        return new Report(
+                detail,
+                detail.accounts.stream()
+                        .filter(account -> desk.sees(transaction, caller, account))
+                        .flatMap(account -> Customers.find(transaction, account).stream())
+                        .map(Customers.Customer::application)
+                        .toList(),
+                desk.journal().key(transaction).toString(),
+                desk.receipts(transaction, entries, fields -> name -> true));
     }
 }

@@ -1,5 +1,6 @@
 package org.calx.supervision.service;
 
+import java.nio.ByteBuffer;
 import java.time.LocalDate;
 import java.util.HexFormat;
 import java.util.List;
@@ -23,16 +24,30 @@ final class Customers {
     private static final int RESCREENED_AT_ONCE = 20;
 
     enum State {
-        SUBMITTED, NEEDS_INFORMATION, APPROVED, REJECTED
+        SUBMITTED,
+        NEEDS_INFORMATION,
+        APPROVED,
+        REJECTED
     }
 
     enum DocumentKind {
-        IDENTITY, ADDRESS, REGISTRATION, OWNERSHIP, SOURCE_OF_FUNDS
+        IDENTITY,
+        ADDRESS,
+        REGISTRATION,
+        OWNERSHIP,
+        SOURCE_OF_FUNDS
     }
 
-    record Customer(@Field("The account.") int accountId, @Field("Where its application stands.") State state,
-            @Field("Counts each change of application or documents.") int revision, @Field("What the customer declared.") Application application,
-            @Field("The documents on file.") List<DocumentKind> documents, @Field("The reason for the last decision.") String reason) {}
+    record Customer(
+            @Field("The account.") int accountId,
+            @Field("Where its application stands.") State state,
+
+            @Field("Counts each change of application or documents.")
+            int revision,
+
+            @Field("What the customer declared.") Application application,
+            @Field("The documents on file.") List<DocumentKind> documents,
+            @Field("The reason for the last decision.") String reason) {}
 
     record CustomerChanged(int accountId, State state, int revision, String officer) {}
 
@@ -58,37 +73,72 @@ final class Customers {
 
     /** An approved customer who changes the application needs approval again, so that a new bank account is not trusted at once. */
     Customer submit(Transaction transaction, int accountId, Application application) {
-        List<String> faults = application.faults(LocalDate.ofEpochDay(TimeUnit.NANOSECONDS.toDays(desk.journal().nowNs())));
+        List<String> faults = application.faults(
+                LocalDate.ofEpochDay(TimeUnit.NANOSECONDS.toDays(desk.journal().nowNs())));
         if (!faults.isEmpty()) {
             throw ApiException.invalid("application", String.join("; ", faults));
         }
-        transaction.update("INSERT INTO customer VALUES (?, 'SUBMITTED', 0, ?, ?, ?, '', '') ON CONFLICT (account) DO UPDATE SET country = excluded.country,"
-                + " controller = excluded.controller, application = excluded.application, screened = ''",
-                accountId, application.country(), application.controller(), ApiJson.MAPPER.writeValueAsString(application));
+        transaction.update(
+                "INSERT INTO customer VALUES (?, 'SUBMITTED', 0, ?, ?, ?, '', '') ON CONFLICT (account) DO UPDATE SET country = excluded.country,"
+                        + " controller = excluded.controller, application = excluded.application, screened = ''",
+                accountId,
+                application.country(),
+                application.controller(),
+                ApiJson.MAPPER.writeValueAsString(application));
         lists.loaded().ifPresent(loaded -> screen(transaction, accountId, loaded));
         return changed(transaction, accountId, State.SUBMITTED, 1, "", "customer");
     }
 
-    Customer addDocument(Transaction transaction, int accountId, DocumentKind kind, byte[] content) {
+    Customer addDocument(Transaction transaction, int accountId, DocumentKind kind, int offset, byte[] part) {
         State state = require(transaction, accountId).state;
-        transaction.update("INSERT INTO document VALUES (?, ?, ?) ON CONFLICT (account, kind) DO UPDATE SET content = excluded.content", accountId, kind.name(), content);
-        return changed(transaction, accountId, state == State.NEEDS_INFORMATION ? State.SUBMITTED : state, 1, "", "customer");
+        byte[] known = transaction
+                .first(
+                        "SELECT content FROM document WHERE account = ? AND kind = ?",
+                        row -> row.getBytes(1),
+                        accountId,
+                        kind.name())
+                .orElse(new byte[0]);
+        if (offset > known.length) {
+            throw ApiException.invalid("offset", "only " + known.length + " bytes have arrived");
+        }
+        byte[] content = ByteBuffer.allocate(offset + part.length)
+                .put(known, 0, offset)
+                .put(part)
+                .array();
+        transaction.update(
+                "INSERT INTO document VALUES (?, ?, ?) ON CONFLICT (account, kind) DO UPDATE SET content = excluded.content",
+                accountId,
+                kind.name(),
+                content);
+        return changed(transaction, accountId, state == State.REJECTED ? state : State.SUBMITTED, 1, "", "customer");
     }
 
     /** @param vendor whether an outside vendor decides, which holds the documents itself and cannot undo an officer's rejection */
-    Customer decide(Transaction transaction, int accountId, int revision, State state, String reason, String officer, boolean vendor) {
+    Customer decide(
+            Transaction transaction,
+            int accountId,
+            int revision,
+            State state,
+            String reason,
+            String officer,
+            boolean vendor) {
         Customer customer = require(transaction, accountId);
         if (vendor && customer.revision == revision && customer.state == state) {
             return customer;
-        } else if (customer.revision != revision || state == State.SUBMITTED || vendor && customer.state != State.SUBMITTED) {
-            throw Cases.WRONG_STATE.because("the application is " + customer.state + " at revision " + customer.revision);
+        } else if (customer.revision != revision
+                || state == State.SUBMITTED
+                || vendor && customer.state != State.SUBMITTED) {
+            throw Cases.WRONG_STATE.because(
+                    "the application is " + customer.state + " at revision " + customer.revision);
         }
         if (state == State.APPROVED) {
             obstacle(transaction, customer, vendor).ifPresent(obstacle -> {
                 throw Cases.WRONG_STATE.because(obstacle);
             });
-            int other = (int) transaction.number("SELECT MIN(account) FROM customer WHERE controller = ? AND account <> ? AND state = 'APPROVED'",
-                    customer.application.controller(), accountId);
+            int other = (int) transaction.number(
+                    "SELECT MIN(account) FROM customer WHERE controller = ? AND account <> ? AND state = 'APPROVED'",
+                    customer.application.controller(),
+                    accountId);
             if (other != 0 && Cases.groupOf(transaction, other) != Cases.groupOf(transaction, accountId)) {
                 desk.cases().pool(transaction, Cases.groupOf(transaction, accountId), other);
             }
@@ -102,26 +152,47 @@ final class Customers {
             return Optional.of("the document " + needed.name().toLowerCase(Locale.ROOT) + " is missing");
         } else if (!customer.application.suitsDerivatives()) {
             return Optional.of("derivatives do not suit the customer, by their own answers");
-        } else if (lists.isConfigured() && transaction.number("SELECT COUNT(*) FROM customer WHERE account = ? AND screened = ?",
-                customer.accountId, lists.loaded().map(ListWatcher.Loaded::sha256).orElse("none")) == 0) {
+        } else if (lists.isConfigured()
+                && transaction.number(
+                                "SELECT COUNT(*) FROM customer WHERE account = ? AND screened = ?",
+                                customer.accountId,
+                                lists.loaded().map(ListWatcher.Loaded::sha256).orElse("none"))
+                        == 0) {
             return Optional.of("the customer has not yet been screened against the current lists");
         }
-        return transaction.first("SELECT i.id FROM investigation i JOIN alert a ON a.investigation = i.id WHERE a.account = ? AND a.rule = 'sanctions'"
-                + " AND (i.action IS NULL OR i.action <> 'DISMISS')", row -> "case " + row.getLong(1) + " must be dismissed first", customer.accountId);
+        return transaction.first(
+                "SELECT i.id FROM investigation i JOIN alert a ON a.investigation = i.id WHERE a.account = ? AND a.rule = 'sanctions'"
+                        + " AND (i.action IS NULL OR i.action <> 'DISMISS')",
+                row -> "case " + row.getLong(1) + " must be dismissed first",
+                customer.accountId);
     }
 
-    private Customer changed(Transaction transaction, int accountId, State state, int revisions, String reason, String officer) {
-        transaction.update("UPDATE customer SET state = ?, revision = revision + ?, reason = ? WHERE account = ?", state.name(), revisions, reason, accountId);
+    private Customer changed(
+            Transaction transaction, int accountId, State state, int revisions, String reason, String officer) {
+        transaction.update(
+                "UPDATE customer SET state = ?, revision = revision + ?, reason = ? WHERE account = ?",
+                state.name(),
+                revisions,
+                reason,
+                accountId);
         Customer customer = require(transaction, accountId);
         desk.journal().record(transaction, new CustomerChanged(accountId, state, customer.revision, officer));
-        enforcement.demand(transaction, accountId, SOURCE,
-                state == State.APPROVED || !desk.settings().onboarding() ? AccountStatus.ACTIVE : AccountStatus.RESTRICTED);
+        enforcement.demand(
+                transaction,
+                accountId,
+                SOURCE,
+                state == State.APPROVED || !desk.settings().onboarding()
+                        ? AccountStatus.ACTIVE
+                        : AccountStatus.RESTRICTED);
         return customer;
     }
 
     /** Screens some customers who have not met the current lists. @return how many */
     int rescreen(Transaction transaction, ListWatcher.Loaded loaded) {
-        List<Integer> due = transaction.query("SELECT account FROM customer WHERE screened <> ? LIMIT " + RESCREENED_AT_ONCE, row -> row.getInt(1), loaded.sha256());
+        List<Integer> due = transaction.query(
+                "SELECT account FROM customer WHERE screened <> ? LIMIT " + RESCREENED_AT_ONCE,
+                row -> row.getInt(1),
+                loaded.sha256());
         due.forEach(account -> screen(transaction, account, loaded));
         return due.size();
     }
@@ -132,10 +203,17 @@ final class Customers {
         for (Screener.Party party : require(transaction, accountId).application.parties()) {
             for (Screener.Hit hit : loaded.screener().screen(party)) {
                 hits++;
-                String fingerprint = HexFormat.of().formatHex(Sha256.of(ApiJson.MAPPER.writeValueAsBytes(List.of(party, hit.entry()))));
-                String detail = party.name() + " matches " + hit.matchedName() + " (" + hit.entry().id() + ", "
-                        + String.join(" ", hit.entry().programs()) + ") with " + hit.score() + ": " + String.join("; ", hit.reasons());
-                if (transaction.update("INSERT INTO screening_hit VALUES (?, ?, ?) ON CONFLICT DO NOTHING", accountId, fingerprint, detail) > 0) {
+                String fingerprint = HexFormat.of()
+                        .formatHex(Sha256.of(ApiJson.MAPPER.writeValueAsBytes(List.of(party, hit.entry()))));
+                String detail = party.name() + " matches " + hit.matchedName() + " ("
+                        + hit.entry().id() + ", " + String.join(" ", hit.entry().programs()) + ") with " + hit.score()
+                        + ": " + String.join("; ", hit.reasons());
+                if (transaction.update(
+                                "INSERT INTO screening_hit VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
+                                accountId,
+                                fingerprint,
+                                detail)
+                        > 0) {
                     desk.cases().raise(transaction, accountId, "sanctions", detail, AccountStatus.RESTRICTED);
                 }
             }
@@ -146,11 +224,17 @@ final class Customers {
 
     /** @return the entries of the audit log that lost fields */
     int erase(Transaction transaction, int accountId, String officer) {
-        if (transaction.number("SELECT COUNT(*) FROM investigation WHERE subject IN (?, ?) AND state <> 'DECIDED'", accountId, Cases.groupOf(transaction, accountId))
-                + transaction.number("SELECT COUNT(*) FROM dispute WHERE account = ? AND state <> 'CLOSED'", accountId) > 0) {
+        if (transaction.number(
+                                "SELECT COUNT(*) FROM investigation WHERE subject IN (?, ?) AND state <> 'DECIDED'",
+                                accountId,
+                                Cases.groupOf(transaction, accountId))
+                        + transaction.number(
+                                "SELECT COUNT(*) FROM dispute WHERE account = ? AND state <> 'CLOSED'", accountId)
+                > 0) {
             throw Cases.WRONG_STATE.because("the account has an undecided case or an open dispute");
         }
-        Stream.of("customer", "document", "screening_hit", "account_act").forEach(table -> transaction.update("DELETE FROM " + table + " WHERE account = ?", accountId));
+        Stream.of("customer", "document", "screening_hit", "account_act")
+                .forEach(table -> transaction.update("DELETE FROM " + table + " WHERE account = ?", accountId));
         transaction.update("UPDATE alert SET summary = '' WHERE account = ?", accountId);
         desk.journal().record(transaction, new PersonErased(accountId, officer));
         opened(transaction, accountId);
@@ -158,12 +242,24 @@ final class Customers {
     }
 
     static Customer require(Transaction transaction, int accountId) {
-        return find(transaction, accountId).orElseThrow(() -> Cases.NOT_FOUND.because("account " + accountId + " has no application"));
+        return find(transaction, accountId)
+                .orElseThrow(() -> Cases.NOT_FOUND.because("account " + accountId + " has no application"));
     }
 
     static Optional<Customer> find(Transaction transaction, int accountId) {
-        List<DocumentKind> documents = transaction.query("SELECT kind FROM document WHERE account = ? ORDER BY kind", row -> DocumentKind.valueOf(row.getString(1)), accountId);
-        return transaction.first("SELECT * FROM customer WHERE account = ?", row -> new Customer(accountId, State.valueOf(row.getString("state")), row.getInt("revision"),
-                ApiJson.MAPPER.readValue(row.getString("application"), Application.class), documents, row.getString("reason")), accountId);
+        List<DocumentKind> documents = transaction.query(
+                "SELECT kind FROM document WHERE account = ? ORDER BY kind",
+                row -> DocumentKind.valueOf(row.getString(1)),
+                accountId);
+        return transaction.first(
+                "SELECT * FROM customer WHERE account = ?",
+                row -> new Customer(
+                        accountId,
+                        State.valueOf(row.getString("state")),
+                        row.getInt("revision"),
+                        ApiJson.MAPPER.readValue(row.getString("application"), Application.class),
+                        documents,
+                        row.getString("reason")),
+                accountId);
     }
 }

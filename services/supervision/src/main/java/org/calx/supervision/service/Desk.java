@@ -22,8 +22,15 @@ import org.calx.supervision.audit.AuditLog;
 import org.calx.supervision.audit.Checkpoint;
 
 /** What all method handlers share: transactions, long work in slices, and what a regulator may see. */
-record Desk(ServiceRuntime runtime, ServiceApi api, Settings settings, Journal journal, Cases cases, Executor serviceThread) {
-    static final ApiError TOO_LONG = new ApiError(34_003, "replay_too_long", "The replay takes too long for a call; use the command line.");
+record Desk(
+        ServiceRuntime runtime,
+        ServiceApi api,
+        Settings settings,
+        Journal journal,
+        Cases cases,
+        Executor serviceThread) {
+    static final ApiError TOO_LONG =
+            new ApiError(34_003, "replay_too_long", "The replay takes too long for a call; use the command line.");
 
     private static final Duration MAX_REPLAY = Duration.ofSeconds(8);
 
@@ -45,15 +52,20 @@ record Desk(ServiceRuntime runtime, ServiceApi api, Settings settings, Journal j
     }
 
     <P extends Record, R> void add(MethodSpec<P, R> spec, Handler<P, R> handler) {
-        api.method(spec, (caller, params) -> runtime.transact(transaction -> handler.handle(transaction, caller, params)));
+        api.method(
+                spec, (caller, params) -> runtime.transact(transaction -> handler.handle(transaction, caller, params)));
     }
 
     /** From a blocking method: one transaction on the service's thread. */
     <T> T transact(Function<Transaction, T> work) {
         try {
-            return CompletableFuture.supplyAsync(() -> runtime.transact(work), serviceThread).orTimeout(MAX_REPLAY.toSeconds(), TimeUnit.SECONDS).join();
+            return CompletableFuture.supplyAsync(() -> runtime.transact(work), serviceThread)
+                    .orTimeout(MAX_REPLAY.toSeconds(), TimeUnit.SECONDS)
+                    .join();
         } catch (CompletionException e) {
-            throw e.getCause() instanceof ApiException answer ? answer : ApiError.SERVICE_UNAVAILABLE.because(e.getCause().toString());
+            throw e.getCause() instanceof ApiException answer
+                    ? answer
+                    : ApiError.SERVICE_UNAVAILABLE.because(e.getCause().toString());
         }
     }
 
@@ -69,9 +81,15 @@ record Desk(ServiceRuntime runtime, ServiceApi api, Settings settings, Journal j
 
     /** Compliance sees everyone, and a regulator the accounts of its jurisdictions. */
     boolean sees(Transaction transaction, Caller caller, int accountId) {
-        return caller.has(Access.COMPLIANCE) || caller.has(Access.REGULATOR) && transaction
-                .first("SELECT jurisdictions FROM regulator WHERE name = ?", row -> List.of(row.getString(1).split(" ")), caller.name())
-                .orElse(settings.regulatorJurisdictions()).contains(settings.published().jurisdictionOf(transaction, accountId));
+        return caller.has(Access.COMPLIANCE)
+                || caller.has(Access.REGULATOR)
+                        && transaction
+                                .first(
+                                        "SELECT jurisdictions FROM regulator WHERE name = ?",
+                                        row -> List.of(row.getString(1).split(" ")),
+                                        caller.name())
+                                .orElse(settings.regulatorJurisdictions())
+                                .contains(settings.published().jurisdictionOf(transaction, accountId));
     }
 
     boolean seesGroup(Transaction transaction, Caller caller, int groupId) {
@@ -79,9 +97,18 @@ record Desk(ServiceRuntime runtime, ServiceApi api, Settings settings, Journal j
     }
 
     /** A proof for each entry under one checkpoint, with the fields that pass a test of the entry's fields. */
-    List<String> receipts(Transaction transaction, List<AuditLog.Logged> entries, Function<Map<String, String>, Predicate<String>> shown) {
-        Checkpoint checkpoint = journal.covering(transaction, entries.stream().mapToLong(AuditLog.Logged::leaf).max().orElse(0));
-        return entries.stream().map(logged -> AuditLog.receipt(transaction, logged, checkpoint).disclosing(shown.apply(logged.entry().fields())).toString()).toList();
+    List<String> receipts(
+            Transaction transaction,
+            List<AuditLog.Logged> entries,
+            Function<Map<String, String>, Predicate<String>> shown) {
+        Checkpoint checkpoint = journal.covering(
+                transaction,
+                entries.stream().mapToLong(AuditLog.Logged::leaf).max().orElse(0));
+        return entries.stream()
+                .map(logged -> AuditLog.receipt(transaction, logged, checkpoint)
+                        .disclosing(shown.apply(logged.entry().fields()))
+                        .toString())
+                .toList();
     }
 
     static long parseId(String text, long otherwise) {

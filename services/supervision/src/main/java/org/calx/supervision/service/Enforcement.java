@@ -1,9 +1,9 @@
 package org.calx.supervision.service;
 
 import java.util.Collection;
+import org.calx.api.event.ExchangeEvent;
 import org.calx.api.event.ExchangeEvent.AccountStatusSet;
 import org.calx.api.event.ExchangeEvent.CommandResult;
-import org.calx.api.event.ExchangeEvent;
 import org.calx.model.AccountStatus;
 import org.calx.model.RejectReason;
 import org.calx.service.ServiceRuntime;
@@ -31,25 +31,31 @@ final class Enforcement {
         store(transaction, accountId, source, status);
         AccountStatus after = statusOf(transaction, accountId);
         if (after != before) {
-            runtime.enqueue(transaction, "account " + accountId + " " + after,
+            runtime.enqueue(
+                    transaction,
+                    "account " + accountId + " " + after,
                     commands -> commands.setAccountStatus(accountId, after));
         }
     }
 
     /** As {@link #demand}, but never less than the source demands already. */
     void tighten(Transaction transaction, int accountId, String source, AccountStatus status) {
-        if (status.ordinal() > transaction.number("SELECT status FROM restriction WHERE account = ? AND source = ?", accountId, source)) {
+        if (status.ordinal()
+                > transaction.number(
+                        "SELECT status FROM restriction WHERE account = ? AND source = ?", accountId, source)) {
             demand(transaction, accountId, source, status);
         }
     }
 
     void release(Transaction transaction, String source, Collection<Integer> except) {
         transaction.query("SELECT account FROM restriction WHERE source = ?", row -> row.getInt(1), source).stream()
-                .filter(account -> !except.contains(account)).forEach(account -> demand(transaction, account, source, AccountStatus.ACTIVE));
+                .filter(account -> !except.contains(account))
+                .forEach(account -> demand(transaction, account, source, AccountStatus.ACTIVE));
     }
 
     static AccountStatus statusOf(Transaction transaction, int accountId) {
-        return AccountStatus.of((int) transaction.number("SELECT MAX(status) FROM restriction WHERE account = ?", accountId));
+        return AccountStatus.of(
+                (int) transaction.number("SELECT MAX(status) FROM restriction WHERE account = ?", accountId));
     }
 
     void onEvent(Transaction transaction, ExchangeEvent event) {
@@ -57,7 +63,10 @@ final class Enforcement {
             lastSet = set;
         } else if (event instanceof CommandResult result && lastSet != null) {
             if (result.senderId() != runtime.client().senderId()) {
-                transaction.update("DELETE FROM restriction WHERE account = ? AND status > ?", lastSet.accountId(), lastSet.status().ordinal());
+                transaction.update(
+                        "DELETE FROM restriction WHERE account = ? AND status > ?",
+                        lastSet.accountId(),
+                        lastSet.status().ordinal());
                 store(transaction, lastSet.accountId(), OTHERS, lastSet.status());
             }
             lastSet = null;

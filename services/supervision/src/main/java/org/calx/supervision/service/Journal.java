@@ -57,8 +57,11 @@ final class Journal {
             Surveillance ended = surveillance;
             surveillance = ended.apply(timeNs, event);
             if (surveillance != ended) {
-                transaction.update("INSERT INTO day_summary VALUES (?, ?, ?)", transaction.number("SELECT MAX(day) FROM market_day"),
-                        ApiJson.MAPPER.writeValueAsString(ended.bulletin()), ApiJson.MAPPER.writeValueAsString(ended.profiles()));
+                transaction.update(
+                        "INSERT INTO day_summary VALUES (?, ?, ?)",
+                        transaction.number("SELECT MAX(day) FROM market_day"),
+                        ApiJson.MAPPER.writeValueAsString(ended.bulletin()),
+                        ApiJson.MAPPER.writeValueAsString(ended.profiles()));
                 Replay.beginDay(transaction, leaf + 1, surveillance.market());
             }
             while (!raised.isEmpty()) {
@@ -85,12 +88,18 @@ final class Journal {
 
     /** The newest cosigned checkpoint that covers this leaf, or else one that is signed now. */
     Checkpoint covering(Transaction transaction, long leaf) {
-        long cosigned = Long.parseLong(Published.setting(transaction, "cosigned").orElse("0"));
+        long cosigned =
+                Long.parseLong(Published.setting(transaction, "cosigned").orElse("0"));
         return cosigned > leaf ? stored(transaction, cosigned) : checkpoint(transaction);
     }
 
     static Checkpoint stored(Transaction transaction, long size) {
-        return transaction.first("SELECT note FROM audit_checkpoint WHERE size = ?", row -> Checkpoint.parse(row.getString(1)), size).orElseThrow();
+        return transaction
+                .first(
+                        "SELECT note FROM audit_checkpoint WHERE size = ?",
+                        row -> Checkpoint.parse(row.getString(1)),
+                        size)
+                .orElseThrow();
     }
 
     /** The sizes differ after a start, a takeover and a rollback. */
@@ -104,7 +113,11 @@ final class Journal {
         }
         log = new AuditLog(transaction);
         key = loadKey(transaction);
-        Backtest today = new Backtest(Replay.around(transaction, log.size(), log.size()), settings.published().thresholds(), null, raised::add);
+        Backtest today = new Backtest(
+                Replay.around(transaction, log.size(), log.size()),
+                settings.published().thresholds(),
+                null,
+                raised::add);
         boolean more = true;
         while (more) {
             more = today.advance(transaction);
@@ -125,15 +138,20 @@ final class Journal {
             try {
                 loaded = NoteKey.inFile(settings.auditKey().get(), settings.origin(), NoteKey.LOG);
             } catch (IOException | IllegalArgumentException e) {
-                throw new UserError(ExitCode.USAGE, "the audit key " + settings.auditKey().get() + " cannot be used: " + e, e);
+                throw new UserError(
+                        ExitCode.USAGE, "the audit key " + settings.auditKey().get() + " cannot be used: " + e, e);
             }
         } else {
-            loaded = Published.setting(transaction, "secret").map(NoteKey::parse).orElseGet(() -> NoteKey.generate(settings.origin(), NoteKey.LOG));
+            loaded = Published.setting(transaction, "secret")
+                    .map(NoteKey::parse)
+                    .orElseGet(() -> NoteKey.generate(settings.origin(), NoteKey.LOG));
             Published.set(transaction, "secret", loaded.secret());
         }
         String known = Published.setting(transaction, "verifier").orElse(loaded.toString());
         if (!known.equals(loaded.toString())) {
-            throw new UserError(ExitCode.CONFLICT, "the audit log is signed by " + known + "; set audit-key to the file of that key");
+            throw new UserError(
+                    ExitCode.CONFLICT,
+                    "the audit log is signed by " + known + "; set audit-key to the file of that key");
         }
         Published.set(transaction, "verifier", known);
         return loaded;

@@ -37,7 +37,10 @@ final class ListWatcher {
     }
 
     String status() {
-        return !failure.isEmpty() ? failure : loaded().map(lists -> lists.entries + " entries, " + lists.sha256).orElse(isConfigured() ? "loading" : "none");
+        return !failure.isEmpty()
+                ? failure
+                : loaded().map(lists -> lists.entries + " entries, " + lists.sha256)
+                        .orElse(isConfigured() ? "loading" : "none");
     }
 
     void check() {

@@ -2,6 +2,7 @@ package org.calx.supervision.service;
 
 import java.time.Duration;
 import java.util.List;
+import org.calx.api.event.ExchangeEvent;
 import org.calx.api.event.ExchangeEvent.AccountLiquidated;
 import org.calx.api.event.ExchangeEvent.ApiKeyRegistered;
 import org.calx.api.event.ExchangeEvent.ApiKeyTermsSet;
@@ -10,7 +11,6 @@ import org.calx.api.event.ExchangeEvent.MarginCallChanged;
 import org.calx.api.event.ExchangeEvent.Posted;
 import org.calx.api.event.ExchangeEvent.Trade;
 import org.calx.api.event.ExchangeEvent.WithdrawalChanged;
-import org.calx.api.event.ExchangeEvent;
 import org.calx.model.AccountStatus;
 import org.calx.model.JournalKind;
 import org.calx.model.KeyKind;
@@ -38,18 +38,71 @@ final class Payments {
     /** Takes an event that is not part of a state image. */
     void onEvent(Transaction t, long sequence, long timeNs, ExchangeEvent event) {
         switch (event) {
-            case Posted e when e.kind() == JournalKind.DEPOSIT && e.creditAccountId() > 0 -> act(t, e.creditAccountId(), sequence,
-                    new AccountRules.Act(AccountRules.Kind.DEPOSIT, timeNs, e.currency().name(), e.amountMicros(), ""), false);
-            case WithdrawalChanged e when e.status() == WithdrawalStatus.REQUESTED -> act(t, e.accountId(), e.withdrawalId(),
-                    new AccountRules.Act(AccountRules.Kind.WITHDRAWAL, timeNs, e.currency().name(), e.amountMicros(), Application.normalized(e.address())),
-                    Customers.find(t, e.accountId()).filter(own -> own.state() != Customers.State.APPROVED || !own.application().owns(e.address())).isPresent());
-            case WithdrawalChanged e when e.status() != WithdrawalStatus.PAID ->
-                t.update("DELETE FROM account_act WHERE account = ? AND kind = 'WITHDRAWAL' AND id = ?", e.accountId(), e.withdrawalId());
-            case Trade e -> traded(t, timeNs, e.instrumentId(), e.priceTicks(), e.quantityLots(), e.aggressorAccountId(), e.restingAccountId());
-            case BlockTraded e -> traded(t, timeNs, e.instrumentId(), e.priceTicks(), e.quantityLots(), e.buyerAccountId(), e.sellerAccountId());
+            case Posted e
+            when e.kind() == JournalKind.DEPOSIT && e.creditAccountId() > 0 ->
+                act(
+                        t,
+                        e.creditAccountId(),
+                        sequence,
+                        new AccountRules.Act(
+                                AccountRules.Kind.DEPOSIT, timeNs, e.currency().name(), e.amountMicros(), ""),
+                        false);
+            case WithdrawalChanged e
+            when e.status() == WithdrawalStatus.REQUESTED ->
+                act(
+                        t,
+                        e.accountId(),
+                        e.withdrawalId(),
+                        new AccountRules.Act(
+                                AccountRules.Kind.WITHDRAWAL,
+                                timeNs,
+                                e.currency().name(),
+                                e.amountMicros(),
+                                Application.normalized(e.address())),
+                        Customers.find(t, e.accountId())
+                                .filter(own -> own.state() != Customers.State.APPROVED
+                                        || !own.application().owns(e.address()))
+                                .isPresent());
+            case WithdrawalChanged e
+            when e.status() != WithdrawalStatus.PAID ->
+                t.update(
+                        "DELETE FROM account_act WHERE account = ? AND kind = 'WITHDRAWAL' AND id = ?",
+                        e.accountId(),
+                        e.withdrawalId());
+            case Trade e ->
+                traded(
+                        t,
+                        timeNs,
+                        e.instrumentId(),
+                        e.priceTicks(),
+                        e.quantityLots(),
+                        e.aggressorAccountId(),
+                        e.restingAccountId());
+            case BlockTraded e ->
+                traded(
+                        t,
+                        timeNs,
+                        e.instrumentId(),
+                        e.priceTicks(),
+                        e.quantityLots(),
+                        e.buyerAccountId(),
+                        e.sellerAccountId());
             case ApiKeyTermsSet e when e.kind() == KeyKind.SESSION -> sessionKey = e.keyId();
-            case ApiKeyRegistered e when e.key().accountId() > 0 -> act(t, e.key().accountId(), sequence, new AccountRules.Act(
-                    e.key().keyId().equals(sessionKey) ? AccountRules.Kind.SIGN_IN : AccountRules.Kind.NEW_KEY, timeNs, "", 0, ""), false);
+            case ApiKeyRegistered e
+            when e.key().accountId() > 0 ->
+                act(
+                        t,
+                        e.key().accountId(),
+                        sequence,
+                        new AccountRules.Act(
+                                e.key().keyId().equals(sessionKey)
+                                        ? AccountRules.Kind.SIGN_IN
+                                        : AccountRules.Kind.NEW_KEY,
+                                timeNs,
+                                "",
+                                0,
+                                ""),
+                        false);
             case MarginCallChanged e when e.issuedNs() != 0 -> misconduct(t, e.accountId(), MARGIN_CALL, timeNs);
             case AccountLiquidated e -> misconduct(t, e.accountId(), LIQUIDATION, timeNs);
             default -> {}
@@ -58,32 +111,69 @@ final class Payments {
 
     /** Counted once a day, since one call or liquidation makes many events. */
     private static void misconduct(Transaction transaction, int accountId, String kind, long timeNs) {
-        transaction.update("INSERT INTO misconduct VALUES (?, ?, ?) ON CONFLICT DO NOTHING", accountId, kind, timeNs / DAY_NS * DAY_NS);
+        transaction.update(
+                "INSERT INTO misconduct VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
+                accountId,
+                kind,
+                timeNs / DAY_NS * DAY_NS);
     }
 
-    private void traded(Transaction transaction, long timeNs, int instrumentId, long priceTicks, long lots, int... accounts) {
+    private void traded(
+            Transaction transaction, long timeNs, int instrumentId, long priceTicks, long lots, int... accounts) {
         Book book = desk.journal().surveillance(transaction).market().book(instrumentId);
         for (int account : book == null ? new int[0] : accounts) {
             // Capped, so that a day's sum cannot overflow.
-            transaction.update("INSERT INTO account_act VALUES (?, 'TRADING', ?, ?, ?, ?, '') ON CONFLICT (account, kind, currency, id)"
-                    + " DO UPDATE SET micros = account_act.micros + excluded.micros, time_ns = excluded.time_ns WHERE account_act.micros < 1000000000000000000",
-                    account, book.product.currency().name(), timeNs / DAY_NS, timeNs,
+            transaction.update(
+                    "INSERT INTO account_act VALUES (?, 'TRADING', ?, ?, ?, ?, '') ON CONFLICT (account, kind, currency, id)"
+                            + " DO UPDATE SET micros = account_act.micros + excluded.micros, time_ns = excluded.time_ns WHERE account_act.micros < 1000000000000000000",
+                    account,
+                    book.product.currency().name(),
+                    timeNs / DAY_NS,
+                    timeNs,
                     Math.min(100_000_000_000_000_000L, (long) Math.abs(book.worth(priceTicks, lots) * 1e6)));
         }
     }
 
     private void act(Transaction transaction, int accountId, long id, AccountRules.Act act, boolean toThirdParty) {
-        List<AccountRules.Act> earlier = transaction.query("SELECT * FROM account_act WHERE account = ? ORDER BY time_ns DESC LIMIT " + MAX_HISTORY,
-                row -> new AccountRules.Act(AccountRules.Kind.valueOf(row.getString("kind")), row.getLong("time_ns"), row.getString("currency"),
-                        row.getLong("micros"), row.getString("destination")), accountId);
-        transaction.update("INSERT INTO account_act VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
-                accountId, act.kind().name(), act.currency(), id, act.timeNs(), act.micros(), act.destination());
-        transaction.update("DELETE FROM account_act WHERE account = ? AND time_ns < ?", accountId, act.timeNs() - AccountRules.MEMORY.toNanos());
-        for (AccountRules.Finding finding : AccountRules.check(earlier, act, desk.settings().paymentLevelMicros(), toThirdParty)) {
-            boolean repeated = transaction.number("SELECT COUNT(*) FROM investigation i JOIN alert a ON a.investigation = i.id"
-                    + " WHERE i.subject = ? AND i.action IS NULL AND a.account = ? AND a.rule = ?", Cases.groupOf(transaction, accountId), accountId, finding.rule()) > 0;
+        List<AccountRules.Act> earlier = transaction.query(
+                "SELECT * FROM account_act WHERE account = ? ORDER BY time_ns DESC LIMIT " + MAX_HISTORY,
+                row -> new AccountRules.Act(
+                        AccountRules.Kind.valueOf(row.getString("kind")),
+                        row.getLong("time_ns"),
+                        row.getString("currency"),
+                        row.getLong("micros"),
+                        row.getString("destination")),
+                accountId);
+        transaction.update(
+                "INSERT INTO account_act VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
+                accountId,
+                act.kind().name(),
+                act.currency(),
+                id,
+                act.timeNs(),
+                act.micros(),
+                act.destination());
+        transaction.update(
+                "DELETE FROM account_act WHERE account = ? AND time_ns < ?",
+                accountId,
+                act.timeNs() - AccountRules.MEMORY.toNanos());
+        for (AccountRules.Finding finding :
+                AccountRules.check(earlier, act, desk.settings().paymentLevelMicros(), toThirdParty)) {
+            boolean repeated = transaction.number(
+                            "SELECT COUNT(*) FROM investigation i JOIN alert a ON a.investigation = i.id"
+                                    + " WHERE i.subject = ? AND i.action IS NULL AND a.account = ? AND a.rule = ?",
+                            Cases.groupOf(transaction, accountId),
+                            accountId,
+                            finding.rule())
+                    > 0;
             if (finding.hold() || !repeated) {
-                desk.cases().raise(transaction, accountId, finding.rule(), finding.summary(), finding.hold() ? AccountStatus.RESTRICTED : AccountStatus.ACTIVE);
+                desk.cases()
+                        .raise(
+                                transaction,
+                                accountId,
+                                finding.rule(),
+                                finding.summary(),
+                                finding.hold() ? AccountStatus.RESTRICTED : AccountStatus.ACTIVE);
             }
         }
     }

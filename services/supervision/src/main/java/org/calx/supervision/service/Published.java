@@ -25,7 +25,12 @@ import org.calx.supervision.surveillance.Threshold;
  * @param jurisdiction that of accounts which have not been onboarded
  * @param taxes by country
  */
-public record Published(String mic, String lei, Map<String, String> isins, String jurisdiction, Map<String, TaxYear.Rates> taxes,
+public record Published(
+        String mic,
+        String lei,
+        Map<String, String> isins,
+        String jurisdiction,
+        Map<String, TaxYear.Rates> taxes,
         Map<Threshold, Double> thresholds) {
 
     /** Opens the service's store: a SQLite file or a PostgreSQL URL. @throws UserError if it is no store of this service */
@@ -33,7 +38,9 @@ public record Published(String mic, String lei, Map<String, String> isins, Strin
         if (!place.startsWith("jdbc:") && !Files.isRegularFile(Path.of(place))) {
             throw new UserError(ExitCode.NOT_FOUND, "there is no store " + place);
         }
-        Store store = place.startsWith("jdbc:") ? Store.postgresql(place, SupervisionProvider.NAME) : Store.sqlite(Path.of(place));
+        Store store = place.startsWith("jdbc:")
+                ? Store.postgresql(place, SupervisionProvider.NAME)
+                : Store.sqlite(Path.of(place));
         try {
             store.transact(Published::read);
             return store;
@@ -56,19 +63,23 @@ public record Published(String mic, String lei, Map<String, String> isins, Strin
     /** These identifiers with those of all onboarded customers. */
     public Parties parties(Transaction transaction) {
         Map<Integer, Application> customers = new HashMap<>();
-        transaction.query("SELECT account, application FROM customer",
+        transaction.query(
+                "SELECT account, application FROM customer",
                 row -> customers.put(row.getInt(1), ApiJson.MAPPER.readValue(row.getString(2), Application.class)));
         return new Parties(mic, lei, isins, customers);
     }
 
     /** The country of an account. */
     public String jurisdictionOf(Transaction transaction, int accountId) {
-        return transaction.first("SELECT country FROM customer WHERE account = ?", row -> row.getString(1), accountId).orElse(jurisdiction);
+        return transaction
+                .first("SELECT country FROM customer WHERE account = ?", row -> row.getString(1), accountId)
+                .orElse(jurisdiction);
     }
 
     /** The rates for an account; 0 where its country has none. */
     public TaxYear.Rates ratesOf(Transaction transaction, int accountId) {
-        return taxes.getOrDefault(jurisdictionOf(transaction, accountId), new TaxYear.Rates(BigDecimal.ZERO, BigDecimal.ZERO));
+        return taxes.getOrDefault(
+                jurisdictionOf(transaction, accountId), new TaxYear.Rates(BigDecimal.ZERO, BigDecimal.ZERO));
     }
 
     static Optional<String> setting(Transaction transaction, String name) {
@@ -76,6 +87,9 @@ public record Published(String mic, String lei, Map<String, String> isins, Strin
     }
 
     static void set(Transaction transaction, String name, String value) {
-        transaction.update("INSERT INTO setting VALUES (?, ?) ON CONFLICT (name) DO UPDATE SET value = excluded.value", name, value);
+        transaction.update(
+                "INSERT INTO setting VALUES (?, ?) ON CONFLICT (name) DO UPDATE SET value = excluded.value",
+                name,
+                value);
     }
 }

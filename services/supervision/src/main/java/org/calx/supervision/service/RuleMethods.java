@@ -35,30 +35,60 @@ final class RuleMethods {
     private static final int MAX_SHOWN = 100;
     private static final int BASELINE_DAYS = 20;
 
-    record Rule(@Field(value = "Its name.", min = 1, max = 40) String name,
-            @Field(value = "A condition in CEL; empty to disarm the rule.", max = CelRule.MAX_CHARACTERS) String expression) {}
+    record Rule(
+            @Field(value = "Its name.", min = 1, max = 40) String name,
 
-    record Trial(@Field(value = "A condition in CEL.", min = 1, max = CelRule.MAX_CHARACTERS) String expression,
-            @Field(value = "The latest business dates to replay, today's included.", min = 1, max = 30, byDefault = "1") int days) {}
+            @Field(value = "A condition in CEL; empty to disarm the rule.", max = CelRule.MAX_CHARACTERS)
+            String expression) {}
 
-    record Hit(@Field("The business date.") LocalDate date, @Field("The control group.") int groupId,
-            @Field("The instrument.") String instrumentName, @Field("The order.") List<Long> orderIds) {}
+    record Trial(
+            @Field(value = "A condition in CEL.", min = 1, max = CelRule.MAX_CHARACTERS)
+            String expression,
 
-    record TrialResult(@Field("How many alerts it would have raised.") int alerts, @Field("The first 100.") List<Hit> hits) {}
+            @Field(value = "The latest business dates to replay, today's included.", min = 1, max = 30, byDefault = "1")
+            int days) {}
 
-    record Day(@Field("The business date; the current one if left out.") Optional<LocalDate> date) {}
+    record Hit(
+            @Field("The business date.") LocalDate date,
+            @Field("The control group.") int groupId,
+            @Field("The instrument.") String instrumentName,
+            @Field("The order.") List<Long> orderIds) {}
 
-    record Unusual(@Field("The control group.") int groupId, @Field("From 0 to 1; ordinary days lie below 0.5.") BigDecimal score,
+    record TrialResult(
+            @Field("How many alerts it would have raised.") int alerts,
+            @Field("The first 100.") List<Hit> hits) {}
+
+    record Day(
+            @Field("The business date; the current one if left out.")
+            Optional<LocalDate> date) {}
+
+    record Unusual(
+            @Field("The control group.") int groupId,
+
+            @Field("From 0 to 1; ordinary days lie below 0.5.")
+            BigDecimal score,
+
             @Field("What is furthest from the usual.") String reason) {}
 
-    record DailyBulletin(@Field("The business date.") LocalDate date, @Field("Each instrument.") List<Bulletin.Line> instruments) {}
+    record DailyBulletin(
+            @Field("The business date.") LocalDate date,
+            @Field("Each instrument.") List<Bulletin.Line> instruments) {}
 
-    record ClientOrder(@Field("The account in which the order will be sent.") int clientAccountId,
-            @Field("The instrument.") String instrumentName, @Field("The side.") Side direction) {}
+    record ClientOrder(
+            @Field("The account in which the order will be sent.")
+            int clientAccountId,
 
-    record Influence(@Field("The account of the contributor.") int accountId, @Field("The product's id.") int productId,
-            @Field("The date of the fixing.") LocalDate date, @Field(value = "The fixing.", unit = "micros") long fixingMicros,
-            @Field(value = "The fixing without the contributor's inputs.", unit = "micros") long withoutMicros) {}
+            @Field("The instrument.") String instrumentName,
+            @Field("The side.") Side direction) {}
+
+    record Influence(
+            @Field("The account of the contributor.") int accountId,
+            @Field("The product's id.") int productId,
+            @Field("The date of the fixing.") LocalDate date,
+            @Field(value = "The fixing.", unit = "micros") long fixingMicros,
+
+            @Field(value = "The fixing without the contributor's inputs.", unit = "micros")
+            long withoutMicros) {}
 
     private final Desk desk;
 
@@ -66,30 +96,80 @@ final class RuleMethods {
         this.desk = desk;
         Rule rule = new Rule("big-late", "phase == 'closing' && lots > 100");
         LocalDate date = LocalDate.of(2026, 12, 1);
-        desk.add(Desk.query("get_rules", Access.REGULATOR, "Lists the armed CEL rules.").returnsList(Rule.class)
-                .example(new NoParams(), List.of(rule)), (t, caller, p) -> rules(t));
-        desk.add(Desk.command("set_rule", Access.COMPLIANCE, "Arms, changes or disarms a CEL rule.").params(Rule.class)
-                .returnsList(Rule.class).example(rule, List.of(rule)), this::setRule);
-        desk.api().blockingMethod(Desk.query("try_rule", Access.COMPLIANCE, "Tries a CEL rule on past days, without raising alerts.")
-                .params(Trial.class).returns(TrialResult.class).errors(Desk.TOO_LONG)
-                .example(new Trial(rule.expression, 1), new TrialResult(0, List.of())), (caller, p) -> tryRule(p));
-        desk.add(Desk.query("get_anomalies", Access.REGULATOR, "Ranks control groups by how unusual their day is.").params(Day.class)
-                .returnsList(Unusual.class).errors(Cases.NOT_FOUND)
-                .example(new Day(Optional.of(date)), List.of(new Unusual(12, new BigDecimal("0.71"), "cancels is 900; the median is 12"))), this::anomalies);
-        desk.add(Desk.query("get_bulletin", Access.PUBLIC, "Returns a business date's prices, volume, open interest and liquidity.")
-                .params(Day.class).returns(DailyBulletin.class).errors(Cases.NOT_FOUND)
-                .example(new Day(Optional.of(date)), new DailyBulletin(date, List.of())), (t, caller, p) -> bulletin(t, p));
-        desk.add(Desk.command("report_client_order", Access.TRADE, "A broker reports a client's order as it receives it.")
-                .params(ClientOrder.class).errors(Cases.NOT_FOUND).example(new ClientOrder(13, "H100-31DEC26", Side.BUY), "ok"), this::clientOrder);
-        desk.add(Desk.command("report_index_influence", Access.COMPLIANCE, "Reports how far one contributor moved a fixing.")
-                .params(Influence.class).example(new Influence(12, 1, date, 2_550_000, 2_500_000), "ok"), (t, caller, p) -> {
-                    desk.journal().record(t, new Facts.IndexInfluence(p.accountId, p.productId, (int) p.date.toEpochDay(), p.fixingMicros, p.withoutMicros));
+        desk.add(
+                Desk.query("get_rules", Access.REGULATOR, "Lists the armed CEL rules.")
+                        .returnsList(Rule.class)
+                        .example(new NoParams(), List.of(rule)),
+                (t, caller, p) -> rules(t));
+        desk.add(
+                Desk.command("set_rule", Access.COMPLIANCE, "Arms, changes or disarms a CEL rule.")
+                        .params(Rule.class)
+                        .returnsList(Rule.class)
+                        .example(rule, List.of(rule)),
+                this::setRule);
+        desk.api()
+                .blockingMethod(
+                        Desk.query(
+                                        "try_rule",
+                                        Access.COMPLIANCE,
+                                        "Tries a CEL rule on past days, without raising alerts.")
+                                .params(Trial.class)
+                                .returns(TrialResult.class)
+                                .errors(Desk.TOO_LONG)
+                                .example(new Trial(rule.expression, 1), new TrialResult(0, List.of())),
+                        (caller, p) -> tryRule(p));
+        desk.add(
+                Desk.query("get_anomalies", Access.REGULATOR, "Ranks control groups by how unusual their day is.")
+                        .params(Day.class)
+                        .returnsList(Unusual.class)
+                        .errors(Cases.NOT_FOUND)
+                        .example(
+                                new Day(Optional.of(date)),
+                                List.of(new Unusual(12, new BigDecimal("0.71"), "cancels is 900; the median is 12"))),
+                this::anomalies);
+        desk.add(
+                Desk.query(
+                                "get_bulletin",
+                                Access.PUBLIC,
+                                "Returns a business date's prices, volume, open interest and liquidity.")
+                        .params(Day.class)
+                        .returns(DailyBulletin.class)
+                        .errors(Cases.NOT_FOUND)
+                        .example(new Day(Optional.of(date)), new DailyBulletin(date, List.of())),
+                (t, caller, p) -> bulletin(t, p));
+        desk.add(
+                Desk.command(
+                                "report_client_order",
+                                Access.TRADE,
+                                "A broker reports a client's order as it receives it.")
+                        .params(ClientOrder.class)
+                        .errors(Cases.NOT_FOUND)
+                        .example(new ClientOrder(13, "H100-31DEC26", Side.BUY), "ok"),
+                this::clientOrder);
+        desk.add(
+                Desk.command(
+                                "report_index_influence",
+                                Access.COMPLIANCE,
+                                "Reports how far one contributor moved a fixing.")
+                        .params(Influence.class)
+                        .example(new Influence(12, 1, date, 2_550_000, 2_500_000), "ok"),
+                (t, caller, p) -> {
+                    desk.journal()
+                            .record(
+                                    t,
+                                    new Facts.IndexInfluence(
+                                            p.accountId,
+                                            p.productId,
+                                            (int) p.date.toEpochDay(),
+                                            p.fixingMicros,
+                                            p.withoutMicros));
                     return "ok";
                 });
     }
 
     private static List<Rule> rules(Transaction transaction) {
-        return transaction.query("SELECT name, expression FROM rule ORDER BY name", row -> new Rule(row.getString(1), row.getString(2)));
+        return transaction.query(
+                "SELECT name, expression FROM rule ORDER BY name", row -> new Rule(row.getString(1), row.getString(2)));
     }
 
     private List<Rule> setRule(Transaction transaction, Caller caller, Rule rule) {
@@ -116,11 +196,18 @@ final class RuleMethods {
     private TrialResult tryRule(Trial trial) {
         compile(trial.expression);
         List<Hit> hits = new ArrayList<>();
-        Backtest backtest = desk.transact(t -> new Backtest(Replay.ofDays(t,
-                t.number("SELECT MIN(day) FROM (SELECT day FROM market_day ORDER BY day DESC LIMIT " + trial.days + ") AS latest"), Integer.MAX_VALUE),
-                desk.settings().published().thresholds(), new Facts.RuleSet("trial", trial.expression, ""), alert -> {
+        Backtest backtest = desk.transact(t -> new Backtest(
+                Replay.ofDays(
+                        t,
+                        t.number("SELECT MIN(day) FROM (SELECT day FROM market_day ORDER BY day DESC LIMIT "
+                                + trial.days + ") AS latest"),
+                        Integer.MAX_VALUE),
+                desk.settings().published().thresholds(),
+                new Facts.RuleSet("trial", trial.expression, ""),
+                alert -> {
                     if (alert.rule().equals("cel:trial")) {
-                        hits.add(new Hit(LocalDate.ofEpochDay(alert.day()), alert.groupId(), alert.symbol(), alert.orderIds()));
+                        hits.add(new Hit(
+                                LocalDate.ofEpochDay(alert.day()), alert.groupId(), alert.symbol(), alert.orderIds()));
                     }
                 }));
         desk.finish(backtest::advance, "calx surveil replay --rule");
@@ -129,36 +216,64 @@ final class RuleMethods {
 
     private List<Unusual> anomalies(Transaction transaction, Caller caller, Day params) {
         Surveillance today = desk.journal().surveillance(transaction);
-        long day = params.date.map(LocalDate::toEpochDay).orElse((long) today.market().day());
-        Function<String, Map<Integer, long[]>> profiles = json -> ApiJson.MAPPER.readValue(json, new TypeReference<TreeMap<Integer, long[]>>() {});
-        List<long[]> earlier = transaction.query("SELECT profiles FROM day_summary WHERE day < ? ORDER BY day DESC LIMIT " + BASELINE_DAYS,
-                row -> profiles.apply(row.getString(1)).values(), day).stream().flatMap(Collection::stream).toList();
-        return Anomalies.rank(day == today.market().day() ? today.profiles() : profiles.apply(summary(transaction, "profiles", day)), earlier).stream()
-                .filter(ranked -> desk.seesGroup(transaction, caller, ranked.groupId())).limit(MAX_SHOWN)
-                .map(ranked -> new Unusual(ranked.groupId(), BigDecimal.valueOf(ranked.score()), ranked.reason())).toList();
+        long day = params.date.map(LocalDate::toEpochDay).orElse((long)
+                today.market().day());
+        Function<String, Map<Integer, long[]>> profiles =
+                json -> ApiJson.MAPPER.readValue(json, new TypeReference<TreeMap<Integer, long[]>>() {});
+        List<long[]> earlier = transaction
+                .query(
+                        "SELECT profiles FROM day_summary WHERE day < ? ORDER BY day DESC LIMIT " + BASELINE_DAYS,
+                        row -> profiles.apply(row.getString(1)).values(),
+                        day)
+                .stream()
+                .flatMap(Collection::stream)
+                .toList();
+        return Anomalies.rank(
+                        day == today.market().day()
+                                ? today.profiles()
+                                : profiles.apply(summary(transaction, "profiles", day)),
+                        earlier)
+                .stream()
+                .filter(ranked -> desk.seesGroup(transaction, caller, ranked.groupId()))
+                .limit(MAX_SHOWN)
+                .map(ranked -> new Unusual(ranked.groupId(), BigDecimal.valueOf(ranked.score()), ranked.reason()))
+                .toList();
     }
 
     private DailyBulletin bulletin(Transaction transaction, Day params) {
         Surveillance today = desk.journal().surveillance(transaction);
         LocalDate date = params.date.orElse(LocalDate.ofEpochDay(today.market().day()));
-        return new DailyBulletin(date, date.toEpochDay() == today.market().day() ? today.bulletin()
-                : List.of(ApiJson.MAPPER.readValue(summary(transaction, "bulletin", date.toEpochDay()), Bulletin.Line[].class)));
+        return new DailyBulletin(
+                date,
+                date.toEpochDay() == today.market().day()
+                        ? today.bulletin()
+                        : List.of(ApiJson.MAPPER.readValue(
+                                summary(transaction, "bulletin", date.toEpochDay()), Bulletin.Line[].class)));
     }
 
     private static String summary(Transaction transaction, String column, long day) {
-        return transaction.first("SELECT " + column + " FROM day_summary WHERE day = ?", row -> row.getString(1), day)
+        return transaction
+                .first("SELECT " + column + " FROM day_summary WHERE day = ?", row -> row.getString(1), day)
                 .orElseThrow(() -> Cases.NOT_FOUND.because(LocalDate.ofEpochDay(day) + " was no business date"));
     }
 
     /** Only for the caller's own clients: an alert about anybody else's trading would leak it. */
     private String clientOrder(Transaction transaction, Caller caller, ClientOrder order) {
         Market market = desk.journal().surveillance(transaction).market();
-        Book book = market.books().stream().filter(each -> each.spec.symbol().equals(order.instrumentName)).findFirst()
+        Book book = market.books().stream()
+                .filter(each -> each.spec.symbol().equals(order.instrumentName))
+                .findFirst()
                 .orElseThrow(() -> Cases.NOT_FOUND.because("no instrument " + order.instrumentName));
-        if (market.latest(AccountAssigned.class, order.clientAccountId).filter(own -> own.memberAccountId() == caller.accountId()).isEmpty()) {
+        if (market.latest(AccountAssigned.class, order.clientAccountId)
+                .filter(own -> own.memberAccountId() == caller.accountId())
+                .isEmpty()) {
             throw Cases.NOT_FOUND.because("account " + order.clientAccountId + " is not a client of yours");
         }
-        desk.journal().record(transaction, new Facts.ClientOrderReceived(caller.accountId(), order.clientAccountId, book.id(), order.direction));
+        desk.journal()
+                .record(
+                        transaction,
+                        new Facts.ClientOrderReceived(
+                                caller.accountId(), order.clientAccountId, book.id(), order.direction));
         return "ok";
     }
 }

@@ -28,8 +28,16 @@ import org.calx.supervision.surveillance.Threshold;
  * @param witnesses each witness's key and the URL below which it has {@code add-checkpoint}
  * @param paymentLevelMicros the amount from which payments must be reported
  */
-record Settings(String origin, Optional<Path> auditKey, Map<NoteKey, URI> witnesses, Published published,
-        List<String> regulatorJurisdictions, boolean onboarding, List<Path> sanctionsLists, Optional<String> kycSecret, long paymentLevelMicros) {
+record Settings(
+        String origin,
+        Optional<Path> auditKey,
+        Map<NoteKey, URI> witnesses,
+        Published published,
+        List<String> regulatorJurisdictions,
+        boolean onboarding,
+        List<Path> sanctionsLists,
+        Optional<String> kycSecret,
+        long paymentLevelMicros) {
 
     static Settings of(ConfigFile config) {
         String origin = config.text("log-origin", "calx/audit");
@@ -41,13 +49,20 @@ record Settings(String origin, Optional<Path> auditKey, Map<NoteKey, URI> witnes
             try {
                 String[] parts = witness.strip().split("\\s+", 2);
                 URI url = URI.create(parts[parts.length - 1].replaceAll("/*$", "") + "/add-checkpoint");
-                witnesses.put(NoteKey.parse(parts[0]), HttpRequest.newBuilder(url).build().uri());
+                witnesses.put(
+                        NoteKey.parse(parts[0]),
+                        HttpRequest.newBuilder(url).build().uri());
             } catch (IllegalArgumentException e) {
                 throw config.wrong("witnesses", "must each be a verifier key, a space and a URL: " + e.getMessage());
             }
         }
-        return new Settings(origin, config.optionalPath("audit-key"), witnesses, published(config),
-                texts(config, "regulator-jurisdictions"), config.yes("onboarding", false),
+        return new Settings(
+                origin,
+                config.optionalPath("audit-key"),
+                witnesses,
+                published(config),
+                texts(config, "regulator-jurisdictions"),
+                config.yes("onboarding", false),
                 texts(config, "sanctions-lists").stream().map(config::beside).toList(),
                 config.optionalPath("kyc-secret-file").map(file -> secret(config, file)),
                 config.whole("payment-level", 1, Integer.MAX_VALUE, 10_000) * Currency.MICROS);
@@ -56,8 +71,11 @@ record Settings(String origin, Optional<Path> auditKey, Map<NoteKey, URI> witnes
     private static Published published(ConfigFile config) {
         Map<Threshold, Double> thresholds = Threshold.defaults();
         if (config.has("thresholds")) {
-            config.refuseUnknown("thresholds", Stream.of(Threshold.values()).map(Threshold::key).collect(Collectors.toSet()));
-            thresholds.replaceAll((threshold, byDefault) -> config.number("thresholds." + threshold.key(), 0, 1e15, byDefault));
+            config.refuseUnknown(
+                    "thresholds",
+                    Stream.of(Threshold.values()).map(Threshold::key).collect(Collectors.toSet()));
+            thresholds.replaceAll(
+                    (threshold, byDefault) -> config.number("thresholds." + threshold.key(), 0, 1e15, byDefault));
         }
         String mic = config.text("mic", "XXXX");
         String lei = config.text("lei", "");
@@ -77,7 +95,8 @@ record Settings(String origin, Optional<Path> auditKey, Map<NoteKey, URI> witnes
         Map<String, TaxYear.Rates> taxes = new TreeMap<>();
         for (String country : config.has("taxes") ? config.names("taxes") : Set.<String>of()) {
             config.refuseUnknown("taxes." + country, Set.of("transaction-tax", "vat"));
-            Function<String, BigDecimal> rate = key -> BigDecimal.valueOf(config.number("taxes." + country + "." + key, 0, 1, 0));
+            Function<String, BigDecimal> rate =
+                    key -> BigDecimal.valueOf(config.number("taxes." + country + "." + key, 0, 1, 0));
             taxes.put(country, new TaxYear.Rates(rate.apply("transaction-tax"), rate.apply("vat")));
         }
         return new Published(mic, lei, isins, config.text("jurisdiction", "ZZ"), taxes, thresholds);

@@ -3,9 +3,9 @@ package org.calx.supervision.service;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
+import org.calx.api.event.ExchangeEvent;
 import org.calx.api.event.ExchangeEvent.AccountOpened;
 import org.calx.api.event.ExchangeEvent.CommandResult;
-import org.calx.api.event.ExchangeEvent;
 import org.calx.service.Service;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.method.ServiceApi;
@@ -25,12 +25,13 @@ final class Supervision implements Service {
     private final Witnesses witnesses;
     private final ListWatcher lists;
     private long tickedNs;
-    
+
     private ListWatcher.Loaded screened;
     private volatile long signedSize;
 
     /** @param clockNs nanoseconds since 1970-01-01 @param serviceThread runs the slices of long methods */
-    Supervision(ServiceRuntime runtime, ServiceApi api, Settings settings, LongSupplier clockNs, Executor serviceThread) {
+    Supervision(
+            ServiceRuntime runtime, ServiceApi api, Settings settings, LongSupplier clockNs, Executor serviceThread) {
         this.runtime = runtime;
         journal = new Journal(settings, clockNs);
         enforcement = new Enforcement(runtime);
@@ -94,6 +95,14 @@ final class Supervision implements Service {
 
     @Override
     public Map<String, Object> status(long nowNs) {
-        return Map.of("signedEntries", signedSize, "witnesses", witnesses.states(), "sanctionsLists", lists.status(), "notEnforced", enforcement.failure());
+        return Map.of(
+                "signedEntries",
+                signedSize,
+                "witnesses",
+                witnesses.states(),
+                "sanctionsLists",
+                lists.status(),
+                "notEnforced",
+                enforcement.failure());
     }
 }

@@ -34,8 +34,21 @@ public final class SupervisionProvider implements ServiceProvider {
 
     @Override
     public Set<String> configKeys() {
-        return Set.of("log-origin", "audit-key", "witnesses", "thresholds", "mic", "lei", "isins", "jurisdiction",
-                "regulator-jurisdictions", "onboarding", "sanctions-lists", "kyc-secret-file", "payment-level", "taxes");
+        return Set.of(
+                "log-origin",
+                "audit-key",
+                "witnesses",
+                "thresholds",
+                "mic",
+                "lei",
+                "isins",
+                "jurisdiction",
+                "regulator-jurisdictions",
+                "onboarding",
+                "sanctions-lists",
+                "kyc-secret-file",
+                "payment-level",
+                "taxes");
     }
 
     @Override
@@ -69,6 +82,11 @@ public final class SupervisionProvider implements ServiceProvider {
 
     @Override
     public Service create(ServiceRuntime runtime, ServiceApi api, ConfigFile config) {
-        return new Supervision(runtime, api, Settings.of(config), () -> ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now()), runtime);
+        return new Supervision(
+                runtime,
+                api,
+                Settings.of(config),
+                () -> ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now()),
+                runtime);
     }
 }

@@ -44,15 +44,26 @@ final class Witnesses {
     void work(Transaction transaction, Checkpoint newest) {
         contacts.forEach((key, contact) -> {
             if (contact.answer != null && contact.answer.isDone()) {
-                states.put(key.name(), contact.answer.isCompletedExceptionally() ? "unreachable" : take(transaction, key, contact, contact.answer.join()));
+                states.put(
+                        key.name(),
+                        contact.answer.isCompletedExceptionally()
+                                ? "unreachable"
+                                : take(transaction, key, contact, contact.answer.join()));
                 contact.answer = null;
             }
             if (contact.answer == null && contact.knownSize < newest.size()) {
                 http = http == null ? HttpClient.newHttpClient() : http;
-                String body = Witness.request(contact.knownSize, MerkleTree.consistency(AuditLog.hashes(transaction), contact.knownSize, newest.size()), newest);
+                String body = Witness.request(
+                        contact.knownSize,
+                        MerkleTree.consistency(AuditLog.hashes(transaction), contact.knownSize, newest.size()),
+                        newest);
                 contact.askedSize = newest.size();
-                contact.answer = http.sendAsync(HttpRequest.newBuilder(witnesses.get(key)).POST(HttpRequest.BodyPublishers.ofString(body)).build(),
-                        HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofString(UTF_8), 1 << 16)).orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+                contact.answer = http.sendAsync(
+                                HttpRequest.newBuilder(witnesses.get(key))
+                                        .POST(HttpRequest.BodyPublishers.ofString(body))
+                                        .build(),
+                                HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofString(UTF_8), 1 << 16))
+                        .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             }
         });
     }
@@ -63,15 +74,28 @@ final class Witnesses {
             return "knows size " + contact.knownSize;
         }
         Checkpoint asked = Journal.stored(transaction, contact.askedSize);
-        Optional<String> line = answer.body().lines().filter(each -> key.verifies(asked.text(), each)).findFirst();
+        Optional<String> line = answer.body()
+                .lines()
+                .filter(each -> key.verifies(asked.text(), each))
+                .findFirst();
         if (line.isEmpty()) {
             return "no valid cosignature; HTTP " + answer.statusCode();
         }
         contact.knownSize = asked.size();
         if (!asked.isSignedBy(key)) {
-            transaction.update("UPDATE audit_checkpoint SET note = ? WHERE size = ?", asked.with(line.get() + "\n").toString(), asked.size());
+            transaction.update(
+                    "UPDATE audit_checkpoint SET note = ? WHERE size = ?",
+                    asked.with(line.get() + "\n").toString(),
+                    asked.size());
         }
-        Published.set(transaction, "cosigned", "" + Math.max(asked.size(), Long.parseLong(Published.setting(transaction, "cosigned").orElse("0"))));
+        Published.set(
+                transaction,
+                "cosigned",
+                ""
+                        + Math.max(
+                                asked.size(),
+                                Long.parseLong(Published.setting(transaction, "cosigned")
+                                        .orElse("0"))));
         return "cosigned size " + asked.size();
     }
 

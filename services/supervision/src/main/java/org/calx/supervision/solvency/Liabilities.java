@@ -33,11 +33,28 @@ public record Liabilities(String label, long assetsMicros, byte[] root, List<Hid
     public record Hidden(byte[] owner, byte[] commitment, byte[] proof) {}
 
     /** What one customer gets in private: the opening of their commitment, and its path to the root. */
-    public record Slip(String account, long balanceMicros, byte[] salt, byte[] blinding, int index, int size, List<byte[]> path, byte[] root) {
+    public record Slip(
+            String account,
+            long balanceMicros,
+            byte[] salt,
+            byte[] blinding,
+            int index,
+            int size,
+            List<byte[]> path,
+            byte[] root) {
         /** Whether this balance of this account is under the root. */
         public boolean verifies() {
-            return balanceMicros >= 0 && salt.length == Sha256.BYTES && MerkleProofs.includes(index, size,
-                    leaf(Sha256.of(salt, account.getBytes(UTF_8)), RangeProof.bytes(RangeProof.commit(balanceMicros, Scalar.fromCanonicalBytes(blinding)))), path, root);
+            return balanceMicros >= 0
+                    && salt.length == Sha256.BYTES
+                    && MerkleProofs.includes(
+                            index,
+                            size,
+                            leaf(
+                                    Sha256.of(salt, account.getBytes(UTF_8)),
+                                    RangeProof.bytes(
+                                            RangeProof.commit(balanceMicros, Scalar.fromCanonicalBytes(blinding)))),
+                            path,
+                            root);
         }
     }
 
@@ -45,7 +62,13 @@ public record Liabilities(String label, long assetsMicros, byte[] root, List<Hid
         static Opening of(String account, long micros) {
             byte[] salt = RangeProof.random().toByteArray();
             Scalar blinding = RangeProof.random();
-            return new Opening(account, micros, salt, blinding, Sha256.of(salt, account.getBytes(UTF_8)), RangeProof.bytes(RangeProof.commit(micros, blinding)));
+            return new Opening(
+                    account,
+                    micros,
+                    salt,
+                    blinding,
+                    Sha256.of(salt, account.getBytes(UTF_8)),
+                    RangeProof.bytes(RangeProof.commit(micros, blinding)));
         }
     }
 
@@ -55,10 +78,14 @@ public record Liabilities(String label, long assetsMicros, byte[] root, List<Hid
      * @param slips takes each customer's slip
      * @throws IllegalArgumentException if the assets do not cover the balances
      */
-    public static Liabilities prove(String label, long assetsMicros, Map<String, Long> balancesMicros, Consumer<Slip> slips) {
-        BigInteger total = balancesMicros.values().stream().map(micros -> BigInteger.valueOf(Math.max(0, micros))).reduce(BigInteger.ZERO, BigInteger::add);
+    public static Liabilities prove(
+            String label, long assetsMicros, Map<String, Long> balancesMicros, Consumer<Slip> slips) {
+        BigInteger total = balancesMicros.values().stream()
+                .map(micros -> BigInteger.valueOf(Math.max(0, micros)))
+                .reduce(BigInteger.ZERO, BigInteger::add);
         if (assetsMicros >>> RangeProof.BITS != 0 || total.compareTo(BigInteger.valueOf(assetsMicros)) > 0) {
-            throw new IllegalArgumentException("the assets must cover the liabilities of " + new BigDecimal(total, 6) + ", and be under 2^62 micros");
+            throw new IllegalArgumentException("the assets must cover the liabilities of " + new BigDecimal(total, 6)
+                    + ", and be under 2^62 micros");
         }
         List<Opening> openings = new ArrayList<>();
         balancesMicros.forEach((account, micros) -> openings.add(Opening.of(account, Math.max(0, micros))));
@@ -66,32 +93,55 @@ public record Liabilities(String label, long assetsMicros, byte[] root, List<Hid
             openings.add(Opening.of("", 0));
         }
         Collections.shuffle(openings, new SecureRandom());
-        MemoryHashes hashes = new MemoryHashes(openings.stream().map(each -> leaf(each.owner, each.commitment)).toList());
+        MemoryHashes hashes = new MemoryHashes(
+                openings.stream().map(each -> leaf(each.owner, each.commitment)).toList());
         byte[] statement = statement(label, assetsMicros, hashes.root());
         for (int i = 0; i < openings.size(); i++) {
             Opening each = openings.get(i);
             if (!each.account.isEmpty()) {
-                slips.accept(new Slip(each.account, each.micros, each.salt, each.blinding.toByteArray(), i, openings.size(),
-                        MerkleTree.inclusion(hashes, i, openings.size()), hashes.root()));
+                slips.accept(new Slip(
+                        each.account,
+                        each.micros,
+                        each.salt,
+                        each.blinding.toByteArray(),
+                        i,
+                        openings.size(),
+                        MerkleTree.inclusion(hashes, i, openings.size()),
+                        hashes.root()));
             }
         }
         Scalar surplusBlinding = openings.stream().map(Opening::blinding).reduce(Scalar.ZERO, Scalar::subtract);
-        return new Liabilities(label, assetsMicros, hashes.root(),
-                openings.parallelStream().map(each -> new Hidden(each.owner, each.commitment, RangeProof.prove(statement, each.micros, each.blinding))).toList(),
+        return new Liabilities(
+                label,
+                assetsMicros,
+                hashes.root(),
+                openings.parallelStream()
+                        .map(each -> new Hidden(
+                                each.owner, each.commitment, RangeProof.prove(statement, each.micros, each.blinding)))
+                        .toList(),
                 RangeProof.prove(statement, assetsMicros - total.longValueExact(), surplusBlinding));
     }
 
     /** Whether the assets cover all balances under the root. @throws IllegalArgumentException if it is malformed */
     public boolean verifies() {
-        if (assetsMicros < 0 || balances.stream().anyMatch(each -> each.owner.length != Sha256.BYTES)
-                || !Arrays.equals(root, new MemoryHashes(balances.stream().map(each -> leaf(each.owner, each.commitment)).toList()).root())) {
+        if (assetsMicros < 0
+                || balances.stream().anyMatch(each -> each.owner.length != Sha256.BYTES)
+                || !Arrays.equals(
+                        root,
+                        new MemoryHashes(balances.stream()
+                                        .map(each -> leaf(each.owner, each.commitment))
+                                        .toList())
+                                .root())) {
             return false;
         }
         byte[] statement = statement(label, assetsMicros, root);
-        RistrettoElement surplus = balances.stream().map(each -> RangeProof.point(each.commitment))
+        RistrettoElement surplus = balances.stream()
+                .map(each -> RangeProof.point(each.commitment))
                 .reduce(RangeProof.commit(assetsMicros, Scalar.ZERO), RistrettoElement::subtract);
         return RangeProof.verifies(statement, surplus, surplusProof)
-                && balances.parallelStream().allMatch(each -> RangeProof.verifies(statement, RangeProof.point(each.commitment), each.proof));
+                && balances.parallelStream()
+                        .allMatch(
+                                each -> RangeProof.verifies(statement, RangeProof.point(each.commitment), each.proof));
     }
 
     private static byte[] leaf(byte[] owner, byte[] commitment) {
@@ -99,7 +149,11 @@ public record Liabilities(String label, long assetsMicros, byte[] root, List<Hid
     }
 
     private static byte[] statement(String label, long assetsMicros, byte[] root) {
-        return Sha256.of("calx/liabilities/v1".getBytes(UTF_8), root, ByteBuffer.allocate(Long.BYTES).putLong(assetsMicros).array(), label.getBytes(UTF_8));
+        return Sha256.of(
+                "calx/liabilities/v1".getBytes(UTF_8),
+                root,
+                ByteBuffer.allocate(Long.BYTES).putLong(assetsMicros).array(),
+                label.getBytes(UTF_8));
     }
 
     private static final class MemoryHashes implements MerkleTree.Hashes {

@@ -30,8 +30,9 @@ final class RangeProof {
     private static final int BYTES = BITS * 4 * WORD;
     private static final RistrettoElement G = Constants.RISTRETTO_GENERATOR;
     /** Hashed to the group, so that nobody knows its logarithm. */
-    private static final RistrettoGeneratorTable H =
-            new RistrettoGeneratorTable(RistrettoElement.fromUniformBytes(sha512("calx/liabilities/v1/H".getBytes(UTF_8))));
+    private static final RistrettoGeneratorTable H = new RistrettoGeneratorTable(
+            RistrettoElement.fromUniformBytes(sha512("calx/liabilities/v1/H".getBytes(UTF_8))));
+
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private RangeProof() {}
@@ -100,7 +101,8 @@ final class RangeProof {
             sum = sum.add(sum).add(bit);
             Scalar first = Scalar.fromCanonicalBytes(word.apply(BITS + 3 * i));
             Scalar second = next(context, i, 0, bit, first, Scalar.fromCanonicalBytes(word.apply(BITS + 3 * i + 1)));
-            if (!next(context, i, 1, bit, second, Scalar.fromCanonicalBytes(word.apply(BITS + 3 * i + 2))).equals(first)) {
+            if (!next(context, i, 1, bit, second, Scalar.fromCanonicalBytes(word.apply(BITS + 3 * i + 2)))
+                    .equals(first)) {
                 return false;
             }
         }
@@ -109,7 +111,8 @@ final class RangeProof {
 
     /** One step round the ring: from the challenge of one branch to that of the other. */
     private static Scalar next(byte[] context, int index, int branch, RistrettoElement bit, Scalar e, Scalar s) {
-        return challenge(context, index, branch, H.multiply(s).subtract((branch == 0 ? bit : bit.subtract(G)).multiply(e)));
+        return challenge(
+                context, index, branch, H.multiply(s).subtract((branch == 0 ? bit : bit.subtract(G)).multiply(e)));
     }
 
     private static Scalar challenge(byte[] context, int index, int branch, RistrettoElement nonce) {
@@ -117,7 +120,8 @@ final class RangeProof {
     }
 
     private static Scalar scalar(long value) {
-        return Scalar.fromCanonicalBytes(ByteBuffer.allocate(WORD).putLong(Long.reverseBytes(value)).array());
+        return Scalar.fromCanonicalBytes(
+                ByteBuffer.allocate(WORD).putLong(Long.reverseBytes(value)).array());
     }
 
     private static byte[] sha512(byte[]... parts) {

@@ -9,4 +9,5 @@ import java.util.List;
  * @param symbol empty if it is about no single instrument
  * @param orderIds the latest orders that made the pattern
  */
-public record Alert(String rule, int day, long timeNs, int groupId, String symbol, String summary, List<Long> orderIds) {}
+public record Alert(
+        String rule, int day, long timeNs, int groupId, String symbol, String summary, List<Long> orderIds) {}

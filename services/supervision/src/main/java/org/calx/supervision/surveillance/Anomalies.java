@@ -28,7 +28,9 @@ public final class Anomalies {
 
     /** The groups of one day, most unusual first, against each other and the profiles of earlier days. Deterministic. */
     public static List<Ranked> rank(Map<Integer, long[]> day, List<long[]> earlier) {
-        List<double[]> all = new ArrayList<>(Stream.concat(day.values().stream(), earlier.stream()).map(Anomalies::features).toList());
+        List<double[]> all = new ArrayList<>(Stream.concat(day.values().stream(), earlier.stream())
+                .map(Anomalies::features)
+                .toList());
         if (all.size() < 2) {
             return List.of();
         }
@@ -42,19 +44,34 @@ public final class Anomalies {
             forest.add(grow(all.subList(0, size), 0, random));
         }
         double[] medians = IntStream.range(0, Measure.values().length)
-                .mapToDouble(f -> all.stream().mapToDouble(row -> row[f]).sorted().toArray()[all.size() / 2]).toArray();
-        return day.entrySet().stream().map(group -> {
-            double[] row = features(group.getValue());
-            double depth = forest.stream().mapToDouble(tree -> depth(tree, row)).average().orElseThrow();
-            int odd = IntStream.range(0, medians.length).boxed().max(Comparator.comparingDouble(f -> Math.abs(row[f] - medians[f]))).orElseThrow();
-            return new Ranked(group.getKey(), Math.round(1e4 * Math.pow(2, -depth / usualDepth(size))) / 1e4,
-                    Measure.values()[odd].key() + " is " + group.getValue()[odd] + "; the median is " + Math.round(Math.expm1(medians[odd])));
-        }).sorted(Comparator.comparingDouble(ranked -> -ranked.score())).toList();
+                .mapToDouble(
+                        f -> all.stream().mapToDouble(row -> row[f]).sorted().toArray()[all.size() / 2])
+                .toArray();
+        return day.entrySet().stream()
+                .map(group -> {
+                    double[] row = features(group.getValue());
+                    double depth = forest.stream()
+                            .mapToDouble(tree -> depth(tree, row))
+                            .average()
+                            .orElseThrow();
+                    int odd = IntStream.range(0, medians.length)
+                            .boxed()
+                            .max(Comparator.comparingDouble(f -> Math.abs(row[f] - medians[f])))
+                            .orElseThrow();
+                    return new Ranked(
+                            group.getKey(),
+                            Math.round(1e4 * Math.pow(2, -depth / usualDepth(size))) / 1e4,
+                            Measure.values()[odd].key() + " is " + group.getValue()[odd] + "; the median is "
+                                    + Math.round(Math.expm1(medians[odd])));
+                })
+                .sorted(Comparator.comparingDouble(ranked -> -ranked.score()))
+                .toList();
     }
 
     /** Logarithms of the counts, then of ratios, which single cuts across the counts would miss. */
     private static double[] features(long[] counts) {
-        double[] row = Arrays.copyOf(LongStream.of(counts).mapToDouble(Math::log1p).toArray(), counts.length + 3);
+        double[] row =
+                Arrays.copyOf(LongStream.of(counts).mapToDouble(Math::log1p).toArray(), counts.length + 3);
         row[counts.length] = row[Measure.CANCELS.ordinal()] - row[Measure.FILLS.ordinal()];
         row[counts.length + 1] = row[Measure.ORDERED_LOTS.ordinal()] - row[Measure.ORDERS.ordinal()];
         row[counts.length + 2] = row[Measure.BOUGHT_LOTS.ordinal()] - row[Measure.SOLD_LOTS.ordinal()];
@@ -63,19 +80,29 @@ public final class Anomalies {
 
     private static Node grow(List<double[]> rows, int depth, Random random) {
         int width = rows.isEmpty() || depth == MAX_DEPTH ? 0 : rows.getFirst().length;
-        int[] varying = IntStream.range(0, width).filter(f -> rows.stream().anyMatch(row -> row[f] != rows.getFirst()[f])).toArray();
+        int[] varying = IntStream.range(0, width)
+                .filter(f -> rows.stream().anyMatch(row -> row[f] != rows.getFirst()[f]))
+                .toArray();
         if (varying.length == 0) {
             return new Node(0, 0, null, null, rows.size());
         }
         int feature = varying[random.nextInt(varying.length)];
         var range = rows.stream().mapToDouble(row -> row[feature]).summaryStatistics();
         double split = random.nextDouble(range.getMin(), range.getMax());
-        Map<Boolean, List<double[]>> parts = rows.stream().collect(Collectors.partitioningBy(row -> row[feature] <= split));
-        return new Node(feature, split, grow(parts.get(true), depth + 1, random), grow(parts.get(false), depth + 1, random), rows.size());
+        Map<Boolean, List<double[]>> parts =
+                rows.stream().collect(Collectors.partitioningBy(row -> row[feature] <= split));
+        return new Node(
+                feature,
+                split,
+                grow(parts.get(true), depth + 1, random),
+                grow(parts.get(false), depth + 1, random),
+                rows.size());
     }
 
     private static double depth(Node node, double[] row) {
-        return node.low == null ? usualDepth(node.size) : 1 + depth(row[node.feature] <= node.split ? node.low : node.high, row);
+        return node.low == null
+                ? usualDepth(node.size)
+                : 1 + depth(row[node.feature] <= node.split ? node.low : node.high, row);
     }
 
     private static double usualDepth(int size) {

@@ -24,16 +24,30 @@ public final class Bulletin implements Conduct {
     private static final double THIN_SHARE = 0.2;
 
     /** One instrument's day. */
-    public record Line(@Field("The instrument.") String instrumentName,
-            @Field("The first price on the book.") Optional<BigDecimal> open, @Field("The highest.") Optional<BigDecimal> high,
-            @Field("The lowest.") Optional<BigDecimal> low, @Field("The last.") Optional<BigDecimal> close,
+    public record Line(
+            @Field("The instrument.") String instrumentName,
+            @Field("The first price on the book.") Optional<BigDecimal> open,
+            @Field("The highest.") Optional<BigDecimal> high,
+            @Field("The lowest.") Optional<BigDecimal> low,
+            @Field("The last.") Optional<BigDecimal> close,
             @Field("The settlement price.") Optional<BigDecimal> settlement,
-            @Field(value = "Volume on the book, before corrections.", unit = "lots") long volume,
-            @Field(value = "Volume of blocks.", unit = "lots") long blockVolume,
+
+            @Field(value = "Volume on the book, before corrections.", unit = "lots")
+            long volume,
+
+            @Field(value = "Volume of blocks.", unit = "lots")
+            long blockVolume,
+
             @Field(value = "Open interest.", unit = "lots") long openInterest,
-            @Field(value = "Mean bid-ask spread.", unit = "ticks") Optional<BigDecimal> spreadTicks,
-            @Field(value = "Mean size shown on the five best levels of both sides.", unit = "lots") Optional<BigDecimal> depthLots,
-            @Field(value = "Price change in the taker's direction for each 100 lots.", unit = "ticks") Optional<BigDecimal> impactTicks) {}
+
+            @Field(value = "Mean bid-ask spread.", unit = "ticks")
+            Optional<BigDecimal> spreadTicks,
+
+            @Field(value = "Mean size shown on the five best levels of both sides.", unit = "lots")
+            Optional<BigDecimal> depthLots,
+
+            @Field(value = "Price change in the taker's direction for each 100 lots.", unit = "ticks")
+            Optional<BigDecimal> impactTicks) {}
 
     private static final class Day {
         final LongSummaryStatistics prices = new LongSummaryStatistics();
@@ -82,7 +96,9 @@ public final class Bulletin implements Conduct {
         }
         if (watch.market.nowNs() - sampledNs >= Watch.SECOND_NS) {
             sampledNs = watch.market.nowNs();
-            watch.market.books().stream().filter(book -> watch.market.phase(book) == MarketPhase.OPEN).forEach(this::sample);
+            watch.market.books().stream()
+                    .filter(book -> watch.market.phase(book) == MarketPhase.OPEN)
+                    .forEach(this::sample);
         }
     }
 
@@ -96,7 +112,14 @@ public final class Bulletin implements Conduct {
         boolean thin = day.samples >= MIN_SAMPLES && depth < THIN_SHARE * day.depthLots / day.samples;
         day.thinSamples = thin ? day.thinSamples + 1 : 0;
         if (day.thinSamples == THIN_SAMPLES) {
-            watch.raise("thin_liquidity", 0, book, List.of(), "The book shows %d lots; the day's mean is %d.", depth, day.depthLots / day.samples);
+            watch.raise(
+                    "thin_liquidity",
+                    0,
+                    book,
+                    List.of(),
+                    "The book shows %d lots; the day's mean is %d.",
+                    depth,
+                    day.depthLots / day.samples);
         }
         day.depthLots += depth;
         day.samples++;
@@ -105,17 +128,33 @@ public final class Bulletin implements Conduct {
     /** The instruments with orders, trades or open interest, by name. */
     public List<Line> lines() {
         watch.market.books().forEach(this::of);
-        return days.values().stream().filter(day -> day.depthLots + day.book.volumeLots + day.blockLots + day.book.openInterestLots > 0).map(day -> {
-            Book book = day.book;
-            LongFunction<Optional<BigDecimal>> price = ticks -> Optional.of(book.price(ticks)).filter(any -> day.prices.getCount() > 0);
-            return new Line(book.spec.symbol(), price.apply(day.openTicks), price.apply(day.prices.getMax()), price.apply(day.prices.getMin()),
-                    price.apply(book.lastTicks), Optional.ofNullable(day.settlementMicros).map(micros -> BigDecimal.valueOf(micros, 6).stripTrailingZeros()),
-                    book.volumeLots, day.blockLots, book.openInterestLots, mean(day.spreadTicks, day.twoSidedSamples),
-                    mean(day.depthLots, day.samples), mean(100 * day.pushedTicks, book.volumeLots));
-        }).toList();
+        return days.values().stream()
+                .filter(day -> day.depthLots + day.book.volumeLots + day.blockLots + day.book.openInterestLots > 0)
+                .map(day -> {
+                    Book book = day.book;
+                    LongFunction<Optional<BigDecimal>> price =
+                            ticks -> Optional.of(book.price(ticks)).filter(any -> day.prices.getCount() > 0);
+                    return new Line(
+                            book.spec.symbol(),
+                            price.apply(day.openTicks),
+                            price.apply(day.prices.getMax()),
+                            price.apply(day.prices.getMin()),
+                            price.apply(book.lastTicks),
+                            Optional.ofNullable(day.settlementMicros)
+                                    .map(micros -> BigDecimal.valueOf(micros, 6).stripTrailingZeros()),
+                            book.volumeLots,
+                            day.blockLots,
+                            book.openInterestLots,
+                            mean(day.spreadTicks, day.twoSidedSamples),
+                            mean(day.depthLots, day.samples),
+                            mean(100 * day.pushedTicks, book.volumeLots));
+                })
+                .toList();
     }
 
     private static Optional<BigDecimal> mean(long sum, long count) {
-        return count == 0 ? Optional.empty() : Optional.of(BigDecimal.valueOf(sum).divide(BigDecimal.valueOf(count), 2, RoundingMode.HALF_EVEN));
+        return count == 0
+                ? Optional.empty()
+                : Optional.of(BigDecimal.valueOf(sum).divide(BigDecimal.valueOf(count), 2, RoundingMode.HALF_EVEN));
     }
 }

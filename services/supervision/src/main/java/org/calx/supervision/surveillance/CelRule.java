@@ -14,7 +14,8 @@ public final class CelRule {
     public static final int MAX_CHARACTERS = 1_000;
 
     private static final List<String> TEXTS = List.of("event", "side", "symbol", "product", "phase");
-    private static final List<String> WHOLE = List.of("account", "group", "lots", "position", "open_interest", "age_ms");
+    private static final List<String> WHOLE =
+            List.of("account", "group", "lots", "position", "open_interest", "age_ms");
     private static final List<String> REAL = List.of("price", "mark");
 
     private final Program program;
@@ -24,12 +25,15 @@ public final class CelRule {
         if (expression.length() > MAX_CHARACTERS) {
             throw new IllegalArgumentException("a rule may have " + MAX_CHARACTERS + " characters");
         }
-        Env env = Env.newEnv(EnvOption.clearMacros(), EnvOption.declarations(Stream.of(
-                        TEXTS.stream().map(name -> Decls.newVar(name, Decls.String)),
-                        WHOLE.stream().map(name -> Decls.newVar(name, Decls.Int)),
-                        REAL.stream().map(name -> Decls.newVar(name, Decls.Double)),
-                        Stream.of(Measure.values()).map(measure -> Decls.newVar(measure.key(), Decls.Int)))
-                .flatMap(declarations -> declarations).toList()));
+        Env env = Env.newEnv(
+                EnvOption.clearMacros(),
+                EnvOption.declarations(Stream.of(
+                                TEXTS.stream().map(name -> Decls.newVar(name, Decls.String)),
+                                WHOLE.stream().map(name -> Decls.newVar(name, Decls.Int)),
+                                REAL.stream().map(name -> Decls.newVar(name, Decls.Double)),
+                                Stream.of(Measure.values()).map(measure -> Decls.newVar(measure.key(), Decls.Int)))
+                        .flatMap(declarations -> declarations)
+                        .toList()));
         Env.AstIssuesTuple compiled = env.compile(expression);
         if (compiled.hasIssues()) {
             throw new IllegalArgumentException(compiled.getIssues().toString());

@@ -9,11 +9,13 @@ import org.calx.api.event.ExchangeEvent.AccountAssigned;
 import org.calx.api.event.ExchangeEvent.BlockProposed;
 import org.calx.api.event.ExchangeEvent.BlockTraded;
 import org.calx.api.event.ExchangeEvent.BlockWithdrawn;
+import org.calx.model.CancelReason;
 import org.calx.model.Side;
 import org.calx.supervision.market.Conduct;
 import org.calx.supervision.market.Facts;
 import org.calx.supervision.market.Fill;
 import org.calx.supervision.market.Market;
+import org.calx.supervision.market.Order;
 
 /**
  * A group that knows of a client's order trades first, on the same side and at a better price. It knows from its journal, as the
@@ -40,13 +42,21 @@ final class FrontRunning implements Conduct {
     public void saw(Record event) {
         Market market = watch.market;
         switch (event) {
-            case Facts.ClientOrderReceived e -> journal.put(Watch.key(e.clientAccountId(), e.instrumentId()),
-                    new Knowledge(market.group(e.brokerAccountId()), e.side(), market.nowNs()));
-            case BlockProposed e -> blocks.putIfAbsent(e.blockId(), new Knowledge(market.group(e.accountId()), e.side(), market.nowNs()));
+            case Facts.ClientOrderReceived e ->
+                journal.put(
+                        Watch.key(e.clientAccountId(), e.instrumentId()),
+                        new Knowledge(market.group(e.brokerAccountId()), e.side(), market.nowNs()));
+            case BlockProposed e ->
+                blocks.putIfAbsent(e.blockId(), new Knowledge(market.group(e.accountId()), e.side(), market.nowNs()));
             case BlockWithdrawn e -> blocks.remove(e.blockId());
             case BlockTraded e -> tradedBlock = blocks.remove(e.blockId());
             default -> {}
         }
+    }
+
+    @Override
+    public void cancelled(Order order, CancelReason reason) {
+        journal.remove(Watch.key(order.accountId, order.book.id()));
     }
 
     @Override
@@ -64,15 +74,24 @@ final class FrontRunning implements Conduct {
         long key = Watch.key(fill.accountId(), fill.book().id());
         Knowledge known = journal.get(key);
         if (known != null && known.side == fill.side()) {
-            journal.remove(key);
             check(fill, known.groupId, known.sinceNs, 1, "the order in its journal");
+            if (fill.order() == null || fill.order().remainingLots == fill.lots()) {
+                journal.remove(key);
+            }
         } else if (fill.aggressor()) {
             long sinceNs = fill.timeNs() - (long) (watch.get(Threshold.FRONT_RUN_SECONDS) * Watch.SECOND_NS);
-            watch.market.latest(AccountAssigned.class, fill.accountId()).ifPresent(assigned ->
-                    check(fill, watch.market.group(assigned.memberAccountId()), sinceNs, MEMBER_REPEATS, "the order"));
+            watch.market
+                    .latest(AccountAssigned.class, fill.accountId())
+                    .ifPresent(assigned -> check(
+                            fill,
+                            watch.market.group(assigned.memberAccountId()),
+                            sinceNs,
+                            MEMBER_REPEATS,
+                            "the order"));
         }
         if (fill.aggressor() || fill.order() != null) {
-            Deque<Fill> own = fills.computeIfAbsent(Watch.key(fill.groupId(), fill.book().id()), absent -> new ArrayDeque<>(2));
+            Deque<Fill> own =
+                    fills.computeIfAbsent(Watch.key(fill.groupId(), fill.book().id()), absent -> new ArrayDeque<>(2));
             own.addFirst(fill);
             if (own.size() > MAX_FILLS) {
                 own.removeLast();
@@ -86,9 +105,13 @@ final class FrontRunning implements Conduct {
         if (own == null || groupId == client.groupId()) {
             return;
         }
-        List<Fill> ahead = own.stream().filter(fill -> fill.side() == client.side()
-                && (fill.order() == null ? fill.timeNs() : fill.order().enteredNs) >= sinceNs
-                && (client.priceTicks() - fill.priceTicks()) * client.side().sign() > 0).toList();
+        List<Fill> ahead = own.stream()
+                .filter(fill -> fill.side() == client.side()
+                        && (fill.order() == null ? fill.timeNs() : fill.order().enteredNs) >= sinceNs
+                        && (client.priceTicks() - fill.priceTicks())
+                                        * client.side().sign()
+                                > 0)
+                .toList();
         if (ahead.isEmpty()) {
             return;
         }
@@ -96,9 +119,16 @@ final class FrontRunning implements Conduct {
         Evidence evidence = repeats.computeIfAbsent(key, absent -> new Evidence());
         ahead.forEach(fill -> evidence.add(fill.orderId()));
         if (++evidence.add(client.orderId()).count >= needed) {
-            watch.raise("front_running", groupId, client.book(), evidence.orderIds,
+            watch.raise(
+                    "front_running",
+                    groupId,
+                    client.book(),
+                    evidence.orderIds,
                     "Traded %d lots at a better price just ahead of %s of account %d; time %d of the day.",
-                    ahead.stream().mapToLong(Fill::lots).sum(), source, client.accountId(), evidence.count);
+                    ahead.stream().mapToLong(Fill::lots).sum(),
+                    source,
+                    client.accountId(),
+                    evidence.count);
         }
     }
 }

@@ -35,6 +35,7 @@ final class Marking implements Conduct {
     private final Watch watch;
     /** By instrument: all trades of the closing phase, and those that each group took. */
     private final Map<Integer, Share> totals = new HashMap<>();
+
     private final Map<Integer, Map<Integer, Share>> takers = new HashMap<>();
     private final Map<Integer, Long> closingSinceNs = new HashMap<>();
 
@@ -47,7 +48,10 @@ final class Marking implements Conduct {
         if (onBook && watch.market.phase(buy.book()) == MarketPhase.CLOSING) {
             Fill taker = buy.aggressor() ? buy : sell;
             add(totals.computeIfAbsent(buy.book().id(), id -> new Share()), taker);
-            add(takers.computeIfAbsent(buy.book().id(), id -> new TreeMap<>()).computeIfAbsent(taker.groupId(), id -> new Share()), taker);
+            add(
+                    takers.computeIfAbsent(buy.book().id(), id -> new TreeMap<>())
+                            .computeIfAbsent(taker.groupId(), id -> new Share()),
+                    taker);
         }
     }
 
@@ -78,37 +82,67 @@ final class Marking implements Conduct {
     }
 
     private void byTrades(Book book, int groupId, Share own, Share total) {
-        double without = own.lots == total.lots ? book.markTicks() : (double) (total.valueTicks - own.valueTicks) / (total.lots - own.lots);
+        double without = own.lots == total.lots
+                ? book.markTicks()
+                : (double) (total.valueTicks - own.valueTicks) / (total.lots - own.lots);
         double moved = (double) total.valueTicks / total.lots - without;
         long held = book.groupPosition(groupId) - own.netLots;
         double gain = book.worth(moved, held);
         double overpaid = book.worth(own.netValueTicks - without * own.netLots, 1);
-        if (Math.abs(moved) >= MIN_TICKS && own.netLots * moved > 0 && gain >= watch.get(Threshold.MARKING_GAIN)
+        if (Math.abs(moved) >= MIN_TICKS
+                && own.netLots * moved > 0
+                && gain >= watch.get(Threshold.MARKING_GAIN)
                 && gain >= GAIN_TO_COST * overpaid) {
-            watch.raise("marking_the_close", groupId, book, own.evidence.orderIds,
+            watch.raise(
+                    "marking_the_close",
+                    groupId,
+                    book,
+                    own.evidence.orderIds,
                     "Its %d of %d closing lots moved the settlement price by %.1f ticks: a gain of %.0f %s on %d lots, for %.0f overpaid.",
-                    own.lots, total.lots, moved, gain, book.product.currency(), held, overpaid);
+                    own.lots,
+                    total.lots,
+                    moved,
+                    gain,
+                    book.product.currency(),
+                    held,
+                    overpaid);
         }
     }
 
     /** A mid can be moved without trading, by a small order that improves the best price late. */
     private void byOrders(Book book, Side side) {
-        List<Order> orders = book.levels(side).values().stream().limit(10).flatMap(Set::stream).toList();
+        List<Order> orders = book.levels(side).values().stream()
+                .limit(10)
+                .flatMap(Set::stream)
+                .toList();
         Order best = orders.isEmpty() ? null : orders.getFirst();
-        if (best == null || best.restedNs < closingSinceNs.getOrDefault(book.product.marketId(), Long.MAX_VALUE)
+        if (best == null
+                || best.restedNs < closingSinceNs.getOrDefault(book.product.marketId(), Long.MAX_VALUE)
                 || book.depth(side.opposite(), 10, order -> order.groupId == best.groupId) > 0) {
             return;
         }
-        orders.stream().filter(order -> order.groupId != best.groupId).findFirst().ifPresent(next -> {
-            double moved = (best.priceTicks - next.priceTicks) / 2.0;
-            long held = book.groupPosition(best.groupId);
-            if (Math.abs(moved) >= MIN_TICKS && book.worth(moved, held) >= watch.get(Threshold.MARKING_GAIN)
-                    && Math.abs(held) >= 50 * best.remainingLots) {
-                watch.raise("marking_the_close", best.groupId, book, List.of(best.id),
-                        "Its late order of %d lots moved the closing mid by %.1f ticks: a gain of %.0f %s on %d lots.",
-                        best.remainingLots, moved, book.worth(moved, held), book.product.currency(), held);
-            }
-        });
+        orders.stream()
+                .filter(order -> order.groupId != best.groupId)
+                .findFirst()
+                .ifPresent(next -> {
+                    double moved = (best.priceTicks - next.priceTicks) / 2.0;
+                    long held = book.groupPosition(best.groupId);
+                    if (Math.abs(moved) >= MIN_TICKS
+                            && book.worth(moved, held) >= watch.get(Threshold.MARKING_GAIN)
+                            && Math.abs(held) >= 50 * best.remainingLots) {
+                        watch.raise(
+                                "marking_the_close",
+                                best.groupId,
+                                book,
+                                List.of(best.id),
+                                "Its late order of %d lots moved the closing mid by %.1f ticks: a gain of %.0f %s on %d lots.",
+                                best.remainingLots,
+                                moved,
+                                book.worth(moved, held),
+                                book.product.currency(),
+                                held);
+                    }
+                });
     }
 
     /** One fixing is one of about 21 that a month's average has; a calendar month's share of business days stands for that. */
@@ -116,15 +150,24 @@ final class Marking implements Conduct {
         int groupId = watch.market.group(e.accountId());
         for (Book book : watch.market.books()) {
             InstrumentSpec spec = book.spec;
-            if (spec.productId() == e.productId() && spec.kind() == InstrumentKind.MONTH_FUTURE
-                    && spec.firstFixingDay() <= e.day() && e.day() <= spec.lastFixingDay()) {
+            if (spec.productId() == e.productId()
+                    && spec.kind() == InstrumentKind.MONTH_FUTURE
+                    && spec.firstFixingDay() <= e.day()
+                    && e.day() <= spec.lastFixingDay()) {
                 double fixings = Math.max(1, (spec.lastFixingDay() - spec.firstFixingDay() + 1) * 5.0 / 7);
                 double moved = (double) (e.fixingMicros() - e.withoutMicros()) / book.product.tickMicros();
                 double gain = book.worth(moved / fixings, book.groupPosition(groupId));
                 if (Math.abs(moved) >= MIN_TICKS && gain * fixings >= watch.get(Threshold.MARKING_GAIN)) {
-                    watch.raise("marking_the_index", groupId, book, List.of(),
+                    watch.raise(
+                            "marking_the_index",
+                            groupId,
+                            book,
+                            List.of(),
                             "Its inputs moved the fixing by %.1f ticks: a gain of %.0f %s a fixing on %d lots.",
-                            moved, gain, book.product.currency(), book.groupPosition(groupId));
+                            moved,
+                            gain,
+                            book.product.currency(),
+                            book.groupPosition(groupId));
                 }
             }
         }

@@ -65,11 +65,24 @@ final class OrderTraffic implements Conduct {
             return;
         }
         if (++own.cancels >= watch.get(Threshold.CHINA_CANCELS)) {
-            watch.raise("frequent_cancels", order.groupId, order.book, own.recent.orderIds, "%d cancellations in one day.", own.cancels);
+            watch.raise(
+                    "frequent_cancels",
+                    order.groupId,
+                    order.book,
+                    own.recent.orderIds,
+                    "%d cancellations in one day.",
+                    own.cancels);
         }
-        if (order.remainingLots >= watch.get(Threshold.CHINA_LARGE_LOTS) && ++own.largeCancels >= watch.get(Threshold.CHINA_LARGE_CANCELS)) {
-            watch.raise("large_cancels", order.groupId, order.book, own.recent.orderIds,
-                    "%d cancellations of %.0f lots or more in one day.", own.largeCancels, watch.get(Threshold.CHINA_LARGE_LOTS));
+        if (order.remainingLots >= watch.get(Threshold.CHINA_LARGE_LOTS)
+                && ++own.largeCancels >= watch.get(Threshold.CHINA_LARGE_CANCELS)) {
+            watch.raise(
+                    "large_cancels",
+                    order.groupId,
+                    order.book,
+                    own.recent.orderIds,
+                    "%d cancellations of %.0f lots or more in one day.",
+                    own.largeCancels,
+                    watch.get(Threshold.CHINA_LARGE_LOTS));
         }
     }
 
@@ -77,10 +90,18 @@ final class OrderTraffic implements Conduct {
         own.messages++;
         own.shortLived += watch.market.nowNs() - order.restedNs < SHORT_LIFE_NS ? 1 : 0;
         own.recent.add(order.id);
-        if (own.messages >= watch.get(Threshold.STUFFING_MESSAGES) && own.messages > MESSAGES_PER_FILL * own.fills
+        if (own.messages >= watch.get(Threshold.STUFFING_MESSAGES)
+                && own.messages > MESSAGES_PER_FILL * own.fills
                 && 3 * own.shortLived >= own.messages) {
-            watch.raise("quote_stuffing", order.groupId, order.book, own.recent.orderIds,
-                    "%d messages and %d fills within a second; %d orders lived under 100 ms.", own.messages, own.fills, own.shortLived);
+            watch.raise(
+                    "quote_stuffing",
+                    order.groupId,
+                    order.book,
+                    own.recent.orderIds,
+                    "%d messages and %d fills within a second; %d orders lived under 100 ms.",
+                    own.messages,
+                    own.fills,
+                    own.shortLived);
         }
     }
 
@@ -89,15 +110,26 @@ final class OrderTraffic implements Conduct {
         Counts own = of(buy.groupId(), buy.book());
         own.fills++;
         of(sell.groupId(), sell.book()).fills++;
-        if (onBook && buy.groupId() == sell.groupId() && !isExempt(buy.accountId(), buy.book(), buy.order())
-                && !isExempt(sell.accountId(), sell.book(), sell.order()) && ++own.selfTrades >= watch.get(Threshold.CHINA_SELF_TRADES)) {
-            watch.raise("frequent_self_trades", buy.groupId(), buy.book(), List.of(buy.orderId(), sell.orderId()),
-                    "%d self-trades in one day.", own.selfTrades);
+        if (onBook
+                && buy.groupId() == sell.groupId()
+                && !isExempt(buy.accountId(), buy.book(), buy.order())
+                && !isExempt(sell.accountId(), sell.book(), sell.order())
+                && ++own.selfTrades >= watch.get(Threshold.CHINA_SELF_TRADES)) {
+            watch.raise(
+                    "frequent_self_trades",
+                    buy.groupId(),
+                    buy.book(),
+                    List.of(buy.orderId(), sell.orderId()),
+                    "%d self-trades in one day.",
+                    own.selfTrades);
         }
     }
 
     private boolean isExempt(int accountId, Book book, Order order) {
-        return order != null && (order.timeInForce == TimeInForce.IMMEDIATE_OR_CANCEL || order.timeInForce == TimeInForce.FILL_OR_KILL)
-                || watch.market.isHedger(accountId, book) || watch.market.isMaker(accountId, book);
+        return order != null
+                        && (order.timeInForce == TimeInForce.IMMEDIATE_OR_CANCEL
+                                || order.timeInForce == TimeInForce.FILL_OR_KILL)
+                || watch.market.isHedger(accountId, book)
+                || watch.market.isMaker(accountId, book);
     }
 }

@@ -60,7 +60,20 @@ final class OwnRules implements Conduct {
 
     private void check(String event, Order order, long priceTicks, long lots) {
         if (!rules.isEmpty()) {
-            check(event, new Fill(order.book, order.accountId, order.groupId, order.side, priceTicks, lots, order.id, order, false, 0, watch.market.nowNs()));
+            check(
+                    event,
+                    new Fill(
+                            order.book,
+                            order.accountId,
+                            order.groupId,
+                            order.side,
+                            priceTicks,
+                            lots,
+                            order.id,
+                            order,
+                            false,
+                            0,
+                            watch.market.nowNs()));
         }
     }
 
@@ -87,7 +100,14 @@ final class OwnRules implements Conduct {
         Stream.of(Measure.values()).forEach(measure -> variables.put(measure.key(), profile[measure.ordinal()]));
         rules.forEach((rule, condition) -> {
             if (condition.holds(variables)) {
-                watch.raise("cel:" + rule.name(), act.groupId(), book, List.of(act.orderId()), "On %s: %s", event, rule.expression());
+                watch.raise(
+                        "cel:" + rule.name(),
+                        act.groupId(),
+                        book,
+                        List.of(act.orderId()),
+                        "On %s: %s",
+                        event,
+                        rule.expression());
             }
         });
     }

@@ -3,7 +3,7 @@ package org.calx.supervision.surveillance;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.calx.api.event.ExchangeEvent.OrderRefused;
+import org.calx.api.event.ExchangeEvent.OrderRejected;
 import org.calx.model.CancelReason;
 import org.calx.model.MarketPhase;
 import org.calx.supervision.market.Conduct;
@@ -42,7 +42,8 @@ final class Profiles implements Conduct {
     @Override
     public void cancelled(Order order, CancelReason reason) {
         if (Watch.isVoluntary(reason) || reason == CancelReason.SELF_MATCH) {
-            of(order.groupId)[(reason == CancelReason.SELF_MATCH ? Measure.SELF_MATCHES_PREVENTED : Measure.CANCELS).ordinal()]++;
+            of(order.groupId)[
+                    (reason == CancelReason.SELF_MATCH ? Measure.SELF_MATCHES_PREVENTED : Measure.CANCELS).ordinal()]++;
         }
     }
 
@@ -62,7 +63,7 @@ final class Profiles implements Conduct {
 
     @Override
     public void saw(Record event) {
-        if (event instanceof OrderRefused e) {
+        if (event instanceof OrderRejected e) {
             of(market.group(e.accountId()))[Measure.REJECTS.ordinal()]++;
         }
     }

@@ -111,14 +111,27 @@ final class PumpAndDump implements Conduct {
         double cost = (double) run.costTicks / run.lots;
         double gain = ((double) run.proceedsTicks / run.unloadedLots - cost) * run.side.sign();
         double move = Math.max(MIN_TICKS, watch.get(Threshold.PUMP_MOVE) * Math.abs(cost));
-        boolean pushed = run.pushes.count >= MIN_PUSHES && run.pushedTicks >= move && gain >= move / 2
+        boolean pushed = run.pushes.count >= MIN_PUSHES
+                && run.pushedTicks >= move
+                && gain >= move / 2
                 && watch.isRecent(run.pushedNs, Threshold.PUMP_SECONDS);
-        boolean intoBurst = run.side == Side.BUY && run.builtNs < bar.burstStartNs && gain >= move
+        boolean intoBurst = run.side == Side.BUY
+                && run.builtNs < bar.burstStartNs
+                && gain >= move
                 && watch.isRecent(bar.burstStartNs, Threshold.PUMP_SECONDS);
         if (pushed || intoBurst) {
-            watch.raise("pump_and_dump", fill.groupId(), fill.book(), run.pushes.add(fill.orderId()).orderIds,
-                    "Built %d lots and unloaded %d at %.1f ticks' profit, %s.", run.lots, run.unloadedLots, gain,
-                    pushed ? "after moving the price " + run.pushedTicks + " ticks itself" : "into a burst of sweeping buys");
+            watch.raise(
+                    "pump_and_dump",
+                    fill.groupId(),
+                    fill.book(),
+                    run.pushes.add(fill.orderId()).orderIds,
+                    "Built %d lots and unloaded %d at %.1f ticks' profit, %s.",
+                    run.lots,
+                    run.unloadedLots,
+                    gain,
+                    pushed
+                            ? "after moving the price " + run.pushedTicks + " ticks itself"
+                            : "into a burst of sweeping buys");
         }
     }
 }

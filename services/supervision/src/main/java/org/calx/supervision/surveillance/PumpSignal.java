@@ -33,6 +33,7 @@ public final class PumpSignal {
     }
 
     boolean isBurst(long sweeps, double rise) {
-        return (sweeps >= MIN_SWEEPS && rise >= MIN_RISE || sweeps >= MIN_SWEEPS_ALONE) && sweeps >= BASELINE_MULTIPLE * usualSweeps;
+        return (sweeps >= MIN_SWEEPS && rise >= MIN_RISE || sweeps >= MIN_SWEEPS_ALONE)
+                && sweeps >= BASELINE_MULTIPLE * usualSweeps;
     }
 }

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.calx.api.event.ExchangeEvent.InstrumentListed;
 import org.calx.api.event.ExchangeEvent.OrderAccepted;
@@ -65,22 +66,46 @@ public final class RecordedCases {
 
     /** Columns {@code order, action, side, price, quantity}, and optionally {@code case, account, time, shown}. Labels are not read. */
     public static List<Episode> spoofing(CsvTable table) {
-        table.requireColumns(List.of("order", "action", "side", "price", "quantity"));
-        return IntStream.range(0, table.size()).boxed()
-                .collect(Collectors.groupingBy(row -> cell(table, row, "case"), LinkedHashMap::new, Collectors.toList()))
-                .entrySet().stream().map(each -> episode(table, each.getKey(), each.getValue())).toList();
+        table.requireColumns(Stream.concat(
+                        Stream.of("order", "action", "side", "price", "quantity"),
+                        Stream.of("case", "account", "time", "shown").filter(optional -> table.place(optional) >= 0))
+                .toList());
+        return IntStream.range(0, table.size())
+                .boxed()
+                .collect(
+                        Collectors.groupingBy(row -> cell(table, row, "case"), LinkedHashMap::new, Collectors.toList()))
+                .entrySet()
+                .stream()
+                .map(each -> episode(table, each.getKey(), each.getValue()))
+                .toList();
     }
 
     private static Episode episode(CsvTable table, String name, List<Integer> rows) {
-        int decimals = Math.clamp(rows.stream().filter(row -> !cell(table, row, "price").isEmpty())
-                .mapToInt(row -> table.decimal(row, "price").scale()).max().orElse(0), 0, MAX_DECIMALS);
+        int decimals = Math.clamp(
+                rows.stream()
+                        .filter(row -> !cell(table, row, "price").isEmpty())
+                        .mapToInt(row -> table.decimal(row, "price").scale())
+                        .max()
+                        .orElse(0),
+                0,
+                MAX_DECIMALS);
         Map<Threshold, Double> thresholds = Threshold.defaults();
         // An excerpt is judged by itself: it need not show the pattern again.
         thresholds.put(Threshold.SPOOF_CYCLES, 1.0);
         List<String> alerts = new ArrayList<>();
-        Surveillance surveillance = new Surveillance(thresholds, List.of(
-                new ProductDefined(new ProductSpec(1, "CASE", ProductClass.COMPUTE, 1, Currency.USD, Math.powExact(10L, MAX_DECIMALS - decimals), "unit")),
-                new InstrumentListed(new InstrumentSpec(1, "CASE", 1, 0, 0, 0, 1, 1))), alert -> {
+        Surveillance surveillance = new Surveillance(
+                thresholds,
+                List.of(
+                        new ProductDefined(new ProductSpec(
+                                1,
+                                "CASE",
+                                ProductClass.COMPUTE,
+                                1,
+                                Currency.USD,
+                                Math.powExact(10L, MAX_DECIMALS - decimals),
+                                "unit")),
+                        new InstrumentListed(new InstrumentSpec(1, "CASE", 1, 0, 0, 0, 1, 1))),
+                alert -> {
                     if (Set.of("spoofing", "layering", "flashing").contains(alert.rule())) {
                         alerts.add(alert.rule() + ": " + alert.summary());
                     }
@@ -92,11 +117,23 @@ public final class RecordedCases {
             timeNs = timed ? timeNs(table, row) : timeNs + STEP_NS;
             long orderId = ids.computeIfAbsent("order " + cell(table, row, "order"), key -> ids.size() + 1);
             int account = ids.computeIfAbsent("account " + cell(table, row, "account"), key -> ids.size() + 1);
-            for (Record event : events(table, row, decimals, orderId, account, surveillance.market().order(orderId))) {
+            for (Record event : events(
+                    table,
+                    row,
+                    decimals,
+                    orderId,
+                    account,
+                    surveillance.market().order(orderId))) {
                 surveillance.apply(timeNs, event);
             }
         }
-        return new Episode(name, !alerts.isEmpty(), alerts, timed ? List.of("no other orders in the book") : List.of("30 ms between steps", "no other orders in the book"));
+        return new Episode(
+                name,
+                !alerts.isEmpty(),
+                alerts,
+                timed
+                        ? List.of("no other orders in the book")
+                        : List.of("30 ms between steps", "no other orders in the book"));
     }
 
     private static List<Record> events(CsvTable table, int row, int decimals, long id, int account, Order order) {
@@ -106,17 +143,47 @@ public final class RecordedCases {
             throw table.refuseRow(row, "the side must be buy or sell");
         }
         Side side = order != null ? order.side : sideText.equals("buy") ? Side.BUY : Side.SELL;
-        long ticks = order != null && cell(table, row, "price").isEmpty() ? order.priceTicks : table.decimal(row, "price").movePointRight(decimals).longValue();
-        long lots = order != null && cell(table, row, "quantity").isEmpty() ? order.remainingLots : (long) Math.ceil(table.positive(row, "quantity"));
-        Record accepted = new OrderAccepted(id, account, 1, side, OrderType.LIMIT, TimeInForce.DAY, false, ticks, lots, 0, 0, 0, 0);
+        long ticks = order != null && cell(table, row, "price").isEmpty()
+                ? order.priceTicks
+                : table.decimal(row, "price").movePointRight(decimals).longValue();
+        long lots = order != null && cell(table, row, "quantity").isEmpty()
+                ? order.remainingLots
+                : (long) Math.ceil(table.positive(row, "quantity"));
+        Record accepted = new OrderAccepted(
+                id, account, 1, side, OrderType.LIMIT, TimeInForce.DAY, false, ticks, lots, 0, 0, 0, 0);
         Record rested = new OrderRested(id, account, 1, side, ticks, lots);
         return switch (action) {
-            case "new" -> List.of(accepted, new OrderQualified(account, id, null,
-                    cell(table, row, "shown").isEmpty() ? 0 : (long) table.positive(row, "shown"), false, 0, 0), rested);
+            case "new" ->
+                List.of(
+                        accepted,
+                        new OrderQualified(
+                                account,
+                                id,
+                                null,
+                                cell(table, row, "shown").isEmpty() ? 0 : (long) table.positive(row, "shown"),
+                                false,
+                                0,
+                                0),
+                        rested);
             case "amend", "modify" -> List.of(new OrderAmended(id, account, 1, side, ticks, lots, lots, false), rested);
             case "cancel" -> List.of(new OrderCancelled(id, account, 1, side, ticks, lots, CancelReason.REQUESTED));
-            case "fill" -> List.of(accepted, new Trade(row, 1, ticks, lots, side.opposite(), 0, OTHER_ACCOUNT, 0, 0, id,
-                    order == null ? account : order.accountId, order == null ? 0 : Math.max(0, order.remainingLots - lots), 0));
+            case "fill" ->
+                List.of(
+                        accepted,
+                        new Trade(
+                                row,
+                                1,
+                                ticks,
+                                lots,
+                                side.opposite(),
+                                0,
+                                OTHER_ACCOUNT,
+                                0,
+                                0,
+                                id,
+                                order == null ? account : order.accountId,
+                                order == null ? 0 : Math.max(0, order.remainingLots - lots),
+                                0));
             default -> throw table.refuseRow(row, "the action must be new, amend, fill or cancel, not " + action);
         };
     }
@@ -127,7 +194,9 @@ public final class RecordedCases {
             return table.decimal(row, "time").movePointRight(9).longValue();
         }
         try {
-            return text.matches("\\d\\d:.*") ? LocalTime.parse(text).toNanoOfDay() : ChronoUnit.NANOS.between(Instant.EPOCH, TimeForm.instant(text));
+            return text.matches("\\d\\d:.*")
+                    ? LocalTime.parse(text).toNanoOfDay()
+                    : ChronoUnit.NANOS.between(Instant.EPOCH, TimeForm.instant(text));
         } catch (RuntimeException e) {
             throw table.refuseRow(row, "the time must be seconds, a time of day or a date and time, not " + text);
         }
@@ -141,12 +210,14 @@ public final class RecordedCases {
         Map<String, Long> announced = new HashMap<>();
         if (announcements != null) {
             announcements.requireColumns(List.of("event", "announced_epoch_s"));
-            IntStream.range(0, announcements.size()).forEach(row ->
-                    announced.put(announcements.text(row, "event"), (long) announcements.number(row, "announced_epoch_s")));
+            IntStream.range(0, announcements.size())
+                    .forEach(row -> announced.put(
+                            announcements.text(row, "event"), (long) announcements.number(row, "announced_epoch_s")));
         }
         List<Series> all = new ArrayList<>();
         int others = 0;
-        for (Map.Entry<String, NavigableMap<Long, double[]>> series : readBars(bars).entrySet()) {
+        for (Map.Entry<String, NavigableMap<Long, double[]>> series :
+                readBars(bars).entrySet()) {
             PumpSignal signal = new PumpSignal();
             List<Long> alarms = new ArrayList<>();
             double before = series.getValue().firstEntry().getValue()[0];
@@ -157,18 +228,28 @@ public final class RecordedCases {
                 before = bar.getValue()[2];
             }
             Long at = announced.get(series.getKey());
-            long near = alarms.stream().filter(alarm -> at != null && Math.abs(alarm - at) <= TOLERANCE_SECONDS).count();
+            long near = alarms.stream()
+                    .filter(alarm -> at != null && Math.abs(alarm - at) <= TOLERANCE_SECONDS)
+                    .count();
             others += alarms.size() - (int) near;
             all.add(new Series(series.getKey(), alarms, at == null ? null : near > 0));
         }
-        return new Pumps((int) all.stream().filter(each -> each.detected != null).count(),
-                (int) all.stream().filter(each -> Boolean.TRUE.equals(each.detected)).count(), others, all);
+        return new Pumps(
+                (int) all.stream().filter(each -> each.detected != null).count(),
+                (int) all.stream()
+                        .filter(each -> Boolean.TRUE.equals(each.detected))
+                        .count(),
+                others,
+                all);
     }
 
     private static Map<String, NavigableMap<Long, double[]>> readBars(Path file) throws IOException {
         Map<String, NavigableMap<Long, double[]>> series = new LinkedHashMap<>();
         try (InputStream in = Files.newInputStream(file);
-                TableRows rows = TableRows.of(file.toString(), TextFile.open(file.toString(), file.toString().endsWith(".gz") ? new GZIPInputStream(in) : in))) {
+                TableRows rows = TableRows.of(
+                        file.toString(),
+                        TextFile.open(
+                                file.toString(), file.toString().endsWith(".gz") ? new GZIPInputStream(in) : in))) {
             List<String> names = List.of("start_epoch_s", "open", "high", "close", "rush_buys");
             int[] at = names.stream().mapToInt(rows.columns()::place).toArray();
             int event = rows.columns().place("event");
@@ -177,7 +258,12 @@ public final class RecordedCases {
             }
             for (Row row = rows.next(); row != null; row = rows.next()) {
                 series.computeIfAbsent(event < 0 ? "" : row.text(event), name -> new TreeMap<>())
-                        .put((long) row.number(at[0]), IntStream.of(at).skip(1).mapToDouble(row::number).toArray());
+                        .put(
+                                (long) row.number(at[0]),
+                                IntStream.of(at)
+                                        .skip(1)
+                                        .mapToDouble(row::number)
+                                        .toArray());
             }
         } catch (TableFault e) {
             throw new UserError(ExitCode.USAGE, e.getMessage(), e);

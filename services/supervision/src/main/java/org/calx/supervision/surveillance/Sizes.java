@@ -3,6 +3,7 @@ package org.calx.supervision.surveillance;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.calx.api.event.ExchangeEvent.OrderRejected;
 import org.calx.api.event.ExchangeEvent.PositionChanged;
 import org.calx.api.event.ExchangeEvent.ProductParametersSet;
 import org.calx.model.Side;
@@ -31,13 +32,29 @@ final class Sizes implements Conduct {
 
     private void check(int groupId, Book book, Side side, long priceTicks, long lots, long orderId) {
         double through = (priceTicks - book.markTicks()) * side.sign();
-        if (book.isOutright() && priceTicks != 0
+        if (book.isOutright()
+                && priceTicks != 0
                 && through >= Math.max(MIN_TICKS, watch.get(Threshold.FAT_FINGER_MOVE) * Math.abs(book.markTicks()))) {
-            watch.raise("fat_finger", groupId, book, List.of(orderId), "An order was priced %.0f ticks through the mark.", through);
+            watch.raise(
+                    "fat_finger",
+                    groupId,
+                    book,
+                    List.of(orderId),
+                    "An order was priced %.0f ticks through the mark.",
+                    through);
         }
         long[] own = usual.computeIfAbsent(Watch.key(groupId, book.product.productId()), key -> new long[2]);
-        if (own[0] >= MIN_HISTORY_ORDERS && lots >= MIN_LOTS && lots >= watch.get(Threshold.FAT_FINGER_SIZE_RATIO) * own[1] / own[0]) {
-            watch.raise("fat_finger", groupId, book, List.of(orderId), "An order of %d lots, where its average is %d.", lots, own[1] / own[0]);
+        if (own[0] >= MIN_HISTORY_ORDERS
+                && lots >= MIN_LOTS
+                && lots >= watch.get(Threshold.FAT_FINGER_SIZE_RATIO) * own[1] / own[0]) {
+            watch.raise(
+                    "fat_finger",
+                    groupId,
+                    book,
+                    List.of(orderId),
+                    "An order of %d lots, where its average is %d.",
+                    lots,
+                    own[1] / own[0]);
         } else if (orderId != 0) {
             own[0]++;
             own[1] += lots;
@@ -46,7 +63,15 @@ final class Sizes implements Conduct {
 
     @Override
     public void saw(Record event) {
-        if (event instanceof PositionChanged e && watch.market.book(e.instrumentId()) != null) {
+        if (event instanceof OrderRejected e && watch.market.book(e.instrumentId()) != null) {
+            check(
+                    watch.market.group(e.accountId()),
+                    watch.market.book(e.instrumentId()),
+                    e.side(),
+                    e.priceTicks(),
+                    e.quantityLots(),
+                    0);
+        } else if (event instanceof PositionChanged e && watch.market.book(e.instrumentId()) != null) {
             Book book = watch.market.book(e.instrumentId());
             int groupId = watch.market.group(e.accountId());
             long before = book.groupPosition(groupId);
@@ -58,13 +83,28 @@ final class Sizes implements Conduct {
     }
 
     private void grown(int groupId, Book book, long lots) {
-        long limit = watch.market.latest(ProductParametersSet.class, book.product.productId())
-                .map(set -> set.parameters().positionLimitLots()).orElse(0L);
+        long limit = watch.market
+                .latest(ProductParametersSet.class, book.product.productId())
+                .map(set -> set.parameters().positionLimitLots())
+                .orElse(0L);
         if (limit > 0 && lots >= watch.get(Threshold.POSITION_LIMIT_SHARE) * limit) {
-            watch.raise("large_position", groupId, book, List.of(), "The group holds %d lots; one account's limit is %d.", lots, limit);
+            watch.raise(
+                    "large_position",
+                    groupId,
+                    book,
+                    List.of(),
+                    "The group holds %d lots; one account's limit is %d.",
+                    lots,
+                    limit);
         } else if (lots >= watch.get(Threshold.CORNER_LOTS) && 2 * lots >= book.openInterestLots) {
-            watch.raise("large_position", groupId, book, List.of(), "The group holds %d lots of an open interest of %d.",
-                    lots, Math.max(lots, book.openInterestLots));
+            watch.raise(
+                    "large_position",
+                    groupId,
+                    book,
+                    List.of(),
+                    "The group holds %d lots of an open interest of %d.",
+                    lots,
+                    Math.max(lots, book.openInterestLots));
         }
     }
 }

@@ -26,6 +26,7 @@ final class Spoofing implements Conduct {
         final Evidence cycles = new Evidence();
         final Evidence flashes = new Evidence();
         long shownLots;
+        boolean layered;
         Cycle cycle;
     }
 
@@ -50,7 +51,8 @@ final class Spoofing implements Conduct {
 
     private Stance stance(int groupId, Book book, Side side) {
         int subject = acrossProduct && book.isOutright() ? -book.product.productId() : book.id();
-        return stances.computeIfAbsent(Watch.key(groupId, subject), key -> new Stance[] {new Stance(), new Stance()})[side.ordinal()];
+        return stances.computeIfAbsent(Watch.key(groupId, subject), key -> new Stance[] {new Stance(), new Stance()})[
+                side.ordinal()];
     }
 
     @Override
@@ -96,19 +98,25 @@ final class Spoofing implements Conduct {
     private void withdrawn(Order order) {
         Stance opposite = stance(order.groupId, order.book, order.side.opposite());
         Cycle cycle = opposite.cycle;
-        if (cycle != null && watch.isRecent(cycle.fill.timeNs(), Threshold.SPOOF_CANCEL_SECONDS)
-                && order.restedNs <= cycle.fill.timeNs() && acrossProduct == (cycle.fill.book() != order.book)) {
+        if (cycle != null
+                && watch.isRecent(cycle.fill.timeNs(), Threshold.SPOOF_CANCEL_SECONDS)
+                && order.restedNs <= cycle.fill.timeNs()
+                && acrossProduct == (cycle.fill.book() != order.book)) {
             if (watch.isRecent(order.restedNs, Threshold.SPOOF_LIFE_SECONDS)) {
-                afterFill(order, cycle, opposite.cycles);
+                afterFill(order, cycle, stance(order.groupId, order.book, Side.BUY));
             }
-        } else if (!acrossProduct && order.shownLots >= FLASH_MIN_LOTS && order.remainingLots == order.quantityLots
+        } else if (!acrossProduct
+                && order.shownLots >= FLASH_MIN_LOTS
+                && order.remainingLots == order.quantityLots
                 && order.shownLots >= watch.get(Threshold.SPOOF_SIZE_RATIO) * opposite.shownLots
                 && watch.market.nowNs() - order.restedNs <= Watch.SECOND_NS) {
             flashed(order, opposite.flashes);
         }
     }
 
-    private void afterFill(Order order, Cycle cycle, Evidence evidence) {
+    /** @param tally counts the cycles of both sides, which a spoofer alternates */
+    private void afterFill(Order order, Cycle cycle, Stance tally) {
+        Evidence evidence = tally.cycles;
         cycle.withdrawnLots += order.shownLots;
         cycle.prices.add(order.priceTicks);
         double ratio = (double) cycle.withdrawnLots / cycle.genuineLots;
@@ -122,22 +130,39 @@ final class Spoofing implements Conduct {
         }
         evidence.count += cycle.counted ? 0 : 1;
         cycle.counted = true;
-        boolean layered = cycle.prices.size() > 1;
+        tally.layered |= cycle.prices.size() > 1;
         boolean blatant = !acrossProduct && cycle.prices.size() > 2 && ratio >= BLATANT_RATIO;
         if (blatant || evidence.count >= watch.get(Threshold.SPOOF_CYCLES)) {
-            watch.raise(layered ? "layering" : "spoofing", order.groupId, order.book, evidence.orderIds,
+            watch.raise(
+                    tally.layered ? "layering" : "spoofing",
+                    order.groupId,
+                    order.book,
+                    evidence.orderIds,
                     "After a fill in %s, withdrew %d lots on %d level(s) of the other side: %.1f times its own side and %.0f%% of"
                             + " the depth. Cycle %d of the day.",
-                    cycle.fill.book().spec.symbol(), cycle.withdrawnLots, cycle.prices.size(), ratio, 100 * share, evidence.count);
+                    cycle.fill.book().spec.symbol(),
+                    cycle.withdrawnLots,
+                    cycle.prices.size(),
+                    ratio,
+                    100 * share,
+                    evidence.count);
         }
     }
 
     private void flashed(Order order, Evidence evidence) {
         long others = othersDepth(order);
-        if (others > 0 && order.shownLots >= watch.get(Threshold.FLASH_DEPTH_RATIO) * others
+        if (others > 0
+                && order.shownLots >= watch.get(Threshold.FLASH_DEPTH_RATIO) * others
                 && ++evidence.add(order.id).count >= watch.get(Threshold.FLASH_ORDERS)) {
-            watch.raise("flashing", order.groupId, order.book, evidence.orderIds,
-                    "Showed %d lots against %d of all others for under a second, %d times.", order.shownLots, others, evidence.count);
+            watch.raise(
+                    "flashing",
+                    order.groupId,
+                    order.book,
+                    evidence.orderIds,
+                    "Showed %d lots against %d of all others for under a second, %d times.",
+                    order.shownLots,
+                    others,
+                    evidence.count);
         }
     }
 

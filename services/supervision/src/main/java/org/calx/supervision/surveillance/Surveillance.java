@@ -28,9 +28,19 @@ public final class Surveillance implements Conduct {
         this.alerts = alerts;
         Watch watch = new Watch(market, thresholds, alerts);
         bulletin = new Bulletin(watch);
-        rules = new Conduct[] {profiles, new Spoofing(watch, false), new Spoofing(watch, true), new WashTrades(watch),
-            new Marking(watch), new PumpAndDump(watch), new FrontRunning(watch), new OrderTraffic(watch), new Sizes(watch),
-            new OwnRules(watch, profiles), bulletin};
+        rules = new Conduct[] {
+            profiles,
+            new Spoofing(watch, false),
+            new Spoofing(watch, true),
+            new WashTrades(watch),
+            new Marking(watch),
+            new PumpAndDump(watch),
+            new FrontRunning(watch),
+            new OrderTraffic(watch),
+            new Sizes(watch),
+            new OwnRules(watch, profiles),
+            bulletin
+        };
         carry.forEach(event -> market.apply(0, event));
     }
 

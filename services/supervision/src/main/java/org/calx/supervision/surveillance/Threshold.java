@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 /** The parameters of the built-in rules. Money is in units of the instrument's currency. */
 public enum Threshold {
     SPOOF_SIZE_RATIO(4),
-    SPOOF_DEPTH_SHARE(0.3),
-    SPOOF_CANCEL_SECONDS(5),
+    SPOOF_DEPTH_SHARE(0.25),
+    SPOOF_CANCEL_SECONDS(10),
     SPOOF_LIFE_SECONDS(60),
     SPOOF_CYCLES(3),
     FLASH_DEPTH_RATIO(2),

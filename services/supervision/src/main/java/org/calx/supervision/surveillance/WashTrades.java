@@ -45,9 +45,16 @@ final class WashTrades implements Conduct {
         if (buy.groupId() == sell.groupId()) {
             Tally tally = count(List.of("wash", buy.groupId(), buy.book().id()), List.of(link));
             if (!onBook || tally.evidence.count >= watch.get(Threshold.WASH_TRADES)) {
-                watch.raise("wash_trade", buy.groupId(), buy.book(), tally.evidence.orderIds,
+                watch.raise(
+                        "wash_trade",
+                        buy.groupId(),
+                        buy.book(),
+                        tally.evidence.orderIds,
                         "%d trade(s) of %d lots within the group, the last between accounts %d and %d.",
-                        tally.evidence.count, tally.lots, buy.accountId(), sell.accountId());
+                        tally.evidence.count,
+                        tally.lots,
+                        buy.accountId(),
+                        sell.accountId());
             }
             return;
         }
@@ -66,7 +73,8 @@ final class WashTrades implements Conduct {
         }
         Deque<Link> own = salesOf(link.sell);
         own.addFirst(link);
-        while (own.size() > MAX_LINKS / MAX_RING || !watch.isRecent(own.getLast().buy.timeNs(), Threshold.RING_SECONDS)) {
+        while (own.size() > MAX_LINKS / MAX_RING
+                || !watch.isRecent(own.getLast().buy.timeNs(), Threshold.RING_SECONDS)) {
             own.removeLast();
         }
     }
@@ -91,30 +99,49 @@ final class WashTrades implements Conduct {
 
     private void ringClosed(List<Link> ring) {
         Book book = ring.getFirst().buy.book();
-        List<Integer> members = ring.stream().map(link -> link.buy.groupId()).sorted().toList();
+        List<Integer> members =
+                ring.stream().map(link -> link.buy.groupId()).sorted().toList();
         Tally tally = count(List.of("ring", members, book.id()), ring);
         if (tally.evidence.count >= watch.get(Threshold.RING_ROUNDS)
                 && members.stream().allMatch(member -> 2 * tally.lots >= RING_VOLUME_SHARE * volume(member, book))) {
-            members.forEach(member -> watch.raise("wash_ring", member, book, tally.evidence.orderIds,
-                    "Groups %s passed %d lots round in %d rounds at unchanged prices.", members, tally.lots, tally.evidence.count));
+            members.forEach(member -> watch.raise(
+                    "wash_ring",
+                    member,
+                    book,
+                    tally.evidence.orderIds,
+                    "Groups %s passed %d lots round in %d rounds at unchanged prices.",
+                    members,
+                    tally.lots,
+                    tally.evidence.count));
         }
     }
 
     private void passesMoney(Link link) {
         Book book = link.buy.book();
         double overpaid = link.buy.priceTicks() - book.markTicks();
-        if (!book.isOutright() || Math.abs(overpaid) < Math.max(OFF_MARK_TICKS, OFF_MARK * Math.abs(book.markTicks()))) {
+        if (!book.isOutright()
+                || Math.abs(overpaid) < Math.max(OFF_MARK_TICKS, OFF_MARK * Math.abs(book.markTicks()))) {
             return;
         }
         int loser = (overpaid > 0 ? link.buy : link.sell).groupId();
         int winner = (overpaid > 0 ? link.sell : link.buy).groupId();
         Tally tally = count(List.of("loss", loser, winner, book.id()), List.of(link));
         tally.loss += book.worth(Math.abs(overpaid), link.buy.lots());
-        if (tally.evidence.count >= watch.get(Threshold.WASH_TRADES) && tally.loss >= watch.get(Threshold.TRANSFER_LOSS)
+        if (tally.evidence.count >= watch.get(Threshold.WASH_TRADES)
+                && tally.loss >= watch.get(Threshold.TRANSFER_LOSS)
                 && tally.lots >= RING_VOLUME_SHARE * Math.max(volume(loser, book), volume(winner, book))) {
-            Stream.of(loser, winner).forEach(group -> watch.raise("loss_transfer", group, book, tally.evidence.orderIds,
-                    "Group %d lost %.0f %s against the mark to group %d in %d trades.",
-                    loser, tally.loss, book.product.currency(), winner, tally.evidence.count));
+            Stream.of(loser, winner)
+                    .forEach(group -> watch.raise(
+                            "loss_transfer",
+                            group,
+                            book,
+                            tally.evidence.orderIds,
+                            "Group %d lost %.0f %s against the mark to group %d in %d trades.",
+                            loser,
+                            tally.loss,
+                            book.product.currency(),
+                            winner,
+                            tally.evidence.count));
         }
     }
 

@@ -37,8 +37,14 @@ final class Watch {
 
     void raise(String rule, int groupId, Book book, Collection<Long> orderIds, String summary, Object... values) {
         if (raised.add(List.of(rule, groupId, book.id()))) {
-            alerts.accept(new Alert(rule, market.day(), market.nowNs(), groupId, book.spec.symbol(),
-                    String.format(Locale.ROOT, summary, values), orderIds.stream().filter(id -> id != 0).distinct().toList()));
+            alerts.accept(new Alert(
+                    rule,
+                    market.day(),
+                    market.nowNs(),
+                    groupId,
+                    book.spec.symbol(),
+                    String.format(Locale.ROOT, summary, values),
+                    orderIds.stream().filter(id -> id != 0).distinct().toList()));
         }
     }
 

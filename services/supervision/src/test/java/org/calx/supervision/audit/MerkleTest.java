@@ -60,8 +60,10 @@ class MerkleTest {
     @Test
     void sevenEntriesHaveTheRootThatGoComputes() {
         grow(7);
-        assertThat(HexFormat.of().formatHex(tree.root())).isEqualTo("b41d61b2e0cdce6e80fb379cb6e3bbd00ffb7fb3baa825195ef1f8a0e916bd7f");
-        assertThat(MerkleTree.consistency(hashes, 3, 7)).extracting(hash -> HexFormat.of().formatHex(hash, 0, 4))
+        assertThat(HexFormat.of().formatHex(tree.root()))
+                .isEqualTo("b41d61b2e0cdce6e80fb379cb6e3bbd00ffb7fb3baa825195ef1f8a0e916bd7f");
+        assertThat(MerkleTree.consistency(hashes, 3, 7))
+                .extracting(hash -> HexFormat.of().formatHex(hash, 0, 4))
                 .containsExactly("9b0b2f1d", "80b29edd", "9597a008", "031520cc");
     }
 
@@ -73,11 +75,25 @@ class MerkleTest {
         for (String line : lines) {
             JsonNode c = ApiJson.MAPPER.readTree(line);
             Function<String, byte[]> hash = name -> BASE64.decode(c.path(name).asString(""));
-            ToLongFunction<String> number = name -> c.get(name).bigIntegerValue().longValue();
-            List<byte[]> path = c.path("proof").valueStream().map(node -> BASE64.decode(node.asString(""))).toList();
+            ToLongFunction<String> number =
+                    name -> c.get(name).bigIntegerValue().longValue();
+            List<byte[]> path = c.path("proof")
+                    .valueStream()
+                    .map(node -> BASE64.decode(node.asString("")))
+                    .toList();
             boolean valid = kind.equals("inclusion")
-                    ? MerkleProofs.includes(number.applyAsLong("leafIdx"), number.applyAsLong("treeSize"), hash.apply("leafHash"), path, hash.apply("root"))
-                    : MerkleProofs.extendsTree(number.applyAsLong("size1"), number.applyAsLong("size2"), hash.apply("root1"), hash.apply("root2"), path);
+                    ? MerkleProofs.includes(
+                            number.applyAsLong("leafIdx"),
+                            number.applyAsLong("treeSize"),
+                            hash.apply("leafHash"),
+                            path,
+                            hash.apply("root"))
+                    : MerkleProofs.extendsTree(
+                            number.applyAsLong("size1"),
+                            number.applyAsLong("size2"),
+                            hash.apply("root1"),
+                            hash.apply("root2"),
+                            path);
             assertThat(valid).as(line).isNotEqualTo(c.get("wantErr").asBoolean());
         }
     }
@@ -91,8 +107,12 @@ class MerkleTest {
             roots.add(tree.root());
             int at = random.nextInt(size);
             assertThat(new MerkleTree(hashes, size).root()).isEqualTo(tree.root());
-            assertThat(MerkleProofs.includes(at, size, hashes.get(0, at), MerkleTree.inclusion(hashes, at, size), tree.root())).isTrue();
-            assertThat(MerkleProofs.extendsTree(at + 1, size, roots.get(at), tree.root(), MerkleTree.consistency(hashes, at + 1, size))).isTrue();
+            assertThat(MerkleProofs.includes(
+                            at, size, hashes.get(0, at), MerkleTree.inclusion(hashes, at, size), tree.root()))
+                    .isTrue();
+            assertThat(MerkleProofs.extendsTree(
+                            at + 1, size, roots.get(at), tree.root(), MerkleTree.consistency(hashes, at + 1, size)))
+                    .isTrue();
         }
     }
 
@@ -108,10 +128,23 @@ class MerkleTest {
         List<byte[]> proof = MerkleTree.consistency(hashes, 5, 9);
         Checkpoint next = Checkpoint.sign(key, 9, tree.root());
         Checkpoint forged = Checkpoint.sign(NoteKey.generate(key.name(), NoteKey.LOG), 9, tree.root());
-        assertThat(restarted.get().addCheckpoint(Witness.request(0, List.of(), next), 1)).isEqualTo(new Witness.Answer(409, "5\n"));
-        assertThat(restarted.get().addCheckpoint(Witness.request(5, proof, Checkpoint.sign(key, 9, first.root())), 1).status()).isEqualTo(422);
-        assertThat(restarted.get().addCheckpoint(Witness.request(5, proof, forged), 1).status()).isEqualTo(403);
-        assertThat(restarted.get().addCheckpoint(Witness.request(5, proof, next), 1).status()).isEqualTo(200);
+        assertThat(restarted.get().addCheckpoint(Witness.request(0, List.of(), next), 1))
+                .isEqualTo(new Witness.Answer(409, "5\n"));
+        assertThat(restarted
+                        .get()
+                        .addCheckpoint(Witness.request(5, proof, Checkpoint.sign(key, 9, first.root())), 1)
+                        .status())
+                .isEqualTo(422);
+        assertThat(restarted
+                        .get()
+                        .addCheckpoint(Witness.request(5, proof, forged), 1)
+                        .status())
+                .isEqualTo(403);
+        assertThat(restarted
+                        .get()
+                        .addCheckpoint(Witness.request(5, proof, next), 1)
+                        .status())
+                .isEqualTo(200);
     }
 
     private Receipt receipt() {
@@ -125,13 +158,16 @@ class MerkleTest {
     @Test
     void aReceiptDisclosesSingleFieldsAndNoChangeToItProvesSomethingElse() {
         Receipt whole = receipt();
-        assertThat(Receipt.parse(whole.disclosing("priceTicks"::equals).toString()).verify(key, List.of())).isEqualTo(Map.of("priceTicks", "250"));
+        assertThat(Receipt.parse(whole.disclosing("priceTicks"::equals).toString())
+                        .verify(key, List.of()))
+                .isEqualTo(Map.of("priceTicks", "250"));
         Random random = SharedData.random();
         for (int i = 0; i < 150; i++) {
             char[] text = whole.toString().toCharArray();
             text[random.nextInt(text.length)] = "A0+\n =—".charAt(random.nextInt(7));
             try {
-                assertThat(Receipt.parse(new String(text)).verify(key, List.of())).isEqualTo(whole.entry().fields());
+                assertThat(Receipt.parse(new String(text)).verify(key, List.of()))
+                        .isEqualTo(whole.entry().fields());
             } catch (IllegalArgumentException rejected) {
                 assertThat(rejected).message().isNotBlank();
             }
@@ -142,9 +178,12 @@ class MerkleTest {
     @Test
     @Tag("long")
     void goVerifiesAReceipt() throws IOException, InterruptedException {
-        Path file = Files.writeString(folder.resolve("trade.tlog-proof"), receipt().disclosing("priceTicks"::equals).toString());
+        Path file = Files.writeString(
+                folder.resolve("trade.tlog-proof"),
+                receipt().disclosing("priceTicks"::equals).toString());
         Path program = SharedData.checkout().resolve("services/supervision/verifiers");
-        ForeignProgram.Run run = ForeignProgram.run(program, Map.of(), "go", "run", "./receipt", key.toString(), file.toString());
+        ForeignProgram.Run run =
+                ForeignProgram.run(program, Map.of(), "go", "run", "./receipt", key.toString(), file.toString());
         assertThat(run.status()).as(run.output()).isZero();
         assertThat(run.output()).contains("priceTicks=250").doesNotContain("Trade");
     }

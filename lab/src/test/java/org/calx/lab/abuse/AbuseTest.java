@@ -1,0 +1,29 @@
+package org.calx.lab.abuse;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class AbuseTest {
+    private final long seed = Long.parseLong(System.getenv().getOrDefault("CALX_SEED", "" + System.nanoTime()));
+
+    /** Some draws are too mild for any threshold, so one day may miss; `calx bench supervision` measures the rates. */
+    @ParameterizedTest
+    @EnumSource
+    void plantedAbuseIsCaughtAndHonestAccountsAreLeftAlone(Abuse abuse) {
+        Abuse.Recall recall = abuse.measure(8, new Random(seed));
+        assertThat(recall.caught()).as("CALX_SEED=%d", seed).isGreaterThanOrEqualTo(4);
+        assertThat(recall.alertsOnHonest()).as("CALX_SEED=%d", seed).isLessThanOrEqualTo(1);
+    }
+
+    @Test
+    @Tag("long")
+    void theDemosProgramsRaiseUnderOneAlertInAHundredAccountDays() {
+        HonestDays days = HonestDays.run(30, seed, (timeNs, event) -> {});
+        assertThat(days.alerts()).as("CALX_SEED=%d", seed).hasSizeLessThan(days.accountDays() / 100 + 1);
+    }
+}

@@ -1,0 +1,148 @@
+package org.calx.supervision.service;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.calx.supervision.service.SupervisedVenue.ALICE;
+import static org.calx.supervision.service.SupervisedVenue.TRADER;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.calx.model.Side;
+import org.calx.service.method.Caller;
+import org.calx.supervision.audit.AuditLog;
+import org.calx.supervision.audit.Checkpoint;
+import org.calx.supervision.audit.Entry;
+import org.calx.supervision.audit.LogCheck;
+import org.calx.supervision.audit.NoteKey;
+import org.calx.supervision.audit.Receipt;
+import org.calx.supervision.audit.Salts;
+import org.calx.supervision.audit.Witness;
+import org.calx.testkit.process.Poll;
+import org.calx.testkit.venue.SmallVenue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class AuditTrailTest {
+    private static final int ACCOUNT = SmallVenue.TRADER_ACCOUNT;
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void aCustomersReceiptVerifiesWithAWitnessAndHidesTheCounterparty() throws IOException {
+        NoteKey log = NoteKey.inFile(folder.resolve("audit.key"), "calx/audit", NoteKey.LOG);
+        NoteKey witness = NoteKey.generate("witness", NoteKey.WITNESS);
+        HttpServer server = new Witness(witness, log, folder.resolve("last"))
+                .serve(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        try (SupervisedVenue venue = new SupervisedVenue(
+                folder,
+                "audit-key = audit.key, witnesses = [\"" + witness + " http://127.0.0.1:"
+                        + server.getAddress().getPort() + "\"]")) {
+            venue.order(ACCOUNT, Side.BUY, 251, 2);
+            Supplier<Receipt> receipt = () -> Receipt.parse(venue.call(TRADER, "get_receipts", "kind", "trade", "id", 1)
+                    .at("/receipts/0")
+                    .asString());
+            Poll.until("a cosignature", () -> receipt.get().checkpoint().isSignedBy(witness));
+            assertThat(receipt.get().verify(log, List.of(witness)))
+                    .containsEntry("priceTicks", "251")
+                    .containsEntry("aggressorAccountId", "12")
+                    .doesNotContainKeys("restingAccountId", "restingOrderId", "restingFeeMicros");
+            assertThatThrownBy(() -> venue.call(Caller.account(99, "other"), "get_receipts", "kind", "trade", "id", 1))
+                    .hasMessageContaining("no trade");
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        UPDATE audit_entry SET body = (SELECT body FROM audit_entry WHERE leaf = 41) WHERE leaf = 40|40|40
+        UPDATE audit_entry SET body = x'01' WHERE leaf = 40|40|40
+        DELETE FROM audit_entry WHERE leaf = 40|40|40
+        DELETE FROM audit_entry WHERE leaf = 0|0|0
+        UPDATE audit_entry SET leaf = -leaf WHERE leaf IN (40, 44); UPDATE audit_entry SET leaf = 84 + leaf WHERE leaf < 0|40|40
+        DELETE FROM audit_entry WHERE leaf >= 40; DELETE FROM audit_checkpoint|40|-1
+        """)
+    void tamperingIsLocated(String statements, long first, long last) throws IOException {
+        try (SupervisedVenue venue = new SupervisedVenue(folder, "")) {
+            NoteKey key = venue.store.transact(Published::verifierKey);
+            Checkpoint kept = venue.store.transact(AuditLog::latest).orElseThrow();
+            assertThat(LogCheck.run(venue.store, key, List.of(kept))).isEmpty();
+            Stream.of(statements.split(";"))
+                    .forEach(sql -> venue.store.transact(transaction -> transaction.update(sql)));
+            LogCheck.Damage damage =
+                    LogCheck.run(venue.store, key, List.of(kept)).orElseThrow();
+            assertThat(List.of(damage.firstEntry(), damage.lastEntry()))
+                    .containsExactly(first, last < 0 ? kept.size() - 1 : last);
+        }
+    }
+
+    @Test
+    void anEntryForgedWithItsHashIsLocatedWithinSixteen() throws IOException {
+        try (SupervisedVenue venue = new SupervisedVenue(folder, "")) {
+            venue.store.transact(transaction -> {
+                Entry forged = Entry.of(
+                        AuditLog.get(transaction, 40).orElseThrow().entry().fields().entrySet().stream()
+                                .map(field -> field.getKey().equals("timeNs") ? "timeNs=1" : field.toString())
+                                .toList(),
+                        new Salts());
+                return transaction.update(
+                        "UPDATE audit_entry SET body = ?, hash = ? WHERE leaf = 40", forged.bytes(), forged.leafHash());
+            });
+            assertThat(LogCheck.run(venue.store, venue.store.transact(Published::verifierKey), List.of())
+                            .orElseThrow())
+                    .matches(damage -> damage.firstEntry() == 32 && damage.lastEntry() == 47);
+        }
+    }
+
+    @Test
+    void erasureRemovesTheNameFromTheStoresFileAndLeavesProofsValid() throws IOException {
+        String name = "Wilhelmina Quixote";
+        Path file;
+        try (SupervisedVenue venue = new SupervisedVenue(folder, "")) {
+            file = venue.file;
+            venue.done(venue.operator.openAccount(13, name));
+            Caller customer = Caller.account(13, "own");
+            venue.call(customer, "submit_application", "application", SupervisedVenue.person(name));
+            venue.call(
+                    customer,
+                    "add_document",
+                    "kind",
+                    "identity",
+                    "content",
+                    Base64.getEncoder().encodeToString(name.repeat(999).getBytes(UTF_8)));
+            Checkpoint before = venue.store.transact(AuditLog::latest).orElseThrow();
+            long leaf = venue.store
+                    .transact(t -> AuditLog.find(t, AuditLog.Key.PERSON, 13))
+                    .getFirst()
+                    .leaf();
+            Supplier<Map<String, String>> proved = () -> venue.store.transact(
+                    t -> AuditLog.receipt(t, AuditLog.get(t, leaf).orElseThrow(), before)
+                            .verify(Published.verifierKey(t), List.of()));
+            assertThat(proved.get()).containsEntry("name", name);
+
+            venue.call(ALICE, "erase_customer", "account_id", 13);
+            venue.done(venue.operator.requestImage());
+            venue.work();
+            assertThat(proved.get()).containsEntry("accountId", "13").doesNotContainKey("name");
+            assertThat(LogCheck.run(venue.store, venue.store.transact(Published::verifierKey), List.of(before)))
+                    .isEmpty();
+        }
+        assertThat(Files.readString(file, StandardCharsets.ISO_8859_1))
+                .contains("name=trader")
+                .doesNotContain("Quixote", "C01X00T47");
+    }
+}

@@ -1,0 +1,205 @@
+package org.calx.supervision.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.calx.supervision.service.SupervisedVenue.ALICE;
+import static org.calx.supervision.service.SupervisedVenue.TRADER;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.calx.service.method.Caller;
+import org.calx.supervision.customer.AccountRules;
+import org.calx.supervision.customer.Identifiers;
+import org.calx.testkit.process.Poll;
+import org.calx.testkit.venue.SmallVenue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CustomersTest {
+    private static final int ACCOUNT = SmallVenue.TRADER_ACCOUNT;
+    private static final String OWN_IBAN = "DE89370400440532013000";
+
+    @TempDir
+    Path folder;
+
+    private static void approve(SupervisedVenue venue, Caller customer, String name) {
+        venue.call(customer, "submit_application", "application", SupervisedVenue.person(name));
+        int revision = venue.call(customer, "add_document", "kind", "identity", "content", "AAAA")
+                .get("revision")
+                .asInt();
+        venue.call(
+                ALICE,
+                "decide_application",
+                "account_id",
+                customer.accountId(),
+                "revision",
+                revision,
+                "state",
+                "approved",
+                "reason",
+                "");
+    }
+
+    @Test
+    void nobodyTradesBeforeApprovalAndOnePersonsAccountsArePooled() throws IOException {
+        try (SupervisedVenue venue = new SupervisedVenue(folder, "onboarding = true")) {
+            assertThat(venue.traderMayTrade()).isFalse();
+            venue.call(TRADER, "submit_application", "application", SupervisedVenue.person("Jane Doe"));
+            assertThatThrownBy(() -> venue.call(
+                            ALICE,
+                            "decide_application",
+                            "account_id",
+                            ACCOUNT,
+                            "revision",
+                            1,
+                            "state",
+                            "approved",
+                            "reason",
+                            ""))
+                    .hasMessageContaining("identity is missing");
+            approve(venue, TRADER, "Jane Doe");
+            assertThat(venue.traderMayTrade()).isTrue();
+            approve(venue, SupervisedVenue.MAKER, "J. Doe");
+            assertThat(venue.store.<List<Integer>>transact(t -> Cases.accountsOf(t, ACCOUNT)))
+                    .containsExactly(ACCOUNT, SmallVenue.MAKER_ACCOUNT);
+        }
+    }
+
+    @Test
+    void aVendorDecidesOneRevisionBySignedWebhook() throws IOException {
+        Files.writeString(folder.resolve("kyc"), "0123456789abcdef\n");
+        // printf '12\n1\napproved\nok' | openssl dgst -sha256 -hmac 0123456789abcdef
+        String signature = "201cd8b7b481ca1864bcf53fbb61c4fe25fbfebc094bb4b126c4c88948eee123";
+        try (SupervisedVenue venue = new SupervisedVenue(folder, "onboarding = true, kyc-secret-file = kyc")) {
+            Consumer<String> hook = signed -> venue.call(
+                    Caller.ANONYMOUS,
+                    "kyc_decision",
+                    "account_id",
+                    ACCOUNT,
+                    "revision",
+                    1,
+                    "state",
+                    "approved",
+                    "reason",
+                    "ok",
+                    "signature",
+                    signed);
+            venue.call(TRADER, "submit_application", "application", SupervisedVenue.person("Jane Doe"));
+            assertThatThrownBy(() -> hook.accept("00")).hasMessageContaining("does not match");
+            hook.accept(signature);
+            hook.accept(signature);
+            assertThat(venue.traderMayTrade()).isTrue();
+            venue.call(TRADER, "submit_application", "application", SupervisedVenue.person("Someone Else"));
+            assertThatThrownBy(() -> hook.accept(signature)).hasMessageContaining("revision 2");
+            assertThat(venue.traderMayTrade()).isFalse();
+        }
+    }
+
+    @Test
+    void aChangedListIsScreenedAgainAndAClearedHitStaysCleared() throws IOException {
+        publish("Other Person");
+        try (SupervisedVenue venue = new SupervisedVenue(folder, "sanctions-lists = [list.xml]")) {
+            awaitEntries(venue, "1 entries");
+            approve(venue, TRADER, "Иван Примеров");
+            publish("Other Person", "Ivan Primerov");
+            awaitEntries(venue, "2 entries");
+            assertThat(venue.call(ALICE, "get_case", "case_id", 1)
+                            .at("/alerts/0/summary")
+                            .asString())
+                    .contains("OFAC-1", "ivanprimerov");
+            assertThat(venue.traderMayTrade()).isFalse();
+            venue.decide(1, "dismiss");
+            publish("Other Person", "Ivan Primerov", "Third Person");
+            awaitEntries(venue, "3 entries");
+            assertThat(venue.traderMayTrade()).isTrue();
+            Files.writeString(folder.resolve("list.xml"), "<sdnList><sdnEn");
+            awaitEntries(venue, "cannot be read");
+        }
+    }
+
+    private void publish(String... names) throws IOException {
+        Files.move(
+                Files.writeString(
+                        folder.resolve("draft"),
+                        IntStream.range(0, names.length)
+                                .mapToObj(i -> "<sdnEntry><uid>" + i + "</uid><lastName>" + names[i]
+                                        + "</lastName><sdnType>Individual</sdnType></sdnEntry>")
+                                .collect(Collectors.joining("", "<sdnList>", "</sdnList>"))),
+                folder.resolve("list.xml"),
+                StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private static void awaitEntries(SupervisedVenue venue, String status) {
+        Poll.until(status, () -> {
+            venue.work();
+            return venue.service.status(0).get("sanctionsLists").toString().startsWith(status);
+        });
+        venue.work();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        OWN_IBAN + ", 1000, ''",
+        OWN_IBAN + ", 85000, pass_through",
+        "GB33BUKB20201555555555, 1000, third_party_account"
+    })
+    void suspiciousWithdrawalsAreHeld(String iban, long amount, String rule) throws IOException {
+        try (SupervisedVenue venue = new SupervisedVenue(folder, "")) {
+            approve(venue, TRADER, "Jane Doe");
+            long id = venue.withdraw(amount, iban);
+            assertThat(venue.call(ALICE, "get_cases").at("/cases/0/rules/0").asString(""))
+                    .isEqualTo(rule);
+            assertThat(venue.send(venue.operator.settleWithdrawal(ACCOUNT, id, true, SmallVenue.FIRST_DAY, "ref"))
+                            .accepted())
+                    .isEqualTo(rule.isEmpty());
+        }
+    }
+
+    @Test
+    void splitDepositsAndTakeoversAreFound() {
+        long hourNs = Duration.ofHours(1).toNanos();
+        BiFunction<AccountRules.Kind, Long, AccountRules.Act> act =
+                (kind, hour) -> new AccountRules.Act(kind, hour * hourNs, "USD", 9_500, "old");
+        BiFunction<List<AccountRules.Act>, AccountRules.Act, List<String>> rules =
+                (earlier, now) -> AccountRules.check(earlier, now, 10_000, false).stream()
+                        .map(AccountRules.Finding::rule)
+                        .toList();
+        List<AccountRules.Act> deposits =
+                List.of(act.apply(AccountRules.Kind.DEPOSIT, 0L), act.apply(AccountRules.Kind.DEPOSIT, 30L));
+        assertThat(rules.apply(deposits, act.apply(AccountRules.Kind.DEPOSIT, 60L)))
+                .containsExactly("structuring");
+        assertThat(rules.apply(deposits, act.apply(AccountRules.Kind.DEPOSIT, 600L)))
+                .isEmpty();
+        assertThat(rules.apply(deposits, act.apply(AccountRules.Kind.SIGN_IN, 6_000L)))
+                .containsExactly("unusual_sign_in");
+        List<AccountRules.Act> newKey =
+                List.of(act.apply(AccountRules.Kind.WITHDRAWAL, 0L), act.apply(AccountRules.Kind.NEW_KEY, 999L));
+        assertThat(rules.apply(
+                        newKey,
+                        new AccountRules.Act(AccountRules.Kind.WITHDRAWAL, 1_000 * hourNs, "USD", 20_000, "new")))
+                .containsExactly("unusual_withdrawal");
+        assertThat(rules.apply(
+                        newKey,
+                        new AccountRules.Act(AccountRules.Kind.WITHDRAWAL, 1_000 * hourNs, "USD", 20_000, "old")))
+                .isEmpty();
+    }
+
+    @Test
+    void checkDigitsOfPublishedCodes() {
+        assertThat(List.of("506700GE1G29325QX363", "HWUPKR0MPOU8FGXBT394")).allMatch(Identifiers::isLei);
+        assertThat(List.of("506700GE1G29325QX364", "", "506700ge1g29325qx363")).noneMatch(Identifiers::isLei);
+        assertThat(List.of("US0378331005", "AU0000XVGZA3", Identifiers.placeholderIsin("H100")))
+                .allMatch(Identifiers::isIsin);
+        assertThat(Identifiers.isIsin("US0378331006")).isFalse();
+    }
+}

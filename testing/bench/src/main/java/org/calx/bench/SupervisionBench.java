@@ -1,0 +1,185 @@
+package org.calx.bench;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.calx.lab.abuse.Abuse;
+import org.calx.lab.abuse.HonestDays;
+import org.calx.service.store.Store;
+import org.calx.supervision.audit.AuditLog;
+import org.calx.supervision.audit.Entry;
+import org.calx.supervision.audit.EventFields;
+import org.calx.supervision.audit.MerkleTree;
+import org.calx.supervision.audit.Salts;
+import org.calx.supervision.screening.ListEntry;
+import org.calx.supervision.screening.Screener;
+import org.calx.supervision.surveillance.Surveillance;
+import org.calx.supervision.surveillance.Threshold;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code bench supervision}. */
+@Command(
+        name = "supervision",
+        mixinStandardHelpOptions = true,
+        description =
+                "Surveillance and the Merkle log on one thread, recall on planted abuse, false alerts, and screening time.")
+final class SupervisionBench implements Callable<Integer> {
+    private static final int KEPT_EVENTS = 1_000_000;
+    private static final int STORED_EVENTS = 100_000;
+    private static final int LISTED = 20_000;
+    private static final int QUERIES = 500;
+
+    @Option(
+            names = "--days",
+            defaultValue = "40",
+            description = "Days of the demo market; 0 skips false alerts and speed.")
+    private int days;
+
+    @Option(names = "--planted", defaultValue = "200", description = "Days with each kind of abuser.")
+    private int planted;
+
+    @Option(
+            names = "--seed",
+            defaultValue = "1000",
+            description = "Seeds below 1000 were used while the thresholds were set.")
+    private long seed;
+
+    private record Timed(long timeNs, Record event) {}
+
+    @Override
+    public Integer call() throws IOException {
+        for (Abuse abuse : planted == 0 ? new Abuse[0] : Abuse.values()) {
+            Abuse.Recall recall = abuse.measure(planted, new Random(seed + abuse.ordinal()));
+            System.out.printf(
+                    Locale.ROOT,
+                    "%-24s caught %d of %d (%.1f%%); %d alerts on honest accounts%n",
+                    abuse.name().toLowerCase(Locale.ROOT),
+                    recall.caught(),
+                    planted,
+                    100.0 * recall.caught() / planted,
+                    recall.alertsOnHonest());
+        }
+        if (days > 0) {
+            List<Timed> events = new ArrayList<>();
+            HonestDays honest = HonestDays.run(days, seed, (timeNs, event) -> {
+                if (events.size() < KEPT_EVENTS) {
+                    events.add(new Timed(timeNs, event));
+                }
+            });
+            System.out.printf(
+                    "false alerts: %d in %d account-days%n", honest.alerts().size(), honest.accountDays());
+            honest.alerts().stream()
+                    .limit(30)
+                    .forEach(alert -> System.out.println("  " + alert.rule() + " " + alert.groupId() + " "
+                            + alert.symbol() + ": " + alert.summary()));
+            inMemory(events);
+            stored(events.subList(0, Math.min(STORED_EVENTS, events.size())));
+            screening();
+        }
+        return 0;
+    }
+
+    private static void inMemory(List<Timed> events) {
+        MerkleTree.Hashes unstored = new MerkleTree.Hashes() {
+            @Override
+            public byte[] get(int level, long index) {
+                throw new IllegalStateException("appending reads no hashes");
+            }
+
+            @Override
+            public void put(int level, long index, byte[] hash) {}
+        };
+        for (int pass = 1; pass <= 3; pass++) {
+            MerkleTree tree = new MerkleTree(unstored, 0);
+            Salts salts = new Salts();
+            Surveillance surveillance = new Surveillance(Threshold.defaults(), List.of(), alert -> {});
+            long startNs = System.nanoTime();
+            for (Timed each : events) {
+                tree.append(
+                        unstored,
+                        Entry.of(EventFields.of(tree.size() + 1, each.timeNs, each.event), salts)
+                                .leafHash());
+                surveillance = surveillance.apply(each.timeNs, each.event);
+            }
+            rate("all rules and the Merkle tree, without storage, pass " + pass, events.size(), startNs);
+        }
+    }
+
+    private static void stored(List<Timed> events) throws IOException {
+        Path folder = Files.createTempDirectory("calx-bench");
+        Path file = folder.resolve("audit.db");
+        try (Store store = Store.sqlite(file)) {
+            store.migrate("audit", List.of(AuditLog.TABLES));
+            AuditLog log = store.transact(AuditLog::new);
+            long startNs = System.nanoTime();
+            for (int from = 0; from < events.size(); from += 1_000) {
+                List<Timed> batch = events.subList(from, Math.min(events.size(), from + 1_000));
+                store.transact(t -> batch.stream()
+                        .mapToLong(each -> log.append(t, log.size() + 1, each.timeNs, each.event))
+                        .sum());
+            }
+            rate("the audit log into SQLite", events.size(), startNs);
+        }
+        System.out.printf("stored: %d bytes an event%n", Files.size(file) / events.size());
+        Files.delete(file);
+        Files.delete(folder);
+    }
+
+    private void screening() {
+        Random random = new Random(seed);
+        String[] syllables =
+                "al an ar ba da di el fa ha hu ib ka ko la li ma mi mo mu na ni ov ra ri sa se sh ta va vi ya za"
+                        .split(" ");
+        Supplier<String> name = () -> Stream.generate(() -> random.ints(3, 0, syllables.length)
+                        .mapToObj(i -> syllables[i])
+                        .collect(Collectors.joining()))
+                .limit(random.nextInt(2, 5))
+                .collect(Collectors.joining(" "));
+        Screener screener = new Screener(IntStream.range(0, LISTED)
+                .mapToObj(i -> new ListEntry(
+                        "X-" + i,
+                        true,
+                        List.of(name.get(), name.get()),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of()))
+                .toList());
+        long[] timesNs = LongStream.range(0, 2 * QUERIES)
+                .map(i -> {
+                    long startNs = System.nanoTime();
+                    screener.screen(Screener.Party.named(name.get()));
+                    return System.nanoTime() - startNs;
+                })
+                .toArray();
+        Arrays.sort(timesNs, QUERIES, 2 * QUERIES);
+        System.out.printf(
+                Locale.ROOT,
+                "one name against %d simulated entries: median %.2f ms, 99%% %.2f ms%n",
+                LISTED,
+                timesNs[QUERIES * 3 / 2] / 1e6,
+                timesNs[QUERIES * 199 / 100] / 1e6);
+    }
+
+    private static void rate(String what, int events, long startNs) {
+        System.out.printf(
+                Locale.ROOT,
+                "%s: %.0f events a second over %d events%n",
+                what,
+                events * 1e9 / (System.nanoTime() - startNs),
+                events);
+    }
+}

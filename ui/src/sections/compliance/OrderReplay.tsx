@@ -1,0 +1,96 @@
+import { useState } from 'react';
+import { Panel } from '../../screens/shared/Panel';
+import { usePolled } from './api';
+import css from './compliance.module.css';
+import { Failure, Labelled } from './parts';
+import { useTexts } from './texts';
+
+interface Level {
+  price: number;
+  lots: number;
+  group_lots: number;
+}
+
+interface Moment {
+  record: Record<string, string>;
+  bids: Level[];
+  asks: Level[];
+}
+
+export function OrdersTab() {
+  const texts = useTexts();
+  const [text, setText] = useState('');
+  return (
+    <>
+      <Panel title={texts.orders}>
+        <div className={css.body}>
+          <Labelled label={texts.order}>
+            <input inputMode="numeric" maxLength={15} value={text} onChange={(event) => setText(event.target.value.trim())} />
+          </Labelled>
+        </div>
+      </Panel>
+      {/^\d+$/.test(text) && <OrderReplay key={text} orderId={Number(text)} />}
+    </>
+  );
+}
+
+/** Steps through an order's events, with the book after each and the control group's part of it. */
+export function OrderReplay({ orderId }: { orderId: number }) {
+  const texts = useTexts();
+  const { data = [], error } = usePolled<Moment[]>('get_order_life', { order_id: orderId }, 0);
+  const [at, setAt] = useState(0);
+  const moment = data[at];
+  return (
+    <Panel title={`${texts.order} ${orderId}`}>
+      <Failure text={error} />
+      {moment && (
+        <div className={css.body}>
+          <Labelled label={`${texts.event} ${at + 1}/${data.length}: ${moment.record.kind} · ${moment.record.logged}`}>
+            <input type="range" min={0} max={data.length - 1} value={at} onChange={(event) => setAt(Number(event.target.value))} />
+          </Labelled>
+          <Ladder moment={moment} />
+          <dl className={css.facts}>
+            {Object.entries(moment.record).map(([name, value]) => (
+              <div key={name}>
+                <dt>{name}</dt>
+                <dd>{value}</dd>
+              </div>
+            ))}
+          </dl>
+        </div>
+      )}
+    </Panel>
+  );
+}
+
+function Ladder({ moment }: { moment: Moment }) {
+  const texts = useTexts();
+  const levels = [...[...moment.asks].reverse(), ...moment.bids];
+  const largest = Math.max(...levels.map((level) => level.lots));
+  const decimals = Math.max(0, ...levels.map((level) => String(level.price).split('.')[1]?.length ?? 0));
+  return (
+    <table className={css.ladder}>
+      <thead>
+        <tr>
+          <th scope="col">{texts.price}</th>
+          <th scope="col">{texts.lots}</th>
+          <th scope="col">{texts.own}</th>
+          <td />
+        </tr>
+      </thead>
+      <tbody>
+        {levels.map((level, row) => (
+          <tr key={row}>
+            <td className={row < moment.asks.length ? 'down' : 'up'}>{level.price.toFixed(decimals)}</td>
+            <td>{level.lots}</td>
+            <td>{level.group_lots || ''}</td>
+            <td>
+              <i data-own style={{ width: `${(100 * level.group_lots) / largest}%` }} />
+              <i style={{ width: `${(100 * (level.lots - level.group_lots)) / largest}%` }} />
+            </td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
