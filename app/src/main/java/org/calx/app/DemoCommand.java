@@ -18,6 +18,7 @@ import java.util.function.Supplier;
 import org.calx.cluster.FolderInUseException;
 import org.calx.index.PriceFileException;
 import org.calx.index.ReferencePrices;
+import org.calx.lab.abuse.SupervisionDemo;
 import org.calx.lab.demo.DemoConfig;
 import org.calx.lab.demo.DemoGuests;
 import org.calx.lab.demo.KeyFile;
@@ -83,6 +84,11 @@ final class DemoCommand implements Callable<Integer> {
     private int nodes = 1;
 
     @Option(
+            names = "--supervision",
+            description = "Also run surveillance and the audit log, with an abusive trader to catch. Needs one node.")
+    private boolean supervision;
+
+    @Option(
             names = "--seed",
             paramLabel = "N",
             description = "Random seed for the simulated traders (default: ${DEFAULT-VALUE}).")
@@ -130,6 +136,9 @@ final class DemoCommand implements Callable<Integer> {
         services.add(new GridDemo(Optional.ofNullable(provider)
                 .map(_ -> (url, token, folder) -> Provider.startLocal(url, token, folder, LOCAL_CORE_PRICE))));
         services.add(new DemoRecords());
+        if (supervision) {
+            services.add(new SupervisionDemo());
+        }
         return services;
     }
 

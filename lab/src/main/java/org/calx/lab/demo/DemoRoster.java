@@ -2,10 +2,12 @@ package org.calx.lab.demo;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.calx.api.client.SigningKey;
 import org.calx.model.ApiKey;
 import org.calx.model.Currency;
+import org.calx.model.Privilege;
 
 /**
  * Who takes part in the demo market.
@@ -14,9 +16,14 @@ import org.calx.model.Currency;
  * @param apiKeys keys of the guests
  * @param keys what those who run the venue sign with
  * @param serviceKeys the keys of registered services, by sender id
+ * @param servicePrivileges what each of them needs
  */
 public record DemoRoster(
-        List<DemoParticipant> guests, List<ApiKey> apiKeys, DemoKeys keys, Map<Integer, SigningKey> serviceKeys) {
+        List<DemoParticipant> guests,
+        List<ApiKey> apiKeys,
+        DemoKeys keys,
+        Map<Integer, SigningKey> serviceKeys,
+        Map<Integer, Set<Privilege>> servicePrivileges) {
 
     /** Sender of the operator, who opens the venue. */
     public static final int OPERATOR_SENDER = 1;
@@ -67,7 +74,7 @@ public record DemoRoster(
 
     /** A demo without registered services. */
     public DemoRoster(List<DemoParticipant> guests, List<ApiKey> apiKeys, DemoKeys keys) {
-        this(guests, apiKeys, keys, Map.of());
+        this(guests, apiKeys, keys, Map.of(), Map.of());
     }
 
     private static DemoParticipant bot(int accountId, String name, long units) {

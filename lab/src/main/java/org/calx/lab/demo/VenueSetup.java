@@ -17,6 +17,7 @@ import org.calx.model.FixingStatus;
 import org.calx.model.KeyKind;
 import org.calx.model.MakerDuty;
 import org.calx.model.MarketSpec;
+import org.calx.model.PrivilegeSet;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.PublicKey;
 import org.calx.model.RejectReason;
@@ -241,14 +242,28 @@ final class VenueSetup {
                                 participant.senderId(), SenderRole.PARTICIPANT, participant.accountId()));
             }
         }
+        if (venue.venue().protocolVersion() >= ProtocolVersion.OPEN_VENUE.number()) {
+            registerServices(batch);
+        }
         roster.apiKeys().stream()
-                .filter(key -> venue.keys().find(key.keyId()).isEmpty())
+                .filter(key -> key.accountId() != ApiKey.STAFF_ACCOUNT
+                        && venue.keys().find(key.keyId()).isEmpty())
                 .map(this::known)
                 .forEach(key -> batch.add("key " + key.keyId(), register(key)));
     }
 
+private void registerServices(StepRunner.Batch batch) {
+ roster.servicePrivileges().forEach((sender, privileges) -> {
+ if (!privileges.isEmpty()) {
+ batch.add("privileges of sender " + sender, operator.setPrivileges(sender, PrivilegeSet.of(privileges)));
+ }
+ });
+ roster.apiKeys().stream().filter(key -> key.accountId() == ApiKey.STAFF_ACCOUNT && venue.keys().find(key.keyId()).isEmpty())
+ .forEach(key -> batch.add("key " + key.keyId(), register(key)));
+ }
+
     private CompletableFuture<CommandOutcome> register(ApiKey key) {
-        return (key.scopes() & ApiKey.PROVIDER) == 0
+        return (key.scopes() & (ApiKey.PROVIDER | ApiKey.STAFF_SCOPES)) == 0
                 ? operator.registerApiKey(key)
                 : operator.createApiKey(
                         key.accountId(), key.scopes(), KeyKind.HMAC, PublicKey.NONE, 0, 0, key.keyId(), "");

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -36,6 +37,8 @@ import org.calx.lab.demo.DemoParticipant;
 import org.calx.lab.demo.DemoRoster;
 import org.calx.maker.page.TraderDesk;
 import org.calx.model.ApiKey;
+import org.calx.model.Privilege;
+import org.calx.service.ServiceProvider;
 
 /**
  * The exchange node, its gateway and the demo market in this process: started in this order, ended in the other.
@@ -153,15 +156,20 @@ final class AllInOne implements DemoVenue {
         List<DemoParticipant> participants = new ArrayList<>(DemoGuests.participants());
         List<ApiKey> apiKeys = new ArrayList<>(DemoGuests.keys());
         Map<Integer, SigningKey> serviceKeys = new TreeMap<>();
+        Map<Integer, Set<Privilege>> privileges = new TreeMap<>();
         for (DemoServiceHost host : services) {
             serviceKeys.put(host.service().senderId(), host.key());
+            privileges.put(
+                    host.service().senderId(),
+                    ServiceProvider.named(host.service().name()).orElseThrow().privileges());
+            apiKeys.addAll(host.service().staff());
             for (DemoParticipant participant : host.service().participants()) {
                 participants.add(participant);
                 apiKeys.add(new ApiKey(
                         participant.name(), participant.accountId(), ApiKey.READ | ApiKey.TRADE | ApiKey.PROVIDER));
             }
         }
-        return new DemoRoster(participants, apiKeys, DemoKeys.open(settings.folder()), serviceKeys);
+        return new DemoRoster(participants, apiKeys, DemoKeys.open(settings.folder()), serviceKeys, privileges);
     }
 
     private void runMarket() {

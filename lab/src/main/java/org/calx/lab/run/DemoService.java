@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.calx.lab.demo.DemoParticipant;
+import org.calx.model.ApiKey;
 
 /** A registered service in the one-process demo, with the simulated participants that use it. */
 public interface DemoService {
@@ -26,6 +27,11 @@ public interface DemoService {
 
     /** Accounts that the demo opens and funds for it. Each gets a key with the read, trade and provider scopes, named like the account. */
     default List<DemoParticipant> participants() {
+        return List.of();
+    }
+
+    /** Keys of staff, such as compliance officers, that the demo creates for it. */
+    default List<ApiKey> staff() {
         return List.of();
     }
 

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.calx.api.client.AeronEndpoint;
 import org.calx.api.client.SigningKey;
@@ -22,6 +23,7 @@ import org.calx.app.config.ConfigFile;
 import org.calx.gateway.forward.ServiceEndpoint;
 import org.calx.lab.demo.DemoParticipant;
 import org.calx.lab.demo.KeyFile;
+import org.calx.model.ApiKey;
 import org.calx.service.ClusterConnection;
 import org.calx.service.ServiceConfig;
 import org.calx.service.ServiceHost;
@@ -61,8 +63,10 @@ final class DemoServiceHost implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write to " + folder, e);
         }
-        List<String> keyIds =
-                service.participants().stream().map(DemoParticipant::name).toList();
+        List<String> keyIds = Stream.concat(
+                        service.participants().stream().map(DemoParticipant::name),
+                        service.staff().stream().map(ApiKey::keyId))
+                .toList();
         secrets = KeyFile.open(folder.resolve("keys.properties"), keyIds);
     }
 

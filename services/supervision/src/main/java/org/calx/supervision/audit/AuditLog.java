@@ -92,8 +92,8 @@ public final class AuditLog {
         for (String field : fields) {
             String name = field.substring(0, field.indexOf('='));
             String value = field.substring(name.length() + 1);
-            account = name.equals("accountId") ? Long.parseLong(value) : account;
-            personal |= PERSONAL.contains(name) && !value.isEmpty() && !value.equals("0");
+            account = "accountId".equals(name) ? Long.parseLong(value) : account;
+            personal |= PERSONAL.contains(name) && !value.isEmpty() && !"0".equals(value);
             if (KEYS.containsKey(name) && value.matches("[1-9]\\d*")) {
                 index(transaction, KEYS.get(name), Long.parseLong(value), leaf);
             }

@@ -98,9 +98,9 @@ public final class OrderRecorder implements Consumer<Replay.Step> {
             put(
                     event,
                     Dimension.REMAINING,
-                    kind.equals("cancelled")
+                    "cancelled".equals(kind)
                             ? "0"
-                            : kind.equals("triggered")
+                            : "triggered".equals(kind)
                                     ? order.remainingLots
                                     : step.fields()
                                             .getOrDefault(
@@ -228,13 +228,13 @@ public final class OrderRecorder implements Consumer<Replay.Step> {
         put(
                 record,
                 Dimension.STATUS,
-                !"0".equals(record.get(Dimension.REMAINING)) ? "working" : kind.equals("fill") ? "filled" : kind);
+                !"0".equals(record.get(Dimension.REMAINING)) ? "working" : "fill".equals(kind) ? "filled" : kind);
         boolean own =
                 switch (kind) {
                     case "cancelled" ->
                         Set.of("REQUESTED", "MASS_CANCEL").contains(record.getOrDefault(Dimension.REASON, ""));
                     case "fill" -> "true".equals(record.get(Dimension.AGGRESSOR));
-                    default -> !kind.equals("triggered") && end.fields().containsKey("senderId");
+                    default -> !"triggered".equals(kind) && end.fields().containsKey("senderId");
                 };
         put(record, Dimension.INITIATOR, own ? "member" : "venue");
         if (own) {

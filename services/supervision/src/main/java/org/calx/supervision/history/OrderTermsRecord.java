@@ -47,16 +47,16 @@ final class OrderTermsRecord {
 
     static void describe(Map<Dimension, String> terms, Replay.Step step, Book book) {
         step.fields().forEach((name, value) -> {
-            if (ALWAYS.containsKey(name) || UNLESS_ZERO.containsKey(name) && !value.equals("0")) {
+            if (ALWAYS.containsKey(name) || UNLESS_ZERO.containsKey(name) && !"0".equals(value)) {
                 terms.put(ALWAYS.getOrDefault(name, UNLESS_ZERO.get(name)), value);
             } else if (book != null && !value.equals(NULL)) {
                 switch (name) {
                     case "triggerTicks", "stopTicks" -> terms.put(Dimension.STOP, price(book, value));
                     case "trailTicks" ->
-                        terms.put(Dimension.TRAILING_DISTANCE, value.equals("0") ? null : price(book, value));
+                        terms.put(Dimension.TRAILING_DISTANCE, "0".equals(value) ? null : price(book, value));
                     case "goodTilNs" ->
                         terms.put(
-                                Dimension.EXPIRY, value.equals("0") ? null : OrderRecorder.time(Long.parseLong(value)));
+                                Dimension.EXPIRY, "0".equals(value) ? null : OrderRecorder.time(Long.parseLong(value)));
                     default -> {}
                 }
             }
@@ -68,7 +68,7 @@ final class OrderTermsRecord {
             terms.put(Dimension.KEY, OrderOrigin.keyToken(step.number("origin")));
         }
         String kind = step.logged().kind();
-        if (kind.equals("OrderAccepted") || kind.equals("OrderRejected") || kind.equals("OrderAmended")) {
+        if ("OrderAccepted".equals(kind) || "OrderRejected".equals(kind) || "OrderAmended".equals(kind)) {
             terms.put(
                     Dimension.LIMIT,
                     book == null ? null : price(book, step.fields().get("priceTicks")));
@@ -80,7 +80,7 @@ final class OrderTermsRecord {
                     ShortText.text(step.number("clientOrderIdHigh"), step.number("clientOrderIdLow")));
             terms.putIfAbsent(Dimension.LABEL, ShortText.text(step.number("labelHigh"), step.number("labelLow")));
         }
-        if (kind.equals("OrderLabelled")
+        if ("OrderLabelled".equals(kind)
                 && terms.getOrDefault(Dimension.LABEL, "").length() == ShortText.MAX_LENGTH) {
             for (int i = 0; i < LABEL_PARTS.size(); i += 2) {
                 terms.merge(

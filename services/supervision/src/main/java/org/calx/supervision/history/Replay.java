@@ -52,6 +52,7 @@ import org.calx.service.store.Store;
 import org.calx.service.store.Transaction;
 import org.calx.supervision.audit.AuditLog;
 import org.calx.supervision.audit.EventFields;
+import org.calx.supervision.market.Carried;
 import org.calx.supervision.market.Conduct;
 import org.calx.supervision.market.Facts;
 import org.calx.supervision.market.Market;
@@ -97,7 +98,7 @@ public final class Replay {
                     AccountAssigned.class,
                     HedgerSet.class,
                     MakerDutySet.class,
-                    Market.Carried.class,
+                    Carried.class,
                     Facts.GroupSet.class,
                     Facts.RuleSet.class,
                     Facts.ClientOrderReceived.class,

@@ -26,7 +26,7 @@ public final class Book {
     public long openInterestLots;
 
     final Map<Integer, Long> positions = new TreeMap<>();
-    final Map<Integer, Long> groupPositions = new TreeMap<>();
+    private final Map<Integer, Long> groupPositions = new TreeMap<>();
     private final NavigableMap<Long, Set<Order>> bids = new TreeMap<>(Comparator.reverseOrder());
     private final NavigableMap<Long, Set<Order>> asks = new TreeMap<>();
 
@@ -96,6 +96,18 @@ public final class Book {
     /** What a price difference is worth on so many lots, in units of the currency. An estimate for alerts, never booked. */
     public double worth(double ticks, double lots) {
         return ticks * lots * spec.unitsPerLot() * product.tickMicros() / 1e6;
+    }
+
+    void hold(int accountId, int groupId, long lots) {
+        long before = position(accountId);
+        positions.compute(accountId, (id, old) -> lots == 0 ? null : lots);
+        openInterestLots += Math.max(0, lots) - Math.max(0, before);
+        pool(groupId, lots - before);
+    }
+
+    void pool(int groupId, long change) {
+        long lots = groupPosition(groupId) + change;
+        groupPositions.compute(groupId, (id, old) -> lots == 0 ? null : lots);
     }
 
     void add(Order order) {

@@ -42,7 +42,6 @@ import org.calx.api.event.ExchangeEvent.VenueClockSet;
 import org.calx.model.InstrumentSpec;
 import org.calx.model.MarketPhase;
 import org.calx.model.Side;
-import org.calx.model.TimeInForce;
 
 /** The venue's state after the events so far. It ignores events about instruments and orders that it does not know. */
 public final class Market {
@@ -158,37 +157,6 @@ public final class Market {
         return events;
     }
 
-    /** An order in {@link #carry}. */
-    public record Carried(
-            long orderId,
-            int accountId,
-            int instrumentId,
-            Side side,
-            TimeInForce timeInForce,
-            long enteredNs,
-            long priceTicks,
-            long quantityLots,
-            long remainingLots,
-            long displayLots,
-            long shownLots,
-            long restedNs) {
-        static Carried of(Order o) {
-            return new Carried(
-                    o.id,
-                    o.accountId,
-                    o.book.id(),
-                    o.side,
-                    o.timeInForce,
-                    o.enteredNs,
-                    o.priceTicks,
-                    o.quantityLots,
-                    o.remainingLots,
-                    o.displayLots,
-                    o.resting ? o.shownLots : 0,
-                    o.restedNs);
-        }
-    }
-
     /** Applies an event of the exchange or one of the {@link Facts}. */
     public void apply(long timeNs, Record event) {
         nowNs = timeNs;
@@ -234,7 +202,9 @@ public final class Market {
             case OrderQualified e -> with(orders.get(e.orderId()), order -> order.displayLots = e.displayLots());
             case OrderShown e -> with(orders.get(e.orderId()), order -> show(order, e.shownLots()));
             case PositionChanged e ->
-                with(books.get(e.instrumentId()), book -> hold(book, e.accountId(), e.positionLots()));
+                with(
+                        books.get(e.instrumentId()),
+                        book -> book.hold(e.accountId(), group(e.accountId()), e.positionLots()));
             case MarkSet e -> with(books.get(e.instrumentId()), book -> book.markMicros = e.markMicros());
             case Carried e -> open(e);
             case ImageOrder e ->
@@ -275,8 +245,8 @@ public final class Market {
                     case ProductDefined e -> e.product().productId();
                     case ProductParametersSet e -> e.parameters().productId();
                     case MarketPhaseChanged e -> e.marketId();
-                    case VenueClockSet e -> 0;
-                    case ProtocolVersionSet e -> 0;
+                    case VenueClockSet _ -> 0;
+                    case ProtocolVersionSet _ -> 0;
                     case RequirementChanged e -> List.of(e.accountId(), e.currency());
                     case AccountAssigned e -> e.accountId();
                     case HedgerSet e -> List.of(e.accountId(), e.productId());
@@ -306,22 +276,10 @@ public final class Market {
 
     private void regroup(Facts.GroupSet e) {
         for (Book book : books.values()) {
-            pool(book, group(e.accountId()), -book.position(e.accountId()));
-            pool(book, e.groupId(), book.position(e.accountId()));
+            book.pool(group(e.accountId()), -book.position(e.accountId()));
+            book.pool(e.groupId(), book.position(e.accountId()));
         }
         groups.put(e.accountId(), e.groupId());
-    }
-
-    private void hold(Book book, int accountId, long lots) {
-        long before = book.position(accountId);
-        book.positions.compute(accountId, (id, old) -> lots == 0 ? null : lots);
-        book.openInterestLots += Math.max(0, lots) - Math.max(0, before);
-        pool(book, group(accountId), lots - before);
-    }
-
-    private static void pool(Book book, int groupId, long change) {
-        long lots = book.groupPosition(groupId) + change;
-        book.groupPositions.compute(groupId, (id, old) -> lots == 0 ? null : lots);
     }
 
     /** Null if the order is known already, as in a state image. */

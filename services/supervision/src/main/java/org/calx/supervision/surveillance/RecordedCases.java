@@ -142,7 +142,7 @@ public final class RecordedCases {
         if (order == null && !sideText.matches("buy|sell")) {
             throw table.refuseRow(row, "the side must be buy or sell");
         }
-        Side side = order != null ? order.side : sideText.equals("buy") ? Side.BUY : Side.SELL;
+        Side side = order != null ? order.side : "buy".equals(sideText) ? Side.BUY : Side.SELL;
         long ticks = order != null && cell(table, row, "price").isEmpty()
                 ? order.priceTicks
                 : table.decimal(row, "price").movePointRight(decimals).longValue();

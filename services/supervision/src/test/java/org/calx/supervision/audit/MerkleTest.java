@@ -81,7 +81,7 @@ class MerkleTest {
                     .valueStream()
                     .map(node -> BASE64.decode(node.asString("")))
                     .toList();
-            boolean valid = kind.equals("inclusion")
+            boolean valid = "inclusion".equals(kind)
                     ? MerkleProofs.includes(
                             number.applyAsLong("leafIdx"),
                             number.applyAsLong("treeSize"),
