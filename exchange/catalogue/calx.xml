@@ -1738,7 +1738,7 @@
         <field name="orderId" id="3" type="int64"/>
         <field name="shownLots" id="4" type="int64"/>
     </sbe:message>
-    <sbe:message name="OrderAttributed" id="360" sinceVersion="12" description="Who is behind the preceding order, for order records. Only for an order with a decision maker, an algorithm or an origin; state images do not repeat it.">
+    <sbe:message name="OrderAttributed" id="380" sinceVersion="12" description="Who is behind the preceding order, for order records. Only for an order with a decision maker, an algorithm or an origin; state images do not repeat it.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="orderId" id="3" type="int64"/>
@@ -1748,7 +1748,7 @@
         <field name="sessionNumber" id="7" type="int64"/>
         <field name="minimumLots" id="8" type="int64"/>
     </sbe:message>
-    <sbe:message name="OrderRejected" id="361" sinceVersion="12" description="The terms of a rejected order that has a decision maker, an algorithm or an origin. The command's result follows.">
+    <sbe:message name="OrderRejected" id="381" sinceVersion="12" description="The terms of a rejected order that has a decision maker, an algorithm or an origin. The command's result follows.">
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="instrumentId" id="3" type="int32"/>

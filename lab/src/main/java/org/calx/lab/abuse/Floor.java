@@ -119,6 +119,7 @@ public final class Floor {
     void requote() {
         quotes.forEach(id -> cancel(MAKER, id));
         quotes.clear();
+        done(operator.setMark(FUTURE, fairTicks * TICK_MICROS));
         for (int instrument = FUTURE; instrument <= NEXT_FUTURE; instrument++) {
             for (int level = 0; level < LEVELS; level++) {
                 for (Side side : Side.values()) {
@@ -155,7 +156,7 @@ public final class Floor {
     void cross(int buyer, int seller, Side resting, long lots) {
         rest(resting == Side.BUY ? buyer : seller, FUTURE, resting, 0, lots);
         pass(random.nextInt(1, 400));
-        take(resting == Side.BUY ? seller : buyer, FUTURE, resting.opposite(), 0, lots);
+        rest(resting == Side.BUY ? seller : buyer, FUTURE, resting.opposite(), 0, lots);
     }
 
     /** A block that is proposed, and confirmed after something else has happened. */

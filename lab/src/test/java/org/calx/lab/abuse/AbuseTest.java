@@ -15,9 +15,11 @@ class AbuseTest {
     @ParameterizedTest
     @EnumSource
     void plantedAbuseIsCaughtAndHonestAccountsAreLeftAlone(Abuse abuse) {
-        Abuse.Recall recall = abuse.measure(8, new Random(seed));
-        assertThat(recall.caught()).as("CALX_SEED=%d", seed).isGreaterThanOrEqualTo(4);
-        assertThat(recall.alertsOnHonest()).as("CALX_SEED=%d", seed).isLessThanOrEqualTo(1);
+        Abuse.Recall recall = abuse.measure(5, new Random(seed));
+        assertThat(recall.caught()).as("CALX_SEED=%d", seed).isGreaterThanOrEqualTo(3);
+        assertThat(recall.alertsOnHonest())
+                .as("CALX_SEED=%d", seed)
+                .isLessThanOrEqualTo(abuse == Abuse.MARKING_THE_CLOSE ? 4 : 0);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package org.calx.bench;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -105,7 +106,7 @@ final class SupervisionBench implements Callable<Integer> {
             MerkleTree tree = new MerkleTree(unstored, 0);
             Salts salts = new Salts();
             Surveillance surveillance = new Surveillance(Threshold.defaults(), List.of(), alert -> {});
-            long startNs = System.nanoTime();
+            long startNs = cpuNs();
             for (Timed each : events) {
                 tree.append(
                         unstored,
@@ -123,7 +124,7 @@ final class SupervisionBench implements Callable<Integer> {
         try (Store store = Store.sqlite(file)) {
             store.migrate("audit", List.of(AuditLog.TABLES));
             AuditLog log = store.transact(AuditLog::new);
-            long startNs = System.nanoTime();
+            long startNs = cpuNs();
             for (int from = 0; from < events.size(); from += 1_000) {
                 List<Timed> batch = events.subList(from, Math.min(events.size(), from + 1_000));
                 store.transact(t -> batch.stream()
@@ -160,26 +161,31 @@ final class SupervisionBench implements Callable<Integer> {
                 .toList());
         long[] timesNs = LongStream.range(0, 2 * QUERIES)
                 .map(i -> {
-                    long startNs = System.nanoTime();
+                    long startNs = cpuNs();
                     screener.screen(Screener.Party.named(name.get()));
-                    return System.nanoTime() - startNs;
+                    return cpuNs() - startNs;
                 })
                 .toArray();
         Arrays.sort(timesNs, QUERIES, 2 * QUERIES);
         System.out.printf(
                 Locale.ROOT,
-                "one name against %d simulated entries: median %.2f ms, 99%% %.2f ms%n",
+                "one name against %d simulated entries: median %.2f ms, 99%% %.2f ms of CPU time%n",
                 LISTED,
                 timesNs[QUERIES * 3 / 2] / 1e6,
                 timesNs[QUERIES * 199 / 100] / 1e6);
     }
 
+    /** The thread's own time, which leaves out the collector and waiting for the disk. */
+    private static long cpuNs() {
+        return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+    }
+
     private static void rate(String what, int events, long startNs) {
         System.out.printf(
                 Locale.ROOT,
-                "%s: %.0f events a second over %d events%n",
+                "%s: %.0f events a CPU second over %d events%n",
                 what,
-                events * 1e9 / (System.nanoTime() - startNs),
+                events * 1e9 / (cpuNs() - startNs),
                 events);
     }
 }
