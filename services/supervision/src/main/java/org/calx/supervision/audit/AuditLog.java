@@ -94,7 +94,7 @@ public final class AuditLog {
             String value = field.substring(name.length() + 1);
             account = "accountId".equals(name) ? Long.parseLong(value) : account;
             personal |= PERSONAL.contains(name) && !value.isEmpty() && !"0".equals(value);
-            if (KEYS.containsKey(name) && value.matches("[1-9]\\d*")) {
+            if (KEYS.containsKey(name) && !"0".equals(value)) {
                 index(transaction, KEYS.get(name), Long.parseLong(value), leaf);
             }
         }

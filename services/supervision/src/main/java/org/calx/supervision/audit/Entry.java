@@ -2,13 +2,11 @@ package org.calx.supervision.audit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /**
@@ -50,17 +48,17 @@ public final class Entry {
 
     /** The leaf's hash, which withholding fields does not change. */
     public byte[] leafHash() {
-        ByteArrayOutputStream commitments = new ByteArrayOutputStream(bytes.length);
-        forEach((field, open) -> commitments.writeBytes(open ? Sha256.of(field) : field));
-        return Sha256.leaf(commitments.toByteArray());
+        ByteBuffer commitments = ByteBuffer.allocate(1 + 2 * bytes.length).put((byte) 0);
+        forEach((at, size, open) -> commitments.put(commitment(at, size, open)));
+        return Sha256.ofPart(commitments.array(), 0, commitments.position());
     }
 
     /** The fields that are not withheld, in order. */
     public Map<String, String> fields() {
         Map<String, String> fields = new LinkedHashMap<>();
-        forEach((field, open) -> {
+        forEach((at, size, open) -> {
             if (open) {
-                String[] pair = pair(field);
+                String[] pair = pair(at, size);
                 fields.put(pair[0], pair[1]);
             }
         });
@@ -70,32 +68,40 @@ public final class Entry {
     /** The number of fields of which only the commitment is left. */
     public int withheld() {
         int[] count = {0};
-        forEach((field, open) -> count[0] += open ? 0 : 1);
+        forEach((at, size, open) -> count[0] += open ? 0 : 1);
         return count[0];
     }
 
     /** The same entry with only the commitments of the fields whose names fail this test. */
     public Entry disclosing(Predicate<String> names) {
         ByteBuffer out = ByteBuffer.allocate(2 * bytes.length);
-        forEach((field, open) -> {
-            if (open && names.test(pair(field)[0])) {
-                out.putInt(field.length).put(field);
+        forEach((at, size, open) -> {
+            if (open && names.test(pair(at, size)[0])) {
+                out.putInt(size).put(bytes, at, size);
             } else {
-                out.putInt(0).put(open ? Sha256.of(field) : field);
+                out.putInt(0).put(commitment(at, size, open));
             }
         });
         return new Entry(Arrays.copyOf(out.array(), out.position()));
     }
 
-    private static String[] pair(byte[] field) {
-        String[] pair = new String(field, SALT_BYTES, field.length - SALT_BYTES, UTF_8).split("=", 2);
+    private byte[] commitment(int at, int size, boolean open) {
+        return open ? Sha256.ofPart(bytes, at, size) : Arrays.copyOfRange(bytes, at, at + size);
+    }
+
+    private String[] pair(int at, int size) {
+        String[] pair = new String(bytes, at + SALT_BYTES, size - SALT_BYTES, UTF_8).split("=", 2);
         if (pair.length < 2) {
             throw new IllegalArgumentException("a field of the entry has no name");
         }
         return pair;
     }
 
-    private void forEach(BiConsumer<byte[], Boolean> taker) {
+    private interface Visitor {
+        void visit(int at, int size, boolean open);
+    }
+
+    private void forEach(Visitor visitor) {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         while (in.hasRemaining()) {
             int length = in.remaining() < Integer.BYTES ? -1 : in.getInt();
@@ -103,9 +109,8 @@ public final class Entry {
             if (size <= SALT_BYTES || size > in.remaining()) {
                 throw new IllegalArgumentException("the entry is damaged at byte " + in.position());
             }
-            byte[] field = new byte[size];
-            in.get(field);
-            taker.accept(field, length != 0);
+            visitor.visit(in.position(), size, length != 0);
+            in.position(in.position() + size);
         }
     }
 }

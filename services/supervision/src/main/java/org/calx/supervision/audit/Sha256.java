@@ -30,6 +30,12 @@ public final class Sha256 {
         return digest.digest();
     }
 
+    static byte[] ofPart(byte[] bytes, int from, int length) {
+        MessageDigest digest = SHARED.get();
+        digest.update(bytes, from, length);
+        return digest.digest();
+    }
+
     /** The hash of a leaf. */
     public static byte[] leaf(byte[] entry) {
         return of(new byte[] {0}, entry);
