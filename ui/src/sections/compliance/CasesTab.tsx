@@ -29,9 +29,15 @@ export function CasesTab({ decides }: { decides: boolean }) {
           {data?.cases.map((each) => (
             <li key={each.case_id}>
               <button type="button" aria-current={each.case_id === chosen} onClick={() => setChosen(each.case_id)}>
-                <strong>{each.case_id} · {each.rules.join(', ')}</strong>
-                <span data-state={each.state}>{each.state === 'decided' && each.action ? texts[each.action] : texts[each.state]}</span>
-                <span className="muted">{texts.group} {each.group_id} · {timeOf(each.opened_ms)}</span>
+                <strong>
+                  {each.case_id} · {each.rules.join(', ')}
+                </strong>
+                <span data-state={each.state}>
+                  {each.state === 'decided' && each.action ? texts[each.action] : texts[each.state]}
+                </span>
+                <span className="muted">
+                  {texts.group} {each.group_id} · {timeOf(each.opened_ms)}
+                </span>
               </button>
             </li>
           ))}
@@ -55,20 +61,32 @@ function CaseDetail({ caseId, decides }: { caseId: number; decides: boolean }) {
       <Panel title={`${texts.case} ${caseId}`} actions={<Button onClick={exportCase}>{texts.export}</Button>}>
         <Failure text={error ?? failure} />
         <div className={css.body}>
-          <p className="muted">{texts.accounts}: {data?.accounts.join(', ')}</p>
+          <p className="muted">
+            {texts.accounts}: {data?.accounts.join(', ')}
+          </p>
           {data && decides && <Decision of={data.summary} />}
           {data?.notes.map((note, at) => (
             <p key={at}>
-              <span className="muted">{timeOf(note.time_ms)} {note.author} {note.step}</span> {note.text}
+              <span className="muted">
+                {timeOf(note.time_ms)} {note.author} {note.step}
+              </span>{' '}
+              {note.text}
             </p>
           ))}
           {data?.alerts.map((alert, at) => (
             <article key={at} className={css.alert}>
-              <h3>{alert.rule} <span className="muted">{alert.instrument_name} {timeOf(alert.time_ms)}</span></h3>
+              <h3>
+                {alert.rule}{' '}
+                <span className="muted">
+                  {alert.instrument_name} {timeOf(alert.time_ms)}
+                </span>
+              </h3>
               <p>{alert.summary}</p>
               <div className={css.row}>
                 {alert.order_ids.map((id) => (
-                  <Button key={id} primary={id === order} onClick={() => setOrder(id)}>{texts.order} {id}</Button>
+                  <Button key={id} primary={id === order} onClick={() => setOrder(id)}>
+                    {texts.order} {id}
+                  </Button>
                 ))}
               </div>
             </article>
@@ -92,18 +110,30 @@ function Decision({ of }: { of: Case }) {
         <Labelled label={texts.note} wide>
           <input value={text} maxLength={4000} onChange={(event) => setText(event.target.value)} />
         </Labelled>
-        <Button disabled={!text} onClick={() => send('add_note', { text })}>{texts.addNote}</Button>
+        <Button disabled={!text} onClick={() => send('add_note', { text })}>
+          {texts.addNote}
+        </Button>
         <Labelled label={texts.action}>
           <select value={action} onChange={(event) => setAction(event.target.value as Action)}>
-            {ACTIONS.map((each) => <option key={each} value={each}>{texts[each]}</option>)}
+            {ACTIONS.map((each) => (
+              <option key={each} value={each}>
+                {texts[each]}
+              </option>
+            ))}
           </select>
         </Labelled>
-        <Button disabled={!text} onClick={() => send('propose', { action, reason: text })}>{texts.propose}</Button>
+        <Button disabled={!text} onClick={() => send('propose', { action, reason: text })}>
+          {texts.propose}
+        </Button>
       </div>
       {of.proposal && (
         <div className={css.row}>
-          <Button primary onClick={() => send('approve', { action: of.proposal })}>{texts.approve}: {texts[of.proposal]}</Button>
-          <span className="muted">{texts.proposedBy} {of.proposer}. {texts.secondPerson}</span>
+          <Button primary onClick={() => send('approve', { action: of.proposal })}>
+            {texts.approve}: {texts[of.proposal]}
+          </Button>
+          <span className="muted">
+            {texts.proposedBy} {of.proposer}. {texts.secondPerson}
+          </span>
         </div>
       )}
       <Failure text={error} />

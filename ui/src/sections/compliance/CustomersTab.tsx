@@ -14,11 +14,16 @@ export function CustomersTab({ decides }: { decides: boolean }) {
   const { data, error } = usePolled<{ customers: Customer[] }>('get_customers', { state }, 2000);
   const options = (['submitted', ...DECISIONS] as const).map((value) => ({ value, text: texts[value] }));
   return (
-    <Panel title={texts.customers} actions={<Segmented label={texts.state} value={state} options={options} onChange={setState} />}>
+    <Panel
+      title={texts.customers}
+      actions={<Segmented label={texts.state} value={state} options={options} onChange={setState} />}
+    >
       <Failure text={error} />
       <div className={css.body}>
         {data?.customers.length === 0 && <p className="muted">{texts.none}</p>}
-        {data?.customers.map((each) => <CustomerCard key={each.account_id} customer={each} decides={decides} />)}
+        {data?.customers.map((each) => (
+          <CustomerCard key={each.account_id} customer={each} decides={decides} />
+        ))}
       </div>
     </Panel>
   );
@@ -30,24 +35,45 @@ function CustomerCard({ customer, decides }: { customer: Customer; decides: bool
   const [reason, setReason] = useState('');
   const { account_id, revision, application } = customer;
   const { country, lei, birth_date, identifier, owners, bank_accounts } = application;
-  const facts = [country, lei, birth_date, identifier, ...owners.map((owner) => `${owner.name} ${owner.percent}%`), ...bank_accounts];
+  const facts = [
+    country,
+    lei,
+    birth_date,
+    identifier,
+    ...owners.map((owner) => `${owner.name} ${owner.percent}%`),
+    ...bank_accounts,
+  ];
   const download = (kind: string) =>
     call<string>('get_document', { account_id, kind }, (content) =>
-      save(`${account_id}-${kind}`, Uint8Array.from(atob(content), (byte) => byte.charCodeAt(0))),
+      save(
+        `${account_id}-${kind}`,
+        Uint8Array.from(atob(content), (byte) => byte.charCodeAt(0)),
+      ),
     );
   return (
     <article className={css.alert}>
-      <h3>{application.name} <span className="muted">{texts.account} {account_id}</span></h3>
+      <h3>
+        {application.name}{' '}
+        <span className="muted">
+          {texts.account} {account_id}
+        </span>
+      </h3>
       <p>{facts.filter(Boolean).join(' · ')}</p>
       <div className={css.row}>
-        {customer.documents.map((kind) => <Button key={kind} onClick={() => download(kind)}>↓ {kind}</Button>)}
+        {customer.documents.map((kind) => (
+          <Button key={kind} onClick={() => download(kind)}>
+            ↓ {kind}
+          </Button>
+        ))}
         {decides && (
           <>
             <Labelled label={texts.reason} wide>
               <input value={reason} maxLength={1000} onChange={(event) => setReason(event.target.value)} />
             </Labelled>
             {DECISIONS.map((state) => (
-              <Button key={state} onClick={() => call('decide_application', { account_id, revision, state, reason })}>→ {texts[state]}</Button>
+              <Button key={state} onClick={() => call('decide_application', { account_id, revision, state, reason })}>
+                → {texts[state]}
+              </Button>
             ))}
           </>
         )}

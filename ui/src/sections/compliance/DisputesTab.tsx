@@ -5,7 +5,13 @@ import css from './compliance.module.css';
 import { Button, Failure, Labelled } from './parts';
 import { useTexts } from './texts';
 
-const NEXT = { opened: ['answered'], answered: ['mediated', 'decided'], mediated: ['decided'], decided: ['closed'], closed: [] } as const;
+const NEXT = {
+  opened: ['answered'],
+  answered: ['mediated', 'decided'],
+  mediated: ['decided'],
+  decided: ['closed'],
+  closed: [],
+} as const;
 const REMEDIES = ['none', 'bust', 'adjust', 'payment'];
 
 export function DisputesTab({ decides }: { decides: boolean }) {
@@ -16,7 +22,9 @@ export function DisputesTab({ decides }: { decides: boolean }) {
       <Failure text={error} />
       <div className={css.body}>
         {data?.length === 0 && <p className="muted">{texts.none}</p>}
-        {data?.map((each) => <DisputeCard key={each.dispute_id} dispute={each} decides={decides} />)}
+        {data?.map((each) => (
+          <DisputeCard key={each.dispute_id} dispute={each} decides={decides} />
+        ))}
       </div>
     </Panel>
   );
@@ -29,7 +37,9 @@ function DisputeCard({ dispute, decides }: { dispute: Dispute; decides: boolean 
   const [remedy, setRemedy] = useState('none');
   const { dispute_id, state } = dispute;
   const saveEvidence = () =>
-    call('get_dispute_evidence', { dispute_id }, (proofs) => save(`dispute-${dispute_id}.json`, JSON.stringify(proofs, null, 2)));
+    call('get_dispute_evidence', { dispute_id }, (proofs) =>
+      save(`dispute-${dispute_id}.json`, JSON.stringify(proofs, null, 2)),
+    );
   return (
     <article className={css.alert}>
       <h3>
@@ -40,7 +50,12 @@ function DisputeCard({ dispute, decides }: { dispute: Dispute; decides: boolean 
         </span>
       </h3>
       {dispute.steps.map((step, at) => (
-        <p key={at}><span className="muted">{timeOf(step.time_ms)} {step.step}</span> {step.text}</p>
+        <p key={at}>
+          <span className="muted">
+            {timeOf(step.time_ms)} {step.step}
+          </span>{' '}
+          {step.text}
+        </p>
       ))}
       <div className={css.row}>
         <Button onClick={saveEvidence}>↓ {texts.evidence}</Button>
@@ -52,15 +67,22 @@ function DisputeCard({ dispute, decides }: { dispute: Dispute; decides: boolean 
         {decides && (state === 'answered' || state === 'mediated') && (
           <Labelled label={texts.remedy}>
             <select value={remedy} onChange={(event) => setRemedy(event.target.value)}>
-              {REMEDIES.map((each) => <option key={each}>{each}</option>)}
+              {REMEDIES.map((each) => (
+                <option key={each}>{each}</option>
+              ))}
             </select>
           </Labelled>
         )}
-        {decides && NEXT[state].map((next) => (
-          <Button key={next} disabled={!text} onClick={() => call('advance_dispute', { dispute_id, state: next, text, remedy }, () => setText(''))}>
-            → {texts[next]}
-          </Button>
-        ))}
+        {decides &&
+          NEXT[state].map((next) => (
+            <Button
+              key={next}
+              disabled={!text}
+              onClick={() => call('advance_dispute', { dispute_id, state: next, text, remedy }, () => setText(''))}
+            >
+              → {texts[next]}
+            </Button>
+          ))}
       </div>
       <Failure text={error} />
     </article>

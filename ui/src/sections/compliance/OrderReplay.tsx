@@ -25,7 +25,12 @@ export function OrdersTab() {
       <Panel title={texts.orders}>
         <div className={css.body}>
           <Labelled label={texts.order}>
-            <input inputMode="numeric" maxLength={15} value={text} onChange={(event) => setText(event.target.value.trim())} />
+            <input
+              inputMode="numeric"
+              maxLength={15}
+              value={text}
+              onChange={(event) => setText(event.target.value.trim())}
+            />
           </Labelled>
         </div>
       </Panel>
@@ -46,7 +51,13 @@ export function OrderReplay({ orderId }: { orderId: number }) {
       {moment && (
         <div className={css.body}>
           <Labelled label={`${texts.event} ${at + 1}/${data.length}: ${moment.record.kind} · ${moment.record.logged}`}>
-            <input type="range" min={0} max={data.length - 1} value={at} onChange={(event) => setAt(Number(event.target.value))} />
+            <input
+              type="range"
+              min={0}
+              max={data.length - 1}
+              value={at}
+              onChange={(event) => setAt(Number(event.target.value))}
+            />
           </Labelled>
           <Ladder moment={moment} />
           <dl className={css.facts}>

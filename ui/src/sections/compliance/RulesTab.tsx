@@ -35,18 +35,27 @@ export function RulesTab({ decides }: { decides: boolean }) {
       </Panel>
       <Panel title={texts.anomalies}>
         <Failure text={unusual.error} />
-        <Table label={texts.anomalies} rows={unusual.data ?? []} rowKey={(row) => String(row.group_id)}
+        <Table
+          label={texts.anomalies}
+          rows={unusual.data ?? []}
+          rowKey={(row) => String(row.group_id)}
           columns={[
             { key: 'group', head: texts.group, cell: (row) => row.group_id, start: true },
             { key: 'score', head: texts.score, cell: (row) => row.score.toFixed(2) },
             { key: 'reason', head: texts.reason, cell: (row) => row.reason, start: true },
-          ]} />
+          ]}
+        />
       </Panel>
       <Panel title={texts.marketAlerts}>
         <div className={css.body}>
           {market.data?.length === 0 && <p className="muted">{texts.none}</p>}
           {market.data?.map((alert, at) => (
-            <p key={at}><span className="muted">{timeOf(alert.time_ms)} {alert.instrument_name}</span> {alert.summary}</p>
+            <p key={at}>
+              <span className="muted">
+                {timeOf(alert.time_ms)} {alert.instrument_name}
+              </span>{' '}
+              {alert.summary}
+            </p>
           ))}
         </div>
       </Panel>
@@ -66,24 +75,47 @@ function NewRule() {
   return (
     <>
       <Labelled label={texts.expression}>
-        <input value={expression} maxLength={1000} spellCheck={false} onChange={(event) => setExpression(event.target.value)} />
+        <input
+          value={expression}
+          maxLength={1000}
+          spellCheck={false}
+          onChange={(event) => setExpression(event.target.value)}
+        />
       </Labelled>
       <div className={css.row}>
         <Labelled label={texts.days}>
-          <input type="number" min={1} max={30} value={days} onChange={(event) => setDays(Number(event.target.value))} />
+          <input
+            type="number"
+            min={1}
+            max={30}
+            value={days}
+            onChange={(event) => setDays(Number(event.target.value))}
+          />
         </Labelled>
-        <Button onClick={() => call<Trial>('try_rule', { expression, days }, (result) => setTried({ ...result, expression }))}>{texts.tryRule}</Button>
+        <Button
+          onClick={() => call<Trial>('try_rule', { expression, days }, (result) => setTried({ ...result, expression }))}
+        >
+          {texts.tryRule}
+        </Button>
         <Labelled label={texts.name} wide>
           <input value={name} maxLength={40} onChange={(event) => setName(event.target.value)} />
         </Labelled>
-        <Button primary={!!trial && !!name} disabled={!trial || !name} onClick={() => call('set_rule', { name, expression })}>{texts.arm}</Button>
+        <Button
+          primary={!!trial && !!name}
+          disabled={!trial || !name}
+          onClick={() => call('set_rule', { name, expression })}
+        >
+          {texts.arm}
+        </Button>
       </div>
       <Failure text={error} />
       {trial && (
         <output>
           {texts.wouldAlert}: {trial.alerts}
           {trial.hits.slice(0, 10).map((hit, at) => (
-            <p key={at} className="muted">{hit.date} · {texts.group} {hit.group_id} · {hit.instrument_name}</p>
+            <p key={at} className="muted">
+              {hit.date} · {texts.group} {hit.group_id} · {hit.instrument_name}
+            </p>
           ))}
         </output>
       )}

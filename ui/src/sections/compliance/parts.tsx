@@ -7,7 +7,11 @@ export const Button = ({ primary, ...rest }: ComponentProps<'button'> & { primar
 );
 
 export const Failure = ({ text }: { text?: string }) =>
-  text ? <p role="alert" className={css.failure}>{text}</p> : null;
+  text ? (
+    <p role="alert" className={css.failure}>
+      {text}
+    </p>
+  ) : null;
 
 export const Labelled = ({ label, wide, children }: { label: string; wide?: boolean; children: ReactNode }) => (
   <label className={css.field} data-wide={wide}>

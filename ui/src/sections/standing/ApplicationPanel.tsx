@@ -10,19 +10,48 @@ import { useVisitor } from '../useVisitor';
 const MAX_FILE_BYTES = 2_000_000;
 const PART_BYTES = 40_000;
 const TEXTS = {
-  en: { title: 'Application', active: 'The account may trade.', restricted: 'The account may only reduce positions.',
-    frozen: 'The account is suspended.', closed: 'The account is closed.', company: 'We are an organisation', name: 'Legal name',
-    country: 'Country code, such as DE', lei: 'LEI', owners: 'Beneficial owners, such as Jane Doe 60; John Roe 40', birth_date: 'Date of birth',
-    identifier: 'Passport number', bank: 'Own bank accounts, separated by semicolons', years: 'Years of experience with derivatives',
+  en: {
+    title: 'Application',
+    active: 'The account may trade.',
+    restricted: 'The account may only reduce positions.',
+    frozen: 'The account is suspended.',
+    closed: 'The account is closed.',
+    company: 'We are an organisation',
+    name: 'Legal name',
+    country: 'Country code, such as DE',
+    lei: 'LEI',
+    owners: 'Beneficial owners, such as Jane Doe 60; John Roe 40',
+    birth_date: 'Date of birth',
+    identifier: 'Passport number',
+    bank: 'Own bank accounts, separated by semicolons',
+    years: 'Years of experience with derivatives',
     losses: 'I can bear losing more than my deposit',
     risk: 'I understand that futures and options are leveraged, that my positions can be liquidated without notice, and that I can lose more than I deposit',
-    submit: 'Submit', upload: 'Passport or certificate of registration', tooLarge: 'A file may have 2 MB.' },
-  zh: { title: '开户申请', active: '账户可以交易。', restricted: '账户仅可减仓。', frozen: '账户已被暂停。', closed: '账户已注销。',
-    company: '我们是机构', name: '法定名称', country: '国家或地区代码，如 CN', lei: '全球法人识别编码 (LEI)',
-    owners: '受益所有人，如 张三 60; 李四 40', birth_date: '出生日期', identifier: '护照号码', bank: '本人银行账户，以分号分隔',
-    years: '衍生品交易年限', losses: '我能承受超过入金的损失',
+    submit: 'Submit',
+    upload: 'Passport or certificate of registration',
+    tooLarge: 'A file may have 2 MB.',
+  },
+  zh: {
+    title: '开户申请',
+    active: '账户可以交易。',
+    restricted: '账户仅可减仓。',
+    frozen: '账户已被暂停。',
+    closed: '账户已注销。',
+    company: '我们是机构',
+    name: '法定名称',
+    country: '国家或地区代码，如 CN',
+    lei: '全球法人识别编码 (LEI)',
+    owners: '受益所有人，如 张三 60; 李四 40',
+    birth_date: '出生日期',
+    identifier: '护照号码',
+    bank: '本人银行账户，以分号分隔',
+    years: '衍生品交易年限',
+    losses: '我能承受超过入金的损失',
     risk: '我了解期货和期权带有杠杆，持仓可能在不另行通知的情况下被强行平仓，损失可能超过入金',
-    submit: '提交', upload: '护照或注册证明', tooLarge: '文件不得超过 2 MB。' },
+    submit: '提交',
+    upload: '护照或注册证明',
+    tooLarge: '文件不得超过 2 MB。',
+  },
 };
 
 interface Standing {
@@ -33,15 +62,27 @@ interface Standing {
 
 function applicationOf(form: FormData) {
   const text = (name: string) => (form.get(name) as string | null)?.trim() || undefined;
-  const list = (name: string) => (text(name) ?? '').split(/[;；]/).map((part) => part.trim()).filter(Boolean);
+  const list = (name: string) =>
+    (text(name) ?? '')
+      .split(/[;；]/)
+      .map((part) => part.trim())
+      .filter(Boolean);
   const owner = (entry: string) => {
     const [, name = entry, percent = '0'] = /^(.+?)\s*(\d+)%?$/.exec(entry) ?? [];
     return { name, percent: Number(percent) };
   };
   return {
-    name: text('name'), company: form.has('company'), country: text('country')?.toUpperCase(), lei: text('lei'),
-    birth_date: text('birth_date'), identifier: text('identifier'), owners: list('owners').map(owner), bank_accounts: list('bank'),
-    risk_disclosure_accepted: form.has('risk'), experience_years: Number(text('years')), can_bear_losses: form.has('losses'),
+    name: text('name'),
+    company: form.has('company'),
+    country: text('country')?.toUpperCase(),
+    lei: text('lei'),
+    birth_date: text('birth_date'),
+    identifier: text('identifier'),
+    owners: list('owners').map(owner),
+    bank_accounts: list('bank'),
+    risk_disclosure_accepted: form.has('risk'),
+    experience_years: Number(text('years')),
+    can_bear_losses: form.has('losses'),
   };
 }
 
@@ -55,8 +96,16 @@ export function ApplicationPanel() {
       <Failure text={error} />
       <div className={css.body}>
         {data && <strong>{texts[data.status]}</strong>}
-        {data?.warnings.map((warning, at) => <p key={at} className="down">{warning}</p>)}
-        {data?.customer && <p>{data.customer.application.name}: {states[data.customer.state]} {data.customer.reason}</p>}
+        {data?.warnings.map((warning, at) => (
+          <p key={at} className="down">
+            {warning}
+          </p>
+        ))}
+        {data?.customer && (
+          <p>
+            {data.customer.application.name}: {states[data.customer.state]} {data.customer.reason}
+          </p>
+        )}
         {manages && <ApplicationForm submitted={data?.customer} />}
       </div>
     </Panel>
@@ -74,26 +123,39 @@ function ApplicationForm({ submitted }: { submitted?: Customer }) {
     const bytes = new Uint8Array(await file.arrayBuffer());
     const kind = submitted?.application.company ? 'registration' : 'identity';
     const send = (offset: number) => {
-      const content = btoa(Array.from(bytes.subarray(offset, offset + PART_BYTES), (byte) => String.fromCharCode(byte)).join(''));
+      const content = btoa(
+        Array.from(bytes.subarray(offset, offset + PART_BYTES), (byte) => String.fromCharCode(byte)).join(''),
+      );
       if (content) call('add_document', { kind, content, offset }, () => send(offset + PART_BYTES));
     };
     send(0);
   };
   const own = company ? (['lei', 'owners'] as const) : (['birth_date', 'identifier'] as const);
   return (
-    <form className={css.alert} onSubmit={(event) => {
+    <form
+      className={css.alert}
+      onSubmit={(event) => {
         event.preventDefault();
         call('submit_application', { application: applicationOf(new FormData(event.currentTarget)) });
-      }}>
-      <label><input type="checkbox" name="company" checked={company} onChange={() => setCompany(!company)} /> {texts.company}</label>
+      }}
+    >
+      <label>
+        <input type="checkbox" name="company" checked={company} onChange={() => setCompany(!company)} /> {texts.company}
+      </label>
       {(['name', 'country', ...own, 'bank', 'years'] as const).map((name) => (
         <Labelled key={name} label={texts[name]}>
           <input name={name} required type={name === 'birth_date' ? 'date' : name === 'years' ? 'number' : 'text'} />
         </Labelled>
       ))}
-      <label><input type="checkbox" name="losses" /> {texts.losses}</label>
-      <label><input type="checkbox" name="risk" required /> {texts.risk}</label>
-      <Button type="submit" primary>{texts.submit}</Button>
+      <label>
+        <input type="checkbox" name="losses" /> {texts.losses}
+      </label>
+      <label>
+        <input type="checkbox" name="risk" required /> {texts.risk}
+      </label>
+      <Button type="submit" primary>
+        {texts.submit}
+      </Button>
       {submitted && (
         <Labelled label={`${texts.upload} (${submitted.documents.length})`}>
           <input type="file" onChange={(event) => void upload(event.target.files?.[0])} />

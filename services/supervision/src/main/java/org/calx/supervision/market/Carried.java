@@ -32,4 +32,16 @@ public record Carried(
                 o.resting ? o.shownLots : 0,
                 o.restedNs);
     }
+
+ static Carried of(OrderAccepted e, long nowNs) {
+ return new Carried(e.orderId(), e.accountId(), e.instrumentId(), e.side(), e.timeInForce(), nowNs, e.priceTicks(), e.quantityLots(), e.quantityLots(), 0, 0, nowNs);
+ }
+
+ static Carried of(ImageOrder e) {
+ return new Carried(e.orderId(), e.accountId(), e.instrumentId(), e.side(), e.timeInForce(), e.enteredNs(), e.priceTicks(), e.quantityLots(), e.remainingLots(), 0, e.remainingLots(), e.enteredNs());
+ }
+
+ static Carried of(OrderWaiting e) {
+ return new Carried(e.orderId(), e.accountId(), e.instrumentId(), e.side(), e.timeInForce(), e.enteredNs(), e.priceTicks(), e.quantityLots(), e.quantityLots(), 0, 0, e.enteredNs());
+ }
 }

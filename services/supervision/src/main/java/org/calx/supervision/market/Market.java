@@ -165,22 +165,7 @@ public final class Market {
             conduct.saw(event);
         }
         switch (event) {
-            case OrderAccepted e ->
-                with(
-                        open(new Carried(
-                                e.orderId(),
-                                e.accountId(),
-                                e.instrumentId(),
-                                e.side(),
-                                e.timeInForce(),
-                                nowNs,
-                                e.priceTicks(),
-                                e.quantityLots(),
-                                e.quantityLots(),
-                                0,
-                                0,
-                                nowNs)),
-                        conduct::entered);
+            case OrderAccepted e -> with(open(Carried.of(e, nowNs)), conduct::entered);
             case OrderRested e ->
                 with(orders.get(e.orderId()), order -> rest(order, e.priceTicks(), e.remainingLots()));
             case OrderCancelled e ->
@@ -207,35 +192,9 @@ public final class Market {
                         book -> book.hold(e.accountId(), group(e.accountId()), e.positionLots()));
             case MarkSet e -> with(books.get(e.instrumentId()), book -> book.markMicros = e.markMicros());
             case Carried e -> open(e);
-            case ImageOrder e ->
-                open(new Carried(
-                        e.orderId(),
-                        e.accountId(),
-                        e.instrumentId(),
-                        e.side(),
-                        e.timeInForce(),
-                        e.enteredNs(),
-                        e.priceTicks(),
-                        e.quantityLots(),
-                        e.remainingLots(),
-                        0,
-                        e.remainingLots(),
-                        e.enteredNs()));
-            case OrderWaiting e ->
-                open(new Carried(
-                        e.orderId(),
-                        e.accountId(),
-                        e.instrumentId(),
-                        e.side(),
-                        e.timeInForce(),
-                        e.enteredNs(),
-                        e.priceTicks(),
-                        e.quantityLots(),
-                        e.quantityLots(),
-                        0,
-                        0,
-                        e.enteredNs()));
-            default -> applyStanding(event);
+            case ImageOrder e -> open(Carried.of(e));
+ case OrderWaiting e -> open(Carried.of(e));
+ default -> applyStanding(event);
         }
     }
 

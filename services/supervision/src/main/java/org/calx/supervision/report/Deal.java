@@ -30,28 +30,8 @@ record Deal(Action action, long tradeId, long timeNs, Book book, long priceTicks
         long time = step.timeNs();
         return Optional.ofNullable(
                 switch (step.event()) {
-                    case Trade e
-                    when e.aggressorSide() == Side.BUY ->
-                        new Deal(
-                                Action.NEW,
-                                e.tradeId(),
-                                time,
-                                book,
-                                e.priceTicks(),
-                                e.quantityLots(),
-                                e.aggressorAccountId(),
-                                e.restingAccountId());
-                    case Trade e ->
-                        new Deal(
-                                Action.NEW,
-                                e.tradeId(),
-                                time,
-                                book,
-                                e.priceTicks(),
-                                e.quantityLots(),
-                                e.restingAccountId(),
-                                e.aggressorAccountId());
-                    case BlockTraded e ->
+                    case Trade e -> of(e, time, book);
+ case BlockTraded e ->
                         new Deal(
                                 Action.NEW,
                                 e.tradeId(),
@@ -85,7 +65,14 @@ record Deal(Action action, long tradeId, long timeNs, Book book, long priceTicks
                 });
     }
 
-    Instant time() {
+private static Deal of(Trade e, long timeNs, Book book) {
+ boolean buys = e.aggressorSide() == Side.BUY;
+ int buyer = buys ? e.aggressorAccountId() : e.restingAccountId();
+ int seller = buys ? e.restingAccountId() : e.aggressorAccountId();
+ return new Deal(Action.NEW, e.tradeId(), timeNs, book, e.priceTicks(), e.quantityLots(), buyer, seller);
+ }
+
+ Instant time() {
         return Instant.ofEpochSecond(0, timeNs);
     }
 

@@ -59,7 +59,12 @@ final class OrderBookReport implements Consumer<Map<Dimension, String>>, AutoClo
                 .put("EvtTp/Cd", code(r))
                 .end()
                 .put("AuctnData/TradgPhs", r.get(Dimension.PHASE));
-        String client = r.get(Dimension.CLIENT);
+orderData(r);
+ xml.end();
+ }
+
+ private void orderData(Map<Dimension, String> r) {
+ String client = r.get(Dimension.CLIENT);
         xml.open("OrdrData")
                 .put("SubmitgNtty", r.get(Dimension.MEMBER_LEI))
                 .put("DrctElctrncAccs", r.get(Dimension.DIRECT_ACCESS))
@@ -92,7 +97,7 @@ final class OrderBookReport implements Consumer<Map<Dimension, String>>, AutoClo
                     .put("TxId", r.get(Dimension.TRADE))
                     .end();
         }
-        xml.end().end();
+        xml.end();
     }
 
     private static String code(Map<Dimension, String> r) {

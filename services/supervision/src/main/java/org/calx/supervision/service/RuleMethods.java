@@ -95,7 +95,6 @@ final class RuleMethods {
     RuleMethods(Desk desk) {
         this.desk = desk;
         Rule rule = new Rule("big-late", "phase == 'closing' && lots > 100");
-        LocalDate date = LocalDate.of(2026, 12, 1);
         desk.add(
                 Desk.query("get_rules", Access.REGULATOR, "Lists the armed CEL rules.")
                         .returnsList(Rule.class)
@@ -118,6 +117,11 @@ final class RuleMethods {
                                 .errors(Desk.TOO_LONG)
                                 .example(new Trial(rule.expression, 1), new TrialResult(0, List.of())),
                         (caller, p) -> tryRule(p));
+daysAndFacts();
+ }
+
+ private void daysAndFacts() {
+ LocalDate date = LocalDate.of(2026, 12, 1);
         desk.add(
                 Desk.query("get_anomalies", Access.REGULATOR, "Ranks control groups by how unusual their day is.")
                         .params(Day.class)

@@ -156,12 +156,10 @@ class CustomersTest {
     void suspiciousWithdrawalsAreHeld(String iban, long amount, String rule) throws IOException {
         try (SupervisedVenue venue = new SupervisedVenue(folder, "")) {
             approve(venue, TRADER, "Jane Doe");
-            long id = venue.withdraw(amount, iban);
+            assertThat(venue.withdraw(amount, iban).accepted()).isTrue();
             assertThat(venue.call(ALICE, "get_cases").at("/cases/0/rules/0").asString(""))
                     .isEqualTo(rule);
-            assertThat(venue.send(venue.operator.settleWithdrawal(ACCOUNT, id, true, SmallVenue.FIRST_DAY, "ref"))
-                            .accepted())
-                    .isEqualTo(rule.isEmpty());
+            assertThat(venue.withdraw(1, OWN_IBAN).accepted()).isEqualTo(rule.isEmpty());
         }
     }
 

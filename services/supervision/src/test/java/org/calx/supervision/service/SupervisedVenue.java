@@ -57,7 +57,8 @@ final class SupervisedVenue extends SmallVenue {
     /** How far the service's clock is ahead of the real one. */
     Duration later = Duration.ZERO;
 
-    private final Settings settings;
+    private final ExchangeClient gateway = exchange.client(GATEWAY, 1);
+ private final Settings settings;
     private ServiceRuntime runtime;
     private ServiceApi api;
     private long nowNs;
@@ -172,14 +173,13 @@ final class SupervisedVenue extends SmallVenue {
                 step.timeNs())));
     }
 
-    long withdraw(long dollars, String iban) {
-        ExchangeClient gateway = exchange.client(GATEWAY, 1);
+    CommandOutcome withdraw(long dollars, String iban) {
         CompletableFuture<CommandOutcome> outcome =
                 gateway.requestWithdrawal(TRADER_ACCOUNT, Currency.USD, dollars * Currency.MICROS, iban);
         while (!outcome.isDone()) {
             gateway.poll();
         }
-        return done(outcome).reference();
+        return outcome.join();
     }
 
     void nextDay() {
