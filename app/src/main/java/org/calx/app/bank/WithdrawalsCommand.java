@@ -1,6 +1,7 @@
 package org.calx.app.bank;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
@@ -60,14 +61,24 @@ public final class WithdrawalsCommand implements Callable<Integer> {
                     .resolve(venue.payments().waiting().stream()
                             .flatMap(withdrawal -> Stream.of(
                                     withdrawal.address(), venue.accounts().get(withdrawal.accountId()).name)));
+            List<WithdrawalView> payable = venue.payments().waiting().stream()
+                    .filter(withdrawal ->
+                            venue.accounts().get(withdrawal.accountId()).status() == AccountStatus.ACTIVE)
+                    .toList();
+            if (payable.size() < venue.payments().waiting().size()) {
+                System.err.println("calx: held, because their accounts are restricted or frozen: withdrawals "
+                        + venue.payments().waiting().stream()
+                                .filter(withdrawal -> !payable.contains(withdrawal))
+                                .map(WithdrawalView::withdrawalId)
+                                .toList());
+            }
             if (json) {
-                System.out.println(JSON.writeValueAsString(venue.payments().waiting().stream()
+                System.out.println(JSON.writeValueAsString(payable.stream()
                         .map(withdrawal -> fields(withdrawal, venue))
                         .toList()));
             } else {
-                venue.payments().waiting().forEach(withdrawal -> System.out.println(line(withdrawal, venue)));
-                System.out.println(
-                        "withdrawals that wait: " + venue.payments().waiting().size());
+                payable.forEach(withdrawal -> System.out.println(line(withdrawal, venue)));
+                System.out.println("withdrawals that wait: " + payable.size());
             }
         }
         return ExitCode.OK;

@@ -252,15 +252,18 @@ final class VenueSetup {
                 .forEach(key -> batch.add("key " + key.keyId(), register(key)));
     }
 
-private void registerServices(StepRunner.Batch batch) {
- roster.servicePrivileges().forEach((sender, privileges) -> {
- if (!privileges.isEmpty()) {
- batch.add("privileges of sender " + sender, operator.setPrivileges(sender, PrivilegeSet.of(privileges)));
- }
- });
- roster.apiKeys().stream().filter(key -> key.accountId() == ApiKey.STAFF_ACCOUNT && venue.keys().find(key.keyId()).isEmpty())
- .forEach(key -> batch.add("key " + key.keyId(), register(key)));
- }
+    private void registerServices(StepRunner.Batch batch) {
+        roster.servicePrivileges().forEach((sender, privileges) -> {
+            if (!privileges.isEmpty()) {
+                batch.add(
+                        "privileges of sender " + sender, operator.setPrivileges(sender, PrivilegeSet.of(privileges)));
+            }
+        });
+        roster.apiKeys().stream()
+                .filter(key -> key.accountId() == ApiKey.STAFF_ACCOUNT
+                        && venue.keys().find(key.keyId()).isEmpty())
+                .forEach(key -> batch.add("key " + key.keyId(), register(key)));
+    }
 
     private CompletableFuture<CommandOutcome> register(ApiKey key) {
         return (key.scopes() & (ApiKey.PROVIDER | ApiKey.STAFF_SCOPES)) == 0

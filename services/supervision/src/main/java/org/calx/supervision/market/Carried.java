@@ -1,5 +1,8 @@
 package org.calx.supervision.market;
 
+import org.calx.api.event.ExchangeEvent.ImageOrder;
+import org.calx.api.event.ExchangeEvent.OrderAccepted;
+import org.calx.api.event.ExchangeEvent.OrderWaiting;
 import org.calx.model.Side;
 import org.calx.model.TimeInForce;
 
@@ -33,15 +36,51 @@ public record Carried(
                 o.restedNs);
     }
 
- static Carried of(OrderAccepted e, long nowNs) {
- return new Carried(e.orderId(), e.accountId(), e.instrumentId(), e.side(), e.timeInForce(), nowNs, e.priceTicks(), e.quantityLots(), e.quantityLots(), 0, 0, nowNs);
- }
+    static Carried of(OrderAccepted e, long nowNs) {
+        return new Carried(
+                e.orderId(),
+                e.accountId(),
+                e.instrumentId(),
+                e.side(),
+                e.timeInForce(),
+                nowNs,
+                e.priceTicks(),
+                e.quantityLots(),
+                e.quantityLots(),
+                0,
+                0,
+                nowNs);
+    }
 
- static Carried of(ImageOrder e) {
- return new Carried(e.orderId(), e.accountId(), e.instrumentId(), e.side(), e.timeInForce(), e.enteredNs(), e.priceTicks(), e.quantityLots(), e.remainingLots(), 0, e.remainingLots(), e.enteredNs());
- }
+    static Carried of(ImageOrder e) {
+        return new Carried(
+                e.orderId(),
+                e.accountId(),
+                e.instrumentId(),
+                e.side(),
+                e.timeInForce(),
+                e.enteredNs(),
+                e.priceTicks(),
+                e.quantityLots(),
+                e.remainingLots(),
+                0,
+                e.remainingLots(),
+                e.enteredNs());
+    }
 
- static Carried of(OrderWaiting e) {
- return new Carried(e.orderId(), e.accountId(), e.instrumentId(), e.side(), e.timeInForce(), e.enteredNs(), e.priceTicks(), e.quantityLots(), e.quantityLots(), 0, 0, e.enteredNs());
- }
+    static Carried of(OrderWaiting e) {
+        return new Carried(
+                e.orderId(),
+                e.accountId(),
+                e.instrumentId(),
+                e.side(),
+                e.timeInForce(),
+                e.enteredNs(),
+                e.priceTicks(),
+                e.quantityLots(),
+                e.quantityLots(),
+                0,
+                0,
+                e.enteredNs());
+    }
 }

@@ -193,8 +193,8 @@ public final class Market {
             case MarkSet e -> with(books.get(e.instrumentId()), book -> book.markMicros = e.markMicros());
             case Carried e -> open(e);
             case ImageOrder e -> open(Carried.of(e));
- case OrderWaiting e -> open(Carried.of(e));
- default -> applyStanding(event);
+            case OrderWaiting e -> open(Carried.of(e));
+            default -> applyStanding(event);
         }
     }
 

@@ -31,7 +31,7 @@ record Deal(Action action, long tradeId, long timeNs, Book book, long priceTicks
         return Optional.ofNullable(
                 switch (step.event()) {
                     case Trade e -> of(e, time, book);
- case BlockTraded e ->
+                    case BlockTraded e ->
                         new Deal(
                                 Action.NEW,
                                 e.tradeId(),
@@ -65,14 +65,14 @@ record Deal(Action action, long tradeId, long timeNs, Book book, long priceTicks
                 });
     }
 
-private static Deal of(Trade e, long timeNs, Book book) {
- boolean buys = e.aggressorSide() == Side.BUY;
- int buyer = buys ? e.aggressorAccountId() : e.restingAccountId();
- int seller = buys ? e.restingAccountId() : e.aggressorAccountId();
- return new Deal(Action.NEW, e.tradeId(), timeNs, book, e.priceTicks(), e.quantityLots(), buyer, seller);
- }
+    private static Deal of(Trade e, long timeNs, Book book) {
+        boolean buys = e.aggressorSide() == Side.BUY;
+        int buyer = buys ? e.aggressorAccountId() : e.restingAccountId();
+        int seller = buys ? e.restingAccountId() : e.aggressorAccountId();
+        return new Deal(Action.NEW, e.tradeId(), timeNs, book, e.priceTicks(), e.quantityLots(), buyer, seller);
+    }
 
- Instant time() {
+    Instant time() {
         return Instant.ofEpochSecond(0, timeNs);
     }
 

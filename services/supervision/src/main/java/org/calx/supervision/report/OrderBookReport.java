@@ -59,12 +59,12 @@ final class OrderBookReport implements Consumer<Map<Dimension, String>>, AutoClo
                 .put("EvtTp/Cd", code(r))
                 .end()
                 .put("AuctnData/TradgPhs", r.get(Dimension.PHASE));
-orderData(r);
- xml.end();
- }
+        orderData(r);
+        xml.end();
+    }
 
- private void orderData(Map<Dimension, String> r) {
- String client = r.get(Dimension.CLIENT);
+    private void orderData(Map<Dimension, String> r) {
+        String client = r.get(Dimension.CLIENT);
         xml.open("OrdrData")
                 .put("SubmitgNtty", r.get(Dimension.MEMBER_LEI))
                 .put("DrctElctrncAccs", r.get(Dimension.DIRECT_ACCESS))

@@ -94,7 +94,7 @@ final class CaseMethods {
         this.desk = desk;
         reading();
         deciding();
- administering();
+        administering();
     }
 
     private void reading() {
@@ -161,9 +161,9 @@ final class CaseMethods {
                         .example(new Approve(1, Cases.Action.SUSPEND), DETAIL),
                 (t, caller, p) ->
                         change(t, caller, p.caseId, found -> desk.cases().approve(t, found, caller, p.action)));
-}
+    }
 
- private void administering() {
+    private void administering() {
         desk.add(
                 Desk.command(
                                 "set_control_group",

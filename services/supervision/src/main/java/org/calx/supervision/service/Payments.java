@@ -69,13 +69,13 @@ final class Payments {
                         "DELETE FROM account_act WHERE account = ? AND kind = 'WITHDRAWAL' AND id = ?",
                         e.accountId(),
                         e.withdrawalId());
-default -> onOther(t, sequence, timeNs, event);
- }
- }
+            default -> onOther(t, sequence, timeNs, event);
+        }
+    }
 
- private void onOther(Transaction t, long sequence, long timeNs, ExchangeEvent event) {
- switch (event) {
- case Trade e ->
+    private void onOther(Transaction t, long sequence, long timeNs, ExchangeEvent event) {
+        switch (event) {
+            case Trade e ->
                 traded(
                         t,
                         timeNs,

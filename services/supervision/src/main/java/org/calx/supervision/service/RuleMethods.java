@@ -117,11 +117,11 @@ final class RuleMethods {
                                 .errors(Desk.TOO_LONG)
                                 .example(new Trial(rule.expression, 1), new TrialResult(0, List.of())),
                         (caller, p) -> tryRule(p));
-daysAndFacts();
- }
+        daysAndFacts();
+    }
 
- private void daysAndFacts() {
- LocalDate date = LocalDate.of(2026, 12, 1);
+    private void daysAndFacts() {
+        LocalDate date = LocalDate.of(2026, 12, 1);
         desk.add(
                 Desk.query("get_anomalies", Access.REGULATOR, "Ranks control groups by how unusual their day is.")
                         .params(Day.class)

@@ -58,7 +58,7 @@ final class SupervisedVenue extends SmallVenue {
     Duration later = Duration.ZERO;
 
     private final ExchangeClient gateway = exchange.client(GATEWAY, 1);
- private final Settings settings;
+    private final Settings settings;
     private ServiceRuntime runtime;
     private ServiceApi api;
     private long nowNs;
