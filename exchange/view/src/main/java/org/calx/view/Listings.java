@@ -32,6 +32,7 @@ public final class Listings {
     private final ArrayDeque<SettlementView> settlements = new ArrayDeque<>();
     private final Detail detail;
     private final Map<Integer, InstrumentSpec> waiting = new TreeMap<>();
+    private long removedTradesNs;
     private volatile CommoditySpreads spreads = CommoditySpreads.NONE;
 
     Listings(Detail detail) {
@@ -133,6 +134,9 @@ public final class Listings {
         removed.legs().forEach(leg -> leg.spreads().remove(removed));
         // Accounts' past orders and trades keep the object alive, so it must not keep its own history.
         removed.holders.clear();
+        if (removed.tape.last() != null) {
+            removedTradesNs = Math.max(removedTradesNs, removed.tape.last().timestampNs());
+        }
         removed.tape.clear();
         removed.candles.clear();
     }
@@ -159,6 +163,11 @@ public final class Listings {
                 settlements.removeFirst();
             }
         }
+    }
+
+    /** Log time of the latest trade that was forgotten with its instrument; 0 if none was. */
+    public long removedTradesNs() {
+        return removedTradesNs;
     }
 
     /** Daily settlements and expiries of all instruments, newest first. */

@@ -1,5 +1,6 @@
 package org.calx.records;
 
+import org.calx.model.InstrumentSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -72,6 +73,35 @@ class HistoryTest {
             compareMoney(memory, records);
             compareOrders(memory, records);
             pageThroughTrades(memory, records);
+        }
+    }
+
+    @Test
+    void servesTheTradesOfAnInstrumentWhoseIdHasGoneToAnother() throws IOException {
+        try (RecordedVenue venue = new RecordedVenue(Engine.SQLITE, folder, 400)) {
+            List<Long> tradeIds = events(venue, ExchangeEvent.Trade.class).stream()
+                    .filter(trade -> trade.instrumentId() == 3)
+                    .map(ExchangeEvent.Trade::tradeId)
+                    .toList();
+            for (int day = 0; day < 3; day++) {
+                venue.market.nextDay();
+            }
+            venue.must(operator -> operator.removeInstrument(3));
+            venue.must(operator -> operator.listInstrument(new InstrumentSpec(3, "H100-LATER", 1, 20_900, 20_930, 20_930, 730, 2_500_000)));
+            venue.restart();
+            venue.serve();
+            TestClient user = venue.gateway(true);
+            String old = "{\"instrument_name\":\"H100-3DAYS\",\"count\":1000,\"sorting\":\"asc\"}";
+
+            assertThat(user.result("public/get_last_trades_by_instrument", old).findValuesAsString("trade_id").stream().map(Long::valueOf))
+                    .containsExactlyElementsOf(tradeIds);
+            assertThat(user.result("public/get_instrument", old).get("is_active").asBoolean()).isFalse();
+            assertThat(user.result("public/get_last_trades_by_instrument", old.replace("3DAYS", "LATER")).get("trades")).isEmpty();
+
+            venue.stopServing();
+            RecordedVenue.awaitRecords(user, false);
+            assertThat(user.error("public/get_last_trades_by_instrument", old).toString()).contains("history_unavailable");
+            assertThat(user.call("public/get_last_trades_by_currency", ALL_TRADES).has("error")).isEqualTo(!tradeIds.isEmpty());
         }
     }
 

@@ -70,9 +70,15 @@ final class RecordedVenue implements Connection, AutoCloseable {
     private long nowNs;
 
     RecordedVenue(Engine engine, Path folder) {
+        this(engine, folder, 0);
+    }
+
+    /** @param earlySteps how much happens before the days on which the venue upgrades */
+    RecordedVenue(Engine engine, Path folder, int earlySteps) {
         System.out.println("CALX_SEED=" + SEED);
         this.engine = engine;
         this.folder = folder;
+        trade(earlySteps);
         market.goToNewestVersion();
         must(operator -> operator.registerSender(SENDER, SenderRole.SERVICE, 0));
     }

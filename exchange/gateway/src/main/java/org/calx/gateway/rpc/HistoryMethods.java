@@ -111,13 +111,20 @@ public final class HistoryMethods {
             ObjectNode query = request.apply(call.params());
             return either(ask(call, isPrivate, query), (page, error) -> {
                 if (error == null) {
-                    return completedFuture(withGap(answer.apply(page), page));
+                    JsonNode result = withGap(answer.apply(page), page);
+                    return "private/get_withdrawals".equals(name) ? new Destinations(methods).restore(call, result) : completedFuture(result);
                 }
                 if (is(error, ErrorCode.NOT_FOUND) || isDown(error)) {
                     String why =
                             ((RpcException) error).toJson().at("/data/reason").asString();
-                    // From memory an unknown instrument gets the same error as in every other method.
-                    return run(memory, call).thenCompose(result -> ifComplete(call, isPrivate, query, result, why));
+                    return either(run(memory, call), (result, failure) -> {
+                        if (failure == null) {
+                            return ifComplete(call, isPrivate, query, result, why);
+                        }
+                        // Only the records can say that an instrument never existed.
+                        boolean mayHaveExpired = isDown(error) && is(failure, ErrorCode.NOT_FOUND);
+                        return failedFuture(mayHaveExpired ? new RpcException(ErrorCode.HISTORY_UNAVAILABLE, why) : failure);
+                    });
                 }
                 return failedFuture(error);
             });

@@ -1,5 +1,7 @@
 package org.calx.gateway.rpc;
 
+import org.calx.view.Payments;
+import org.calx.view.WithdrawalView;
 import java.util.Iterator;
 import java.util.function.ToLongFunction;
 import org.calx.gateway.shape.Prices;
@@ -31,10 +33,10 @@ final class Memory {
         long startMs = venue.knownSequence() == 0 ? COMPLETE : Prices.ms(venue.knownFromNs());
         String subject = query.get("subject").asString();
         return Math.max(
-                startMs, account == null ? ofMarket(venue.listings(), subject, query) : ofAccount(account, subject));
+                startMs, account == null ? ofMarket(venue.listings(), subject, query) : ofAccount(venue, account, subject));
     }
 
-    private static long ofAccount(AccountView account, String subject) {
+    private static long ofAccount(VenueMirror venue, AccountView account, String subject) {
         return switch (subject) {
             case "orders" -> dropped(account.closedNewestFirst(), AccountView.MAX_CLOSED_ORDERS, OrderView::updatedNs);
             case "trades" ->
@@ -42,7 +44,7 @@ final class Memory {
                         .timestampNs());
             case "settlements" ->
                 dropped(account.settlementsNewestFirst(), AccountView.MAX_SETTLEMENTS, row -> row.timestampNs);
-            case "withdrawals" -> COMPLETE;
+            case "withdrawals" -> dropped(venue.payments().newestFirst(account.accountId).iterator(), Payments.MAX_WITHDRAWALS, WithdrawalView::changedNs);
             default -> dropped(account.transactionsNewestFirst(), AccountView.MAX_TRANSACTIONS, row -> row.timestampNs);
         };
     }
@@ -54,10 +56,7 @@ final class Memory {
             case "trades" ->
                 named != null
                         ? ofTape(named)
-                        : listings.instruments().stream()
-                                .mapToLong(Memory::ofTape)
-                                .max()
-                                .orElse(COMPLETE);
+                        : listings.instruments().stream().mapToLong(Memory::ofTape).reduce(ofRemoved(listings), Math::max);
             case "settlements" ->
                 named != null
                         ? dropped(
@@ -80,6 +79,10 @@ final class Memory {
                                 candle -> candle.startMs * 1_000_000);
             default -> COMPLETE;
         };
+    }
+
+    private static long ofRemoved(Listings listings) {
+        return listings.removedTradesNs() == 0 ? COMPLETE : Prices.ms(listings.removedTradesNs()) + 1;
     }
 
     private static long ofTape(InstrumentView instrument) {
