@@ -28,7 +28,8 @@ final class OrderRows {
     private static final List<String> SETTLED_FIELDS = List.of(
             "order_type",
             "original_order_type",
-            "reject_post_only", "replaced",
+            "reject_post_only",
+            "replaced",
             "trigger",
             "trigger_price",
             "trigger_offset",

@@ -1,6 +1,5 @@
 package org.calx.records;
 
-import org.calx.model.InstrumentSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -14,6 +13,7 @@ import java.util.Random;
 import org.calx.api.client.EventFeed;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.model.ErrorTrade;
+import org.calx.model.InstrumentSpec;
 import org.calx.model.Side;
 import org.calx.testkit.client.TestClient;
 import org.junit.jupiter.api.Test;
@@ -87,21 +87,31 @@ class HistoryTest {
                 venue.market.nextDay();
             }
             venue.must(operator -> operator.removeInstrument(3));
-            venue.must(operator -> operator.listInstrument(new InstrumentSpec(3, "H100-LATER", 1, 20_900, 20_930, 20_930, 730, 2_500_000)));
+            venue.must(operator -> operator.listInstrument(
+                    new InstrumentSpec(3, "H100-LATER", 1, 20_900, 20_930, 20_930, 730, 2_500_000)));
             venue.restart();
             venue.serve();
             TestClient user = venue.gateway(true);
             String old = "{\"instrument_name\":\"H100-3DAYS\",\"count\":1000,\"sorting\":\"asc\"}";
 
-            assertThat(user.result("public/get_last_trades_by_instrument", old).findValuesAsString("trade_id").stream().map(Long::valueOf))
+            assertThat(user.result("public/get_last_trades_by_instrument", old).findValuesAsString("trade_id").stream()
+                            .map(Long::valueOf))
                     .containsExactlyElementsOf(tradeIds);
-            assertThat(user.result("public/get_instrument", old).get("is_active").asBoolean()).isFalse();
-            assertThat(user.result("public/get_last_trades_by_instrument", old.replace("3DAYS", "LATER")).get("trades")).isEmpty();
+            assertThat(user.result("public/get_instrument", old)
+                            .get("is_active")
+                            .asBoolean())
+                    .isFalse();
+            assertThat(user.result("public/get_last_trades_by_instrument", old.replace("3DAYS", "LATER"))
+                            .get("trades"))
+                    .isEmpty();
 
             venue.stopServing();
             RecordedVenue.awaitRecords(user, false);
-            assertThat(user.error("public/get_last_trades_by_instrument", old).toString()).contains("history_unavailable");
-            assertThat(user.call("public/get_last_trades_by_currency", ALL_TRADES).has("error")).isEqualTo(!tradeIds.isEmpty());
+            assertThat(user.error("public/get_last_trades_by_instrument", old).toString())
+                    .contains("history_unavailable");
+            assertThat(user.call("public/get_last_trades_by_currency", ALL_TRADES)
+                            .has("error"))
+                    .isEqualTo(!tradeIds.isEmpty());
         }
     }
 

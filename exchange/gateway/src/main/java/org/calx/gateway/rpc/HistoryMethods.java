@@ -112,7 +112,9 @@ public final class HistoryMethods {
             return either(ask(call, isPrivate, query), (page, error) -> {
                 if (error == null) {
                     JsonNode result = withGap(answer.apply(page), page);
-                    return "private/get_withdrawals".equals(name) ? new Destinations(methods).restore(call, result) : completedFuture(result);
+                    return "private/get_withdrawals".equals(name)
+                            ? new Destinations(methods).restore(call, result)
+                            : completedFuture(result);
                 }
                 if (is(error, ErrorCode.NOT_FOUND) || isDown(error)) {
                     String why =
@@ -123,7 +125,8 @@ public final class HistoryMethods {
                         }
                         // Only the records can say that an instrument never existed.
                         boolean mayHaveExpired = isDown(error) && is(failure, ErrorCode.NOT_FOUND);
-                        return failedFuture(mayHaveExpired ? new RpcException(ErrorCode.HISTORY_UNAVAILABLE, why) : failure);
+                        return failedFuture(
+                                mayHaveExpired ? new RpcException(ErrorCode.HISTORY_UNAVAILABLE, why) : failure);
                     });
                 }
                 return failedFuture(error);

@@ -1,7 +1,5 @@
 package org.calx.gateway.rpc;
 
-import org.calx.view.Payments;
-import org.calx.view.WithdrawalView;
 import java.util.Iterator;
 import java.util.function.ToLongFunction;
 import org.calx.gateway.shape.Prices;
@@ -10,11 +8,13 @@ import org.calx.view.CandleSeries;
 import org.calx.view.InstrumentView;
 import org.calx.view.Listings;
 import org.calx.view.OrderView;
+import org.calx.view.Payments;
 import org.calx.view.Resolution;
 import org.calx.view.SettlementView;
 import org.calx.view.TradeTape;
 import org.calx.view.TradeView;
 import org.calx.view.VenueMirror;
+import org.calx.view.WithdrawalView;
 import tools.jackson.databind.JsonNode;
 
 /** How far back the gateway's own view has the history that a query asks for. Used on the loop's thread. */
@@ -33,7 +33,8 @@ final class Memory {
         long startMs = venue.knownSequence() == 0 ? COMPLETE : Prices.ms(venue.knownFromNs());
         String subject = query.get("subject").asString();
         return Math.max(
-                startMs, account == null ? ofMarket(venue.listings(), subject, query) : ofAccount(venue, account, subject));
+                startMs,
+                account == null ? ofMarket(venue.listings(), subject, query) : ofAccount(venue, account, subject));
     }
 
     private static long ofAccount(VenueMirror venue, AccountView account, String subject) {
@@ -44,7 +45,11 @@ final class Memory {
                         .timestampNs());
             case "settlements" ->
                 dropped(account.settlementsNewestFirst(), AccountView.MAX_SETTLEMENTS, row -> row.timestampNs);
-            case "withdrawals" -> dropped(venue.payments().newestFirst(account.accountId).iterator(), Payments.MAX_WITHDRAWALS, WithdrawalView::changedNs);
+            case "withdrawals" ->
+                dropped(
+                        venue.payments().newestFirst(account.accountId).iterator(),
+                        Payments.MAX_WITHDRAWALS,
+                        WithdrawalView::changedNs);
             default -> dropped(account.transactionsNewestFirst(), AccountView.MAX_TRANSACTIONS, row -> row.timestampNs);
         };
     }
@@ -56,7 +61,9 @@ final class Memory {
             case "trades" ->
                 named != null
                         ? ofTape(named)
-                        : listings.instruments().stream().mapToLong(Memory::ofTape).reduce(ofRemoved(listings), Math::max);
+                        : listings.instruments().stream()
+                                .mapToLong(Memory::ofTape)
+                                .reduce(ofRemoved(listings), Math::max);
             case "settlements" ->
                 named != null
                         ? dropped(

@@ -128,7 +128,7 @@ class FirstWeekTest {
         succeed(line("calx init") + " --http " + FreePorts.find(1));
         writeCertificate();
         // A log this short has no whole file to prune, so the gateway is told to start as it would after pruning.
-        String more = line("tls {") + "\nservices.gateway.history = present\n";
+        String more = line("tls {") + "\nservices.gateway.history = present\nservices.index.enabled = false\n";
         Files.writeString(venue.resolve("venue.conf"), Files.readString(venue.resolve("venue.conf")) + more);
         start();
         assertThat(url).startsWith("https://");
