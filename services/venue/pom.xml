@@ -18,6 +18,8 @@
     <dependency><groupId>org.calx</groupId><artifactId>files</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>operations</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>identity</artifactId></dependency>
+    <!-- The venue.conf that init writes enables it. -->
+    <dependency><groupId>org.calx</groupId><artifactId>records</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>

@@ -39,12 +39,14 @@ import org.calx.venue.Deployment;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueProcess;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The operator's rehearsal, by the commands of its page. The venue's processes are real; the operator's commands run in this one. */
+@Tag("long")
 class FirstWeekTest {
     private static final Path PAGE = Launcher.root().resolve("docs/operating/first-week.md");
     private static final String MONTH = "H100-30SEP26";
