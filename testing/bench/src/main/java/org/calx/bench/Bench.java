@@ -29,6 +29,7 @@ import picocli.CommandLine.Command;
             SupervisionBench.class,
             GatewayBench.class,
             FixBench.class,
+            GridStartBench.class,
             UiBench.class
         })
 public final class Bench {

@@ -1,0 +1,129 @@
+package org.calx.bench;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.agrona.IoUtil;
+import org.calx.grid.api.Renting.Demand;
+import org.calx.grid.api.Renting.LeaseId;
+import org.calx.grid.api.Renting.LeaseView;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.api.Running.JobView;
+import org.calx.grid.api.Running.Submit;
+import org.calx.grid.client.BuyerClient;
+import org.calx.grid.client.RpcException;
+import org.calx.grid.protocol.Enrolment.Price;
+import org.calx.provider.Disk;
+import org.calx.provider.Tools;
+import org.calx.provider.agent.Provider;
+import org.calx.provider.agent.RunningAgent;
+import org.calx.provider.agent.Site;
+import org.calx.provider.engine.slurm.SlurmSettings;
+import org.calx.service.method.NoParams;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+
+/** {@code bench grid-start}. */
+@Command(
+        name = "grid-start",
+        mixinStandardHelpOptions = true,
+        description = "The time from renting to a job's first output at the buyer, on an idle Slurm. Needs root and Slurm.")
+final class GridStartBench implements Callable<Integer> {
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(2);
+    private static final Demand DEMAND = Demand.of("H100", 8, BigDecimal.ONE, Tier.STANDARD);
+
+    @Option(names = "--rentals", defaultValue = "10", description = "Rentals, one after the other.")
+    private int rentals;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        Conditions conditions = Conditions.now();
+        Path script = Path.of(System.getProperty("calx.root", "."), "testing", "clusters", "slurm.sh");
+        Path folder = Files.createTempDirectory(Path.of("/tmp"), "calx-slurm");
+        Process cluster = new ProcessBuilder(script.toAbsolutePath().toString(), folder.toString())
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        try {
+            String ready = cluster.inputReader().readLine();
+            if (ready == null) {
+                throw new IllegalStateException("the cluster did not start; it needs root, Slurm, munge and MariaDB");
+            }
+            double[] seconds = measure(folder, ready.substring("ready ".length()));
+            double[] sorted = Arrays.stream(seconds).sorted().toArray();
+            System.out.println(new JsonLine()
+                    .put("bench", "grid-start")
+                    .put("unit", "s")
+                    .put("p50", sorted[sorted.length / 2])
+                    .put("max", sorted[sorted.length - 1])
+                    .put("each", seconds)
+                    .put("conditions", conditions.json().put("setup", "Slurm with simulated GPUs on loopback; exchange, service, gateway and agent in one process")));
+        } finally {
+            cluster.getOutputStream().close();
+            cluster.waitFor();
+            IoUtil.delete(folder.toFile(), true);
+        }
+        return 0;
+    }
+
+    @SuppressWarnings("try")
+    private double[] measure(Path folder, String tenantGroup) throws IOException {
+        try (GridRig rig = new GridRig(Disk.folder(folder.resolve("venue"), "rwx------"))) {
+            BuyerClient buyer = new BuyerClient(rig.buyer, () -> LockSupport.parkNanos(PAUSE_NS));
+            await(() -> buyer.info() != null);
+            Provider provider = new Provider(Tools.system().with("SLURM_CONF", folder.resolve("slurm.conf").toString()), folder.resolve("agent"));
+            provider.join(
+                    rig.url,
+                    rig.seller.call("private/grid.create_join_token", new NoParams(), JsonNode.class).path("token").asString(),
+                    new Site(0, new SlurmSettings("calx", tenantGroup, folder.resolve("scratch")), null, folder.resolve("telemetry")),
+                    new Provider.Listing("bench", "DE", "none", true));
+            provider.setPrice(new Price("H100", BigDecimal.TWO, false, Optional.empty(), 0));
+            try (RunningAgent _ = provider.start(true)) {
+                await(() -> buyer.quote(DEMAND) != null);
+                double[] seconds = new double[Math.max(1, rentals)];
+                for (int rental = 0; rental < seconds.length; rental++) {
+                    seconds[rental] = rentAndStart(buyer);
+                    await(() -> Disk.list(folder.resolve("scratch")).isEmpty());
+                }
+                return seconds;
+            }
+        }
+    }
+
+    private static double rentAndStart(BuyerClient buyer) {
+        long startNs = System.nanoTime();
+        LeaseView lease = buyer.rent(DEMAND, buyer.quote(DEMAND));
+        JobView job = buyer.call(
+                "submit_job",
+                new Submit(UUID.randomUUID().toString(), Optional.of(lease.leaseId()), Optional.empty(), "bench", Optional.empty(), "echo started", Optional.empty(), Optional.empty()),
+                JobView.class);
+        int[] received = {0};
+        await(() -> buyer.logs(job.jobId(), false, bytes -> received[0] += bytes.length) != null && received[0] > 0);
+        double seconds = (System.nanoTime() - startNs) / 1e9;
+        buyer.call("release", new LeaseId(lease.leaseId()), LeaseView.class);
+        return seconds;
+    }
+
+    private static void await(BooleanSupplier condition) {
+        RpcException last = null;
+        for (long startNs = System.nanoTime(); System.nanoTime() - startNs < TIMEOUT_NS; LockSupport.parkNanos(PAUSE_NS)) {
+            try {
+                if (condition.getAsBoolean()) {
+                    return;
+                }
+            } catch (RpcException notYet) {
+                last = notYet;
+            }
+        }
+        throw new IllegalStateException("timed out" + (last == null ? "" : ": " + last.getMessage()));
+    }
+}
