@@ -34,6 +34,8 @@ import org.calx.grid.client.HttpRpc;
 import org.calx.grid.client.RpcException;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.model.ApiKey;
+import org.calx.model.KeyKind;
+import org.calx.model.PublicKey;
 import org.calx.provider.Tools;
 import org.calx.service.method.NoParams;
 import org.calx.testkit.process.Running;
@@ -66,8 +68,8 @@ class SlurmRentalTest {
             slurmTools = Tools.system().with("SLURM_CONF", cluster.folder().resolve("slurm.conf").toString());
             venue = opened;
             venue.done(venue.operator.registerSender(GATEWAY, SenderRole.GATEWAY, 0));
-            venue.done(venue.operator.registerApiKey(new ApiKey("buyer", ProcessVenue.BUYER, ApiKey.READ | ApiKey.TRADE | ApiKey.PROVIDER)));
-            venue.done(venue.operator.registerApiKey(new ApiKey("seller", ProcessVenue.SELLER, ApiKey.READ | ApiKey.TRADE | ApiKey.PROVIDER)));
+            venue.done(venue.operator.registerApiKey(new ApiKey("buyer", ProcessVenue.BUYER, ApiKey.READ | ApiKey.TRADE)));
+            venue.done(venue.operator.createApiKey(ProcessVenue.SELLER, ApiKey.READ | ApiKey.PROVIDER, KeyKind.HMAC, PublicKey.NONE, 0, 0, "seller", ""));
             Files.writeString(folder.resolve("grid.token"), TOKEN + "\n");
             String api = "127.0.0.1:" + venue.sparePort;
             config = venue.config("api = \"" + api + "\", token-file = grid.token, dispute-window = 0s, payment-interval = 1s, silence-timeout = 10m");
@@ -145,7 +147,7 @@ class SlurmRentalTest {
     private void killNode(String[] onNodeAndPid) throws IOException {
         String node = onNodeAndPid[1];
         ProcessHandle step = ProcessHandle.of(Long.parseLong(onNodeAndPid[2])).orElseThrow();
-        while (!step.info().command().orElse("").endsWith("slurmstepd")) {
+        while (!step.info().command().orElse("").contains("slurmstepd")) {
             step = step.parent().orElseThrow();
         }
         List<ProcessHandle> tasks = step.descendants().toList();

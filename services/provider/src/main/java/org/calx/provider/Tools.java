@@ -38,6 +38,13 @@ public record Tools(Map<String, String> environment, Duration timeout) {
         return new Tools(changed, timeout);
     }
 
+    /** Without any other variable, for a program whose environment a tenant can read. */
+    public Tools only(String... variables) {
+        Map<String, String> kept = new HashMap<>(environment);
+        kept.keySet().retainAll(List.of(variables));
+        return new Tools(kept, timeout);
+    }
+
     /** Looks a program up on this environment's PATH. */
     public Optional<Path> find(String program) {
         return Arrays.stream(environment.getOrDefault("PATH", "/usr/bin:/bin").split(":"))

@@ -22,6 +22,8 @@ import org.calx.gateway.GatewayServer;
 import org.calx.gateway.auth.MemoryKeyStore;
 import org.calx.gateway.forward.ServiceEndpoint;
 import org.calx.model.ApiKey;
+import org.calx.model.KeyKind;
+import org.calx.model.PublicKey;
 import org.calx.model.Currency;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.RejectReason;
@@ -88,8 +90,8 @@ final class GridRig implements AutoCloseable {
         done(operator.openAccount(1, "buyer"));
         done(operator.openAccount(2, "seller"));
         done(operator.deposit(1, Currency.USD, 1_000_000 * Currency.MICROS));
-        done(operator.registerApiKey(new ApiKey("buyer", 1, ApiKey.READ | ApiKey.TRADE | ApiKey.PROVIDER)));
-        done(operator.registerApiKey(new ApiKey("seller", 2, ApiKey.READ | ApiKey.TRADE | ApiKey.PROVIDER)));
+        done(operator.registerApiKey(new ApiKey("buyer", 1, ApiKey.READ | ApiKey.TRADE)));
+        done(operator.createApiKey(2, ApiKey.READ | ApiKey.PROVIDER, KeyKind.HMAC, PublicKey.NONE, 0, 0, "seller", ""));
     }
 
     private void done(CompletableFuture<CommandOutcome> command) {

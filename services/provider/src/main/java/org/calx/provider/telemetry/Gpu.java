@@ -12,6 +12,7 @@ public final class Gpu {
     private static final Pattern VOLATILE_UNCORRECTED =
             Pattern.compile("eccerrors/volatile/([sd]ramuncorrectable\\w*|doublebit/total)");
     private static final Pattern PLACEHOLDER_NAME = Pattern.compile("0x\\p{XDigit}+");
+    private static final Pattern NEEDS_RESET = Pattern.compile("\\[?GPU (requires reset|is lost)]?");
     private static final long DCGM_INT_BLANK = 0x7ffffff0L;
 
     private final String vendor;
@@ -32,7 +33,7 @@ public final class Gpu {
                 .filter(count -> count != null && count.signum() >= 0)
                 .reduce(BigDecimal::add)
                 .ifPresent(sum -> values.putIfAbsent(Metric.ECC_UNCORRECTED, sum));
-        if (fields.all().values().stream().anyMatch(value -> value.matches("\\[?GPU (requires reset|is lost)]?"))) {
+        if (fields.all().values().stream().anyMatch(NEEDS_RESET.asMatchPredicate())) {
             values.put(Metric.RESET_REQUIRED, true);
         }
         // No device has no memory or runs at 0 °C: these are the tools' ways to say that there is no such sensor.

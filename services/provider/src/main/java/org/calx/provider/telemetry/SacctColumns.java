@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 final class SacctColumns {
     private static final String STATES = "(BOOT_FAIL|CANCELLED|COMPLETED|DEADLINE|FAILED|NODE_FAIL|OUT_OF_MEMORY"
             + "|PENDING|PREEMPTED|RUNNING|REQUEUED|RESIZING|REVOKED|SUSPENDED|TIMEOUT)( by \\d+)?";
+    private static final List<String> NO_VALUE = List.of("", "Unknown", "None");
     private static final int MAX_COLUMNS = 200;
 
     private final List<List<String>> rows;
@@ -46,7 +47,7 @@ final class SacctColumns {
                 .filter(column -> {
                     List<String> cells = rows.stream()
                             .map(row -> row.get(column))
-                            .filter(cell -> !cell.matches("|Unknown|None"))
+                            .filter(cell -> !NO_VALUE.contains(cell))
                             .toList();
                     return !cells.isEmpty() && cells.stream().allMatch(test);
                 })

@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
@@ -42,11 +41,8 @@ record LocalRun(JobKey job, Path folder) {
         command.addAll(cgroups);
         command.add("--");
         command.addAll(sandbox);
-        // The tenant can read the environment of the sandbox's first process, so it must not be the agent's.
-        Tools bare =
-                new Tools(Map.of("PATH", tools.environment().getOrDefault("PATH", "/usr/bin:/bin")), tools.timeout());
         try {
-            Process supervisor = bare.builder(command)
+            Process supervisor = tools.only("PATH").builder(command)
                     .redirectInput(Path.of("/dev/null").toFile())
                     .redirectError(Redirect.DISCARD)
                     .start();

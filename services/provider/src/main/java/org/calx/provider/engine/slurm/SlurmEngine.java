@@ -33,7 +33,7 @@ public final class SlurmEngine implements Engine {
     /** Argument: the job's files. The folder and the setup are shared, so they run once. */
     private static final String BATCH = """
             #!/bin/sh
-            export PATH=/usr/local/bin:/usr/bin:/bin SLURM_EXPORT_ENV=ALL
+            export PATH=/usr/local/bin:/usr/bin:/bin
             [ "$SLURM_JOB_NUM_NODES" -gt 1 ] || exec sh "$1/run.sh" "$1" folder setup command
             sh "$1/run.sh" "$1" folder setup || exit
             exec srun --ntasks="$SLURM_JOB_NUM_NODES" --ntasks-per-node=1 --whole --kill-on-bad-exit sh "$1/run.sh" "$1" command
@@ -280,7 +280,7 @@ public final class SlurmEngine implements Engine {
                 "sbatch",
                 "--parsable",
                 "--no-requeue",
-                "--export=SLURM_CONF",
+                "--export=ALL",
                 "--open-mode=append",
                 "--job-name=" + job.name(),
                 "--account=" + name,
@@ -307,7 +307,8 @@ public final class SlurmEngine implements Engine {
         Disk.write(batch, BATCH);
         tools.run("chmod", "644", batch.toString());
         command.addAll(List.of(batch.toString(), scratch.files(job).toString()));
-        return tools.run(command, "").strip().split(";")[0];
+        // The job inherits this environment. Any other --export would make Slurm run a login shell.
+        return tools.only("PATH", "SLURM_CONF").run(command, "").strip().split(";")[0];
     }
 
     @Override
