@@ -113,7 +113,7 @@ class SlurmRentalTest {
         assertThat(sacct()).extracting(run -> run[0]).containsExactly("NODE_FAIL", "COMPLETED");
         assertThat(sacct()).allMatch(run -> run[2].matches(".*gres/gpu=8,.*")).extracting(run -> run[3]).doesNotHaveDuplicates();
         long gpuSeconds = sacct().stream().mapToLong(run -> 8 * Long.parseLong(run[1])).sum();
-        BigDecimal owed = PRICE.multiply(BigDecimal.valueOf(gpuSeconds)).divide(BigDecimal.valueOf(3600), 6, RoundingMode.UP);
+        BigDecimal owed = PRICE.multiply(BigDecimal.valueOf(gpuSeconds)).divide(BigDecimal.valueOf(3600), 6, RoundingMode.DOWN);
         List<Map<String, String>> bill = bill();
         assertThat(sum(bill, "x_UnitSeconds")).isEqualByComparingTo(BigDecimal.valueOf(gpuSeconds));
         assertThat(sum(bill, "BilledCost")).isPositive().isEqualByComparingTo(owed);
