@@ -4,26 +4,25 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import org.calx.api.client.ExchangeClient;
-import org.calx.gateway.GatewayConfig;
-import org.calx.gateway.GatewayServer;
-import org.calx.gateway.auth.MemoryKeyStore;
-import org.calx.gateway.forward.ServiceEndpoint;
-import org.calx.model.SenderRole;
-import java.time.YearMonth;
-import java.time.ZoneOffset;
-import java.util.stream.Stream;
-import java.util.ArrayList;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.calx.api.client.ExchangeClient;
+import org.calx.gateway.GatewayConfig;
+import org.calx.gateway.GatewayServer;
+import org.calx.gateway.auth.MemoryKeyStore;
+import org.calx.gateway.forward.ServiceEndpoint;
 import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
@@ -36,6 +35,7 @@ import org.calx.grid.protocol.Work.JobState;
 import org.calx.model.ApiKey;
 import org.calx.model.KeyKind;
 import org.calx.model.PublicKey;
+import org.calx.model.SenderRole;
 import org.calx.provider.Tools;
 import org.calx.service.method.NoParams;
 import org.calx.testkit.process.Running;
@@ -65,15 +65,27 @@ class SlurmRentalTest {
         try (ScriptedCluster cluster = ScriptedCluster.slurm();
                 ProcessVenue opened = new ProcessVenue(folder)) {
             slurm = cluster;
-            slurmTools = Tools.system().with("SLURM_CONF", cluster.folder().resolve("slurm.conf").toString());
+            slurmTools = Tools.system()
+                    .with("SLURM_CONF", cluster.folder().resolve("slurm.conf").toString());
             venue = opened;
             venue.done(venue.operator.registerSender(GATEWAY, SenderRole.GATEWAY, 0));
-            venue.done(venue.operator.registerApiKey(new ApiKey("buyer", ProcessVenue.BUYER, ApiKey.READ | ApiKey.TRADE)));
-            venue.done(venue.operator.createApiKey(ProcessVenue.SELLER, ApiKey.READ | ApiKey.PROVIDER, KeyKind.HMAC, PublicKey.NONE, 0, 0, "seller", ""));
+            venue.done(
+                    venue.operator.registerApiKey(new ApiKey("buyer", ProcessVenue.BUYER, ApiKey.READ | ApiKey.TRADE)));
+            venue.done(venue.operator.createApiKey(
+                    ProcessVenue.SELLER,
+                    ApiKey.READ | ApiKey.PROVIDER,
+                    KeyKind.HMAC,
+                    PublicKey.NONE,
+                    0,
+                    0,
+                    "seller",
+                    ""));
             Files.writeString(folder.resolve("grid.token"), TOKEN + "\n");
             String api = "127.0.0.1:" + venue.sparePort;
-            config = venue.config("api = \"" + api + "\", token-file = grid.token, dispute-window = 0s, payment-interval = 1s, silence-timeout = 10m");
-            GatewayConfig settings = GatewayConfig.local(0, new MemoryKeyStore().put("buyer", "secret").put("seller", "secret"))
+            config = venue.config("api = \"" + api
+                    + "\", token-file = grid.token, dispute-window = 0s, payment-interval = 1s, silence-timeout = 10m");
+            GatewayConfig settings = GatewayConfig.local(
+                            0, new MemoryKeyStore().put("buyer", "secret").put("seller", "secret"))
                     .withServices(List.of(new ServiceEndpoint("grid", List.of(URI.create("http://" + api)), TOKEN)));
             try (ExchangeClient client = venue.client(GATEWAY, 1);
                     GatewayServer gateway = GatewayServer.start(settings, client);
@@ -89,7 +101,11 @@ class SlurmRentalTest {
         Running service = startService();
         BigDecimal buyerHad = balance(buying);
         BigDecimal sellerHad = balance(selling);
-        join(url, selling.call("private/grid.create_join_token", new NoParams(), JsonNode.class).path("token").asString());
+        join(
+                url,
+                selling.call("private/grid.create_join_token", new NoParams(), JsonNode.class)
+                        .path("token")
+                        .asString());
         Running agent = provider("run");
         JobView job = submit();
 
@@ -108,25 +124,50 @@ class SlurmRentalTest {
         provider("run");
         await("the lease is paid", () -> buyer.lease(job.leaseId()).state() == LeaseState.SETTLED);
 
-        assertThat(buyer.logs(job.jobId(), false, _ -> {})).returns(JobState.SUCCEEDED, JobView::state).returns(2, JobView::attempt);
+        assertThat(buyer.logs(job.jobId(), false, _ -> {}))
+                .returns(JobState.SUCCEEDED, JobView::state)
+                .returns(2, JobView::attempt);
         assertThat(log(job)).hasSize(3).endsWith("finished");
         assertThat(sacct()).extracting(run -> run[0]).containsExactly("NODE_FAIL", "COMPLETED");
-        assertThat(sacct()).allMatch(run -> run[2].matches(".*gres/gpu=8,.*")).extracting(run -> run[3]).doesNotHaveDuplicates();
-        long gpuSeconds = sacct().stream().mapToLong(run -> 8 * Long.parseLong(run[1])).sum();
-        BigDecimal owed = PRICE.multiply(BigDecimal.valueOf(gpuSeconds)).divide(BigDecimal.valueOf(3600), 6, RoundingMode.DOWN);
+        assertThat(sacct())
+                .allMatch(run -> run[2].matches(".*gres/gpu=8,.*"))
+                .extracting(run -> run[3])
+                .doesNotHaveDuplicates();
+        long gpuSeconds =
+                sacct().stream().mapToLong(run -> 8 * Long.parseLong(run[1])).sum();
+        BigDecimal owed =
+                PRICE.multiply(BigDecimal.valueOf(gpuSeconds)).divide(BigDecimal.valueOf(3600), 6, RoundingMode.DOWN);
         List<Map<String, String>> bill = bill();
         assertThat(sum(bill, "x_UnitSeconds")).isEqualByComparingTo(BigDecimal.valueOf(gpuSeconds));
         assertThat(sum(bill, "BilledCost")).isPositive().isEqualByComparingTo(owed);
-        await("the ledger has paid " + owed, () -> balance(selling).subtract(sellerHad).compareTo(owed) == 0);
+        await(
+                "the ledger has paid " + owed,
+                () -> balance(selling).subtract(sellerHad).compareTo(owed) == 0);
         assertThat(buyerHad.subtract(balance(buying))).isEqualByComparingTo(owed);
         assertThat(slurm.folder().resolve("scratch")).isEmptyDirectory();
         assertThat(slurmTools.run("scontrol", "show", "reservation")).doesNotContain("calx-");
     }
 
     private void join(String url, String token) throws IOException {
-        Running join = provider("join", "--url", url, "--token", token, "--engine", "slurm", "--simulated", "--tenant-group", slurm.ready(),
-                "--scratch", slurm.folder().resolve("scratch").toString(), "--telemetry", slurm.folder().resolve("telemetry").toString(),
-                "--price", PRICE.toString(), "--spares", "1");
+        Running join = provider(
+                "join",
+                "--url",
+                url,
+                "--token",
+                token,
+                "--engine",
+                "slurm",
+                "--simulated",
+                "--tenant-group",
+                slurm.ready(),
+                "--scratch",
+                slurm.folder().resolve("scratch").toString(),
+                "--telemetry",
+                slurm.folder().resolve("telemetry").toString(),
+                "--price",
+                PRICE.toString(),
+                "--spares",
+                "1");
         assertThat(join.exitCode()).as("%s", join.errors()).isZero();
         join.awaitLine("n3: 8 x H100, class A");
     }
@@ -136,10 +177,19 @@ class SlurmRentalTest {
         await("the cluster is offered", () -> buyer.quote(demand).nodes() == 1);
         buyer.allow(buyer.quote(demand).total());
         String command = "echo on $SLURMD_NODENAME $$; until [ -e \"$FINISH\" ]; do sleep 0.5; done; echo finished";
-        Map<String, String> env = Map.of("FINISH", slurm.folder().resolve("finish").toString());
+        Map<String, String> env =
+                Map.of("FINISH", slurm.folder().resolve("finish").toString());
         return buyer.call(
                 "submit_job",
-                new Submit("first", Optional.empty(), Optional.of(demand), "train", Optional.empty(), command, Optional.of(env), Optional.empty()),
+                new Submit(
+                        "first",
+                        Optional.empty(),
+                        Optional.of(demand),
+                        "train",
+                        Optional.empty(),
+                        command,
+                        Optional.of(env),
+                        Optional.empty()),
                 JobView.class);
     }
 
@@ -151,7 +201,10 @@ class SlurmRentalTest {
             step = step.parent().orElseThrow();
         }
         List<ProcessHandle> tasks = step.descendants().toList();
-        ProcessHandle.of(Long.parseLong(Files.readString(slurm.folder().resolve(node + ".pid")).strip())).orElseThrow().destroyForcibly();
+        ProcessHandle.of(Long.parseLong(
+                        Files.readString(slurm.folder().resolve(node + ".pid")).strip()))
+                .orElseThrow()
+                .destroyForcibly();
         step.destroyForcibly();
         tasks.forEach(ProcessHandle::destroyForcibly);
         slurmTools.run("scontrol", "update", "NodeName=" + node, "State=DOWN", "Reason=killed");
@@ -167,7 +220,18 @@ class SlurmRentalTest {
 
     /** State, seconds, resources and node of each job, read without the agent's reader. */
     private List<String[]> sacct() {
-        return slurmTools.run("sacct", "-a", "-X", "-D", "-n", "-P", "-S", "now-1hours", "-o", "State,ElapsedRaw,AllocTRES,NodeList")
+        return slurmTools
+                .run(
+                        "sacct",
+                        "-a",
+                        "-X",
+                        "-D",
+                        "-n",
+                        "-P",
+                        "-S",
+                        "now-1hours",
+                        "-o",
+                        "State,ElapsedRaw,AllocTRES,NodeList")
                 .lines()
                 .map(line -> line.split("\\|"))
                 .toList();
@@ -176,7 +240,10 @@ class SlurmRentalTest {
     private List<String> log(JobView job) {
         StringBuilder text = new StringBuilder();
         buyer.logs(job.jobId(), false, bytes -> text.append(new String(bytes, UTF_8)));
-        return text.toString().lines().filter(line -> line.matches("on n\\d \\d+|finished")).toList();
+        return text.toString()
+                .lines()
+                .filter(line -> line.matches("on n\\d \\d+|finished"))
+                .toList();
     }
 
     /** The run may span the end of a month. */
@@ -192,7 +259,9 @@ class SlurmRentalTest {
     }
 
     private static BigDecimal balance(HttpRpc account) {
-        return account.call("private/get_account_summary", Map.of("currency", "USD"), JsonNode.class).path("balance").decimalValue();
+        return account.call("private/get_account_summary", Map.of("currency", "USD"), JsonNode.class)
+                .path("balance")
+                .decimalValue();
     }
 
     private Running startService() throws IOException {

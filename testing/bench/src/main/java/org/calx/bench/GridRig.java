@@ -10,9 +10,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
-import org.calx.grid.GridProvider;
-import org.calx.grid.client.HttpRpc;
-import org.calx.service.Connection;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
 import org.calx.app.config.ConfigFile;
@@ -21,14 +18,17 @@ import org.calx.gateway.GatewayConfig;
 import org.calx.gateway.GatewayServer;
 import org.calx.gateway.auth.MemoryKeyStore;
 import org.calx.gateway.forward.ServiceEndpoint;
+import org.calx.grid.GridProvider;
+import org.calx.grid.client.HttpRpc;
 import org.calx.model.ApiKey;
-import org.calx.model.KeyKind;
-import org.calx.model.PublicKey;
 import org.calx.model.Currency;
+import org.calx.model.KeyKind;
 import org.calx.model.ProtocolVersion;
+import org.calx.model.PublicKey;
 import org.calx.model.RejectReason;
 import org.calx.model.SenderRole;
 import org.calx.model.VenueLimits;
+import org.calx.service.Connection;
 import org.calx.service.ServiceConfig;
 import org.calx.service.ServiceHost;
 import org.calx.service.ServiceRuntime;
@@ -62,17 +62,23 @@ final class GridRig implements AutoCloseable {
                 Connection.of(exchange, exchange::feed), GRID, null, ServiceConfig.DEFAULT_TIMING, provider.detail());
         int port = FreePorts.find(1);
         ApiServer api = ApiServer.start(
-                ServiceHost.start(provider, runtime, store, config), new InetSocketAddress("127.0.0.1", port), secret, runtime::isWorking);
-        service = CompletableFuture.runAsync(() -> {
-            while (!stopping) {
-                if (runtime.doWork(System.nanoTime()) == 0) {
-                    LockSupport.parkNanos(IDLE_NS);
-                }
-            }
-        }, Thread.ofPlatform().daemon()::start);
+                ServiceHost.start(provider, runtime, store, config),
+                new InetSocketAddress("127.0.0.1", port),
+                secret,
+                runtime::isWorking);
+        service = CompletableFuture.runAsync(
+                () -> {
+                    while (!stopping) {
+                        if (runtime.doWork(System.nanoTime()) == 0) {
+                            LockSupport.parkNanos(IDLE_NS);
+                        }
+                    }
+                },
+                Thread.ofPlatform().daemon()::start);
         GatewayServer gateway = GatewayServer.start(
                 GatewayConfig.local(0, new MemoryKeyStore().put("buyer", secret).put("seller", secret))
-                        .withServices(List.of(new ServiceEndpoint("grid", List.of(URI.create("http://127.0.0.1:" + port)), secret))),
+                        .withServices(List.of(
+                                new ServiceEndpoint("grid", List.of(URI.create("http://127.0.0.1:" + port)), secret))),
                 exchange.client(GATEWAY, 1));
         url = "http://127.0.0.1:" + gateway.port();
         buyer = new HttpRpc(url, "buyer", secret);
@@ -99,7 +105,8 @@ final class GridRig implements AutoCloseable {
             operator.poll();
         }
         if (command.join().reason() != RejectReason.NONE) {
-            throw new IllegalStateException("the exchange rejected the set-up: " + command.join().reason());
+            throw new IllegalStateException(
+                    "the exchange rejected the set-up: " + command.join().reason());
         }
     }
 

@@ -36,7 +36,8 @@ import tools.jackson.databind.JsonNode;
 @Command(
         name = "grid-start",
         mixinStandardHelpOptions = true,
-        description = "The time from renting to a job's first output at the buyer, on an idle Slurm. Needs root and Slurm.")
+        description =
+                "The time from renting to a job's first output at the buyer, on an idle Slurm. Needs root and Slurm.")
 final class GridStartBench implements Callable<Integer> {
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(2);
@@ -60,13 +61,20 @@ final class GridStartBench implements Callable<Integer> {
             }
             double[] seconds = measure(folder, ready.substring("ready ".length()));
             double[] sorted = Arrays.stream(seconds).sorted().toArray();
-            System.out.println(new JsonLine()
-                    .put("bench", "grid-start")
-                    .put("unit", "s")
-                    .put("p50", sorted[sorted.length / 2])
-                    .put("max", sorted[sorted.length - 1])
-                    .put("each", seconds)
-                    .put("conditions", conditions.json().put("setup", "Slurm with simulated GPUs on loopback; exchange, service, gateway and agent in one process")));
+            System.out.println(
+                    new JsonLine()
+                            .put("bench", "grid-start")
+                            .put("unit", "s")
+                            .put("p50", sorted[sorted.length / 2])
+                            .put("max", sorted[sorted.length - 1])
+                            .put("each", seconds)
+                            .put(
+                                    "conditions",
+                                    conditions
+                                            .json()
+                                            .put(
+                                                    "setup",
+                                                    "Slurm with simulated GPUs on loopback; exchange, service, gateway and agent in one process")));
         } finally {
             cluster.getOutputStream().close();
             cluster.waitFor();
@@ -80,11 +88,21 @@ final class GridStartBench implements Callable<Integer> {
         try (GridRig rig = new GridRig(Disk.folder(folder.resolve("venue"), "rwx------"))) {
             BuyerClient buyer = new BuyerClient(rig.buyer, () -> LockSupport.parkNanos(PAUSE_NS));
             await(() -> buyer.info() != null);
-            Provider provider = new Provider(Tools.system().with("SLURM_CONF", folder.resolve("slurm.conf").toString()), folder.resolve("agent"));
+            Provider provider = new Provider(
+                    Tools.system()
+                            .with("SLURM_CONF", folder.resolve("slurm.conf").toString()),
+                    folder.resolve("agent"));
             provider.join(
                     rig.url,
-                    rig.seller.call("private/grid.create_join_token", new NoParams(), JsonNode.class).path("token").asString(),
-                    new Site(0, new SlurmSettings("calx", tenantGroup, folder.resolve("scratch")), null, folder.resolve("telemetry")),
+                    rig.seller
+                            .call("private/grid.create_join_token", new NoParams(), JsonNode.class)
+                            .path("token")
+                            .asString(),
+                    new Site(
+                            0,
+                            new SlurmSettings("calx", tenantGroup, folder.resolve("scratch")),
+                            null,
+                            folder.resolve("telemetry")),
                     new Provider.Listing("bench", "DE", "none", true));
             provider.setPrice(new Price("H100", BigDecimal.TWO, false, Optional.empty(), 0));
             try (RunningAgent _ = provider.start(true)) {
@@ -104,7 +122,15 @@ final class GridStartBench implements Callable<Integer> {
         LeaseView lease = buyer.rent(DEMAND, buyer.quote(DEMAND));
         JobView job = buyer.call(
                 "submit_job",
-                new Submit(UUID.randomUUID().toString(), Optional.of(lease.leaseId()), Optional.empty(), "bench", Optional.empty(), "echo started", Optional.empty(), Optional.empty()),
+                new Submit(
+                        UUID.randomUUID().toString(),
+                        Optional.of(lease.leaseId()),
+                        Optional.empty(),
+                        "bench",
+                        Optional.empty(),
+                        "echo started",
+                        Optional.empty(),
+                        Optional.empty()),
                 JobView.class);
         int[] received = {0};
         await(() -> buyer.logs(job.jobId(), false, bytes -> received[0] += bytes.length) != null && received[0] > 0);
@@ -115,7 +141,9 @@ final class GridStartBench implements Callable<Integer> {
 
     private static void await(BooleanSupplier condition) {
         RpcException last = null;
-        for (long startNs = System.nanoTime(); System.nanoTime() - startNs < TIMEOUT_NS; LockSupport.parkNanos(PAUSE_NS)) {
+        for (long startNs = System.nanoTime();
+                System.nanoTime() - startNs < TIMEOUT_NS;
+                LockSupport.parkNanos(PAUSE_NS)) {
             try {
                 if (condition.getAsBoolean()) {
                     return;

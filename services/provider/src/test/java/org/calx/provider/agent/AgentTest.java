@@ -22,6 +22,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.calx.api.client.CommandOutcome;
+import org.calx.api.client.ExchangeClient;
+import org.calx.app.config.ConfigFile;
 import org.calx.grid.GridProvider;
 import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.LeaseId;
@@ -37,6 +40,8 @@ import org.calx.grid.client.Rpc;
 import org.calx.grid.client.RpcException;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Work.JobState;
+import org.calx.model.Currency;
+import org.calx.model.SenderRole;
 import org.calx.provider.Check;
 import org.calx.provider.Disk;
 import org.calx.provider.Tools;
@@ -44,12 +49,6 @@ import org.calx.provider.engine.Engine;
 import org.calx.provider.engine.local.LocalEngine;
 import org.calx.provider.engine.local.Machine;
 import org.calx.provider.grade.Measurement;
-import org.calx.testkit.process.Poll;
-import org.calx.api.client.CommandOutcome;
-import org.calx.api.client.ExchangeClient;
-import org.calx.app.config.ConfigFile;
-import org.calx.model.Currency;
-import org.calx.model.SenderRole;
 import org.calx.service.Connection;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.Standby;
@@ -57,6 +56,7 @@ import org.calx.service.method.Caller;
 import org.calx.service.method.NoParams;
 import org.calx.service.method.ServiceApi;
 import org.calx.service.store.Store;
+import org.calx.testkit.process.Poll;
 import org.calx.testkit.venue.ClockedVenue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -90,22 +90,32 @@ class AgentTest {
 
     @BeforeEach
     void rentACore() throws IOException {
-        engine = new LocalEngine(Tools.system(), folder.resolve("leases"), new Machine(Machine.detect(1).cores(), List.of(), 128, 100));
+        engine = new LocalEngine(
+                Tools.system(),
+                folder.resolve("leases"),
+                new Machine(Machine.detect(1).cores(), List.of(), 128, 100));
         for (Check check : engine.checks()) {
             assumeTrue(check.status() != Check.Status.FAIL, "this machine cannot isolate tenants: " + check.toText());
         }
         startService();
-        Disk.save(Disk.folder(folder.resolve("local"), "rwx------").resolve("grade.json"), new Measurement(0.02, 12, null, now.getEpochSecond()));
+        Disk.save(
+                Disk.folder(folder.resolve("local"), "rwx------").resolve("grade.json"),
+                new Measurement(0.02, 12, null, now.getEpochSecond()));
         AgentClient agents = new AgentClient(as(Caller.ANONYMOUS));
-        String token = as(Caller.account(SELLER, "key")).call("private/grid.create_join_token", new NoParams(), JsonNode.class).path("token").asString();
-        Enrolment.Joined joined = agents.join(
-                new Enrolment.Join(token, SECRET, Membership.key(folder).publicKey().hex(), "test", "DE", "local", "none", false));
+        String token = as(Caller.account(SELLER, "key"))
+                .call("private/grid.create_join_token", new NoParams(), JsonNode.class)
+                .path("token")
+                .asString();
+        Enrolment.Joined joined = agents.join(new Enrolment.Join(
+                token, SECRET, Membership.key(folder).publicKey().hex(), "test", "DE", "local", "none", false));
         link = new Link(agents, SECRET, joined.clusterId(), Membership.key(folder));
         restartAgent();
         cycle();
-        agents.setPrice(new Enrolment.SetPrice(SECRET, new Enrolment.Price(Enrolment.CPU, new BigDecimal("3.60"), false, Optional.empty(), 0)));
+        agents.setPrice(new Enrolment.SetPrice(
+                SECRET, new Enrolment.Price(Enrolment.CPU, new BigDecimal("3.60"), false, Optional.empty(), 0)));
         buyer = new BuyerClient(as(Caller.account(BUYER, "key")), this::work);
-        lease = buyer.call("rent", new Rent("rent", Demand.of(Enrolment.CPU, 1, BigDecimal.ONE, Tier.STANDARD)), LeaseView.class);
+        lease = buyer.call(
+                "rent", new Rent("rent", Demand.of(Enrolment.CPU, 1, BigDecimal.ONE, Tier.STANDARD)), LeaseView.class);
         cycle();
         assertThat(engine.held()).containsExactly(lease.leaseId());
     }
@@ -136,7 +146,8 @@ class AgentTest {
 
         await(() -> {
             restartAgent();
-            return List.of(first, broken, last).stream().allMatch(job -> view(job).state().isFinal());
+            return List.of(first, broken, last).stream()
+                    .allMatch(job -> view(job).state().isFinal());
         });
 
         assertThat(log(first)).isEqualTo(data);
@@ -149,7 +160,9 @@ class AgentTest {
     @Test
     void aFaultStopsTheBillAndDrainsTheNodeUntilItIsResumed() throws IOException {
         pass(100);
-        Files.writeString(folder.resolve("local/kernel.log"), "[9.0] NVRM: Xid (PCI:0000:3b:00): 79, GPU has fallen off the bus.\n");
+        Files.writeString(
+                folder.resolve("local/kernel.log"),
+                "[9.0] NVRM: Xid (PCI:0000:3b:00): 79, GPU has fallen off the bus.\n");
         pass(50);
         Files.delete(folder.resolve("local/kernel.log"));
         restartAgent();
@@ -181,7 +194,9 @@ class AgentTest {
         restartAgent();
         pass(60);
 
-        assertThat(buyer.lease(lease.leaseId())).returns(LeaseState.SETTLED, LeaseView::state).returns(3_600L, LeaseView::usedS);
+        assertThat(buyer.lease(lease.leaseId()))
+                .returns(LeaseState.SETTLED, LeaseView::state)
+                .returns(3_600L, LeaseView::usedS);
         assertThat(buyer.lease(lease.leaseId()).billed()).isEqualByComparingTo("3.60");
     }
 
@@ -205,7 +220,8 @@ class AgentTest {
         venue.done(venue.operator.openAccount(SELLER, "seller"));
         venue.done(venue.operator.deposit(BUYER, Currency.USD, 100 * Currency.MICROS));
         ExchangeClient gateway = venue.exchange.client(GATEWAY, 1);
-        CompletableFuture<CommandOutcome> allowed = gateway.setAllowance(BUYER, GRID, 100 * Currency.MICROS, Currency.USD);
+        CompletableFuture<CommandOutcome> allowed =
+                gateway.setAllowance(BUYER, GRID, 100 * Currency.MICROS, Currency.USD);
         while (!allowed.isDone()) {
             gateway.poll();
         }
@@ -214,7 +230,8 @@ class AgentTest {
         store.migrate("grid", grid.migrations());
         Path config = Files.writeString(folder.resolve("grid.conf"), "dispute-window = 0s, silence-timeout = 1d");
         Standby.Timing timing = Standby.Timing.of(Duration.ofMillis(150), Duration.ofMillis(450), false);
-        runtime = new ServiceRuntime(Connection.of(venue.exchange, venue.exchange::feed), GRID, null, timing, grid.detail());
+        runtime = new ServiceRuntime(
+                Connection.of(venue.exchange, venue.exchange::feed), GRID, null, timing, grid.detail());
         runtime.start(grid.create(runtime, api, ConfigFile.read(config, grid.configKeys())), store);
         Poll.until("the service works", () -> {
             cycleNs += 50_000_000;
@@ -264,7 +281,15 @@ class AgentTest {
     private JobView submit(String command, Optional<String> folderSha256) {
         return buyer.call(
                 "submit_job",
-                new Submit(UUID.randomUUID().toString(), Optional.of(lease.leaseId()), Optional.empty(), "job", Optional.empty(), command, Optional.of(Map.of()), folderSha256),
+                new Submit(
+                        UUID.randomUUID().toString(),
+                        Optional.of(lease.leaseId()),
+                        Optional.empty(),
+                        "job",
+                        Optional.empty(),
+                        command,
+                        Optional.of(Map.of()),
+                        folderSha256),
                 JobView.class);
     }
 

@@ -42,7 +42,8 @@ record LocalRun(JobKey job, Path folder) {
         command.add("--");
         command.addAll(sandbox);
         try {
-            Process supervisor = tools.only("PATH").builder(command)
+            Process supervisor = tools.only("PATH")
+                    .builder(command)
                     .redirectInput(Path.of("/dev/null").toFile())
                     .redirectError(Redirect.DISCARD)
                     .start();
