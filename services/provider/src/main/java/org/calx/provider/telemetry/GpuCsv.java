@@ -40,6 +40,10 @@ final class GpuCsv {
     }
 
     private static boolean isHeader(String line) {
+        // A pasted command line names the same fields.
+        if (line.contains("--")) {
+            return false;
+        }
         List<String> keys = Arrays.stream(line.replace("\"", "").split("[,;\t]"))
                 .map(Fields::key)
                 .toList();

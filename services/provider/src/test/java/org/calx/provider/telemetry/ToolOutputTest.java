@@ -14,6 +14,7 @@ class ToolOutputTest {
     @Test
     void aCsvInALoopGivesEachGpusLastRow() {
         Report report = parse("""
+                $ nvidia-smi --query-gpu=index,name,memory.total,power.draw,temperature.gpu --format=csv,nounits -l 1
                 index, name, memory.total [MiB], power.draw [W], temperature.gpu
                 0, NVIDIA H100 PCIe, 81559, 50.5, 30
                 1, NVIDIA H100 PCIe, 81559, [N/A], [GPU requires reset]
