@@ -13,6 +13,9 @@ build_runtime() {
   rm -rf "$state/runtime" "$state/runtime.of"
   "$jdk/bin/jlink" --add-modules "$runtime_modules" --strip-debug --no-header-files --no-man-pages \
     --output "$state/runtime" >"$state/jlink.log" 2>&1 || die 1 "jlink failed; the output is in $state/jlink.log"
+  # Without this archive of the JDK's classes, every command takes half a second longer to start.
+  "$state/runtime/bin/java" -Xshare:dump -XX:+UseCompactObjectHeaders >>"$state/jlink.log" 2>&1 \
+    || die 1 "the runtime's classes could not be archived; the output is in $state/jlink.log"
   printf '%s\n' "$wanted" >"$state/runtime.of"
 }
 
