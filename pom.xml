@@ -37,6 +37,7 @@
     <module>services/records</module>
     <module>services/venue</module>
     <module>services/supervision</module>
+    <module>services/finance</module>
     <module>services/grid</module>
     <module>services/provider</module>
     <module>services/identity</module>
@@ -113,6 +114,7 @@
       <dependency><groupId>org.calx</groupId><artifactId>pricing</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>risk</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>files</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.calx</groupId><artifactId>finance</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>fleet</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>maker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>gateway</artifactId><version>${project.version}</version></dependency>

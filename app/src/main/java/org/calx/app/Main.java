@@ -5,6 +5,7 @@ import org.calx.app.compute.ComputeCommand;
 import org.calx.app.emergency.EmergencyCommand;
 import org.calx.app.emergency.ProtocolCommand;
 import org.calx.app.export.ExportCommand;
+import org.calx.app.finance.FinanceCommand;
 import org.calx.app.index.ForecastCommand;
 import org.calx.app.index.IndexCommand;
 import org.calx.app.maker.MakerCommand;
@@ -98,6 +99,7 @@ public final class Main implements Runnable {
             ScreenCommand.class,
             CreditCommand.class,
             ReportCommand.class,
+            FinanceCommand.class,
             PriceCommand.class,
             AuctionCommand.class,
             ImpliedVolatilityCommand.class,

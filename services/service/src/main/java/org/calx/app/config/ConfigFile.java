@@ -11,6 +11,8 @@ import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,12 +27,17 @@ import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.cluster.MemberAddress;
 import org.calx.model.Decimals;
+import org.calx.table.TableFault;
+import org.calx.table.TextFile;
 
 /**
  * A process's configuration file. Relative paths in it are relative to its folder. It is read whole and checked before
  * anything starts; each mistake is a {@link UserError} that says file, line, key and what is allowed.
  */
 public final class ConfigFile {
+    /** A UTF-16 byte order mark starts with 0xFE or 0xFF. */
+    private static final int UTF_16_MARK = 0xFE;
+
     private static final int MAX_PORT = 65_535;
 
     private final Path file;
@@ -58,13 +65,21 @@ public final class ConfigFile {
             throw new UserError(ExitCode.NOT_FOUND, "--config: there is no file " + file);
         }
         try {
-            Config config = ConfigFactory.parseFile(
-                            file.toAbsolutePath().toFile(),
-                            ConfigParseOptions.defaults().setAllowMissing(false))
-                    .resolve();
-            return new ConfigFile(file, config);
-        } catch (ConfigException e) {
+            return new ConfigFile(file, parse(file.toAbsolutePath()).resolve());
+        } catch (ConfigException | TableFault e) {
             throw new UserError(ExitCode.USAGE, e.getMessage(), e);
+        } catch (IOException e) {
+            throw new UserError(ExitCode.USAGE, file + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    /** The library reads only UTF-8 files, and PowerShell writes UTF-16. Includes in such a file need absolute paths. */
+    private static Config parse(Path file) throws IOException {
+        ConfigParseOptions options = ConfigParseOptions.defaults().setAllowMissing(false);
+        try (InputStream bytes = Files.newInputStream(file)) {
+            return bytes.read() >= UTF_16_MARK
+                    ? ConfigFactory.parseString(TextFile.read(file), options.setOriginDescription(file.toString()))
+                    : ConfigFactory.parseFile(file.toFile(), options);
         }
     }
 

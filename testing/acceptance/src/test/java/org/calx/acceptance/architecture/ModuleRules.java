@@ -40,6 +40,7 @@ final class ModuleRules {
             entry("provider", List.of("model", "table", "api", "service", "fleet", "grid")),
             entry("risk", List.of("model", "margin", "pricing", "api", "view", "service")),
             entry("files", List.of("model", "table", "margin", "api", "view", "service", "pricing", "risk", "index")),
+            entry("finance", List.of("table", "service")),
             entry("fleet", List.of("table", "service")),
             entry("maker", List.of("model", "pricing", "api", "view", "service")),
             entry(

@@ -1,0 +1,2 @@
+/** {@code calx finance}: calculators that need no venue. */
+package org.calx.app.finance;

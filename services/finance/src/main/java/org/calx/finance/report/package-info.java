@@ -1,0 +1,2 @@
+/** The calculators' results as text, JSON and HTML. */
+package org.calx.finance.report;
