@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Other people's tools judge the documents that a gateway publishes, services included. */
-class PublishedContractTest {
+class ContractToolsTest {
     private static final long SEED = SdkVenue.seed();
     /** What time does, whichever command it comes with. */
     private static final Set<CancelReason> BY_THE_CLOCK = Set.of(CancelReason.COUNTDOWN, CancelReason.GOOD_TIL_DATE);
