@@ -155,7 +155,9 @@ class ContractToolsTest {
                             changes.addAll(SdkVenue.isGateway(result.senderId()) ? command : List.of());
                         case ExchangeEvent.OrderCancelled cancelled
                         when BY_THE_CLOCK.contains(cancelled.reason()) -> command.clear();
-                        case ExchangeEvent.OrderRefused _, ExchangeEvent.OutcomeFound _ -> {}
+                        case ExchangeEvent.OrderRefused _,
+                                ExchangeEvent.OrderRejected _,
+                                ExchangeEvent.OutcomeFound _ -> {}
                         default -> command.add(event);
                     }
                     if (lastOfCommand) {
