@@ -1,5 +1,6 @@
 // Generated from the API's declarations by GeneratedSdkTest. Do not edit.
 export type Decimal = string;
+export type Activity = { time_s: number; kind: "started" | "preempted" | "replaced" | "bought_in"; model: string; gpus: number; provider: string; simulated: boolean };
 export type Assignment = { lease_id: number; tenant: string; model: string; slots: Array<Slot>; start_s: number; end_s: number; preemptible: boolean; metering: "reservation" | "job" };
 export type AuctionView = { auction_id: number; provider: string; model: string; nodes: number; gpus_per_node: number; start_s: number; end_s: number; reserve_price: Decimal; closes_s: number; clearing_price?: Decimal; sold_nodes: number };
 export type Bill = { rows: Array<Record<string, string>>; continuation?: string };
@@ -21,12 +22,12 @@ export type JobView = { job_id: number; name: string; lease_id: number; state: "
 export type JoinToken = { token: string; expires_s: number };
 export type Joined = { cluster_id: number; account_id: number; currency: string; heartbeat_s: number };
 export type LeasePage = { leases: Array<LeaseView>; continuation?: string };
-export type LeaseView = { lease_id: number; state: "pending" | "reserved" | "running" | "ended" | "settled" | "rejected"; tier: "spot" | "standard" | "guaranteed"; model: string; gpus: number; provider: string; region: string; simulated: boolean; nodes: Array<Slot>; start_s: number; end_s: number; price: Decimal; held: Decimal; billed: Decimal; used_s: number; energy_wh?: number; carbon_g?: number; green_wh: number; disputed: boolean; extending: boolean; resale_price?: Decimal; delivery_id?: number; notes: Array<Note> };
+export type LeaseView = { lease_id: number; state: "pending" | "reserved" | "running" | "ended" | "settled" | "rejected"; tier: "spot" | "standard" | "guaranteed"; model: string; gpus: number; provider: string; region: string; simulated: boolean; nodes: Array<Slot>; start_s: number; end_s: number; price: Decimal; held: Decimal; billed: Decimal; release_fee: Decimal; used_s: number; energy_wh?: number; carbon_g?: number; green_wh: number; disputed: boolean; extending: boolean; resale_price?: Decimal; delivery_id?: number; notes: Array<Note> };
 export type Logs = { job: JobView; data: string; offset: number };
 export type Matched = { retired_wh: number; buying_wh: number; cost: Decimal };
 export type NodeHealth = { name: string; state: "healthy" | "tenant_fault" | "draining" | "failed"; reason?: string; temperature_c?: number; power_w?: number; utilisation_percent?: number; memory_percent?: number; energy_j?: number };
 export type NodeSpec = { name: string; model: string; units: number; memory_mib?: number; uuids: Array<string>; grade: Grade };
-export type NodeView = { name: string; model: string; units: number; leased_units: number; grade: "a" | "b" | "c"; grade_expires_s: number; state: "healthy" | "tenant_fault" | "draining" | "failed"; reason?: string; temperature_c?: number; power_w?: number; utilisation_percent?: number };
+export type NodeView = { name: string; model: string; units: number; leased_units: number; grade: "a" | "b" | "c"; grade_expires_s: number; state: "healthy" | "tenant_fault" | "draining" | "failed"; reason?: string; temperature_c?: number; power_w?: number; utilisation_percent?: number; health_index: number; failure_risk_percent: number; anomalies: Array<"overheating" | "cooling_degraded" | "stale_exporter" | "mining_like"> };
 export type Note = { time_s: number; text: string };
 export type Offer = { model: string; grade: "a" | "b" | "c"; standard_units: Decimal; region: string; provider: string; interconnect: string; simulated: boolean; available: number; price: Decimal; spot_price?: Decimal; guaranteed_price?: Decimal; carbon?: number; green_price?: Decimal };
 export type Outcome = { accepted: number; rejected: Array<Rejection> };
@@ -62,6 +63,8 @@ export type Methods = {
   /** Swaps nodes of a lease for others of the same cluster. */ 'private/grid.replace': { params: { lease_id: number; node?: string }; result: LeaseView };
   /** Offers a lease's remaining time to other buyers. */ 'private/grid.resell': { params: { lease_id: number; price?: Decimal | number; from_s?: number }; result: LeaseView };
   /** Disputes reported usage, which stops the lease's payments. */ 'private/grid.dispute': { params: { lease_id: number; from_s: number; to_s: number; reason: string }; result: LeaseView };
+  /** Returns the price and total of extending a lease. */ 'private/grid.get_extension_quote': { params: { lease_id: number; end_s: number; max_price?: Decimal | number }; result: Quote };
+  /** Lists the market's latest events since the service started, newest first. */ 'public/grid.get_activity': { params: Record<string, never>; result: Array<Activity> };
   /** Uploads a piece of a job's zipped folder. */ 'private/grid.upload_folder': { params: { sha256: string; offset: number; data: string }; result: Uploaded };
   /** Runs a job on a lease, or on machines that are rented for it. */ 'private/grid.submit_job': { params: { request_id: string; lease_id?: number; resources?: Demand; name?: string; setup?: string; command: string; env?: Record<string, string>; folder_sha256?: string }; result: JobView };
   /** Lists the account's jobs. */ 'private/grid.get_jobs': { params: { count?: number; continuation?: string }; result: JobPage };

@@ -10,6 +10,7 @@ from typing_extensions import NotRequired, TypedDict
 
 from calx.request import Price, Request
 
+Activity = TypedDict("Activity", {"time_s": "int", "kind": "str", "model": "str", "gpus": "int", "provider": "str", "simulated": "bool"})
 Assignment = TypedDict("Assignment", {"lease_id": "int", "tenant": "str", "model": "str", "slots": "list[Slot]", "start_s": "int", "end_s": "int", "preemptible": "bool", "metering": "str"})
 AuctionView = TypedDict("AuctionView", {"auction_id": "int", "provider": "str", "model": "str", "nodes": "int", "gpus_per_node": "int", "start_s": "int", "end_s": "int", "reserve_price": "Decimal", "closes_s": "int", "clearing_price": NotRequired["Decimal"], "sold_nodes": "int"})
 Bill = TypedDict("Bill", {"rows": "list[dict[str, str]]", "continuation": NotRequired["str"]})
@@ -31,12 +32,12 @@ JobView = TypedDict("JobView", {"job_id": "int", "name": "str", "lease_id": "int
 JoinToken = TypedDict("JoinToken", {"token": "str", "expires_s": "int"})
 Joined = TypedDict("Joined", {"cluster_id": "int", "account_id": "int", "currency": "str", "heartbeat_s": "int"})
 LeasePage = TypedDict("LeasePage", {"leases": "list[LeaseView]", "continuation": NotRequired["str"]})
-LeaseView = TypedDict("LeaseView", {"lease_id": "int", "state": "str", "tier": "str", "model": "str", "gpus": "int", "provider": "str", "region": "str", "simulated": "bool", "nodes": "list[Slot]", "start_s": "int", "end_s": "int", "price": "Decimal", "held": "Decimal", "billed": "Decimal", "used_s": "int", "energy_wh": NotRequired["int"], "carbon_g": NotRequired["int"], "green_wh": "int", "disputed": "bool", "extending": "bool", "resale_price": NotRequired["Decimal"], "delivery_id": NotRequired["int"], "notes": "list[Note]"})
+LeaseView = TypedDict("LeaseView", {"lease_id": "int", "state": "str", "tier": "str", "model": "str", "gpus": "int", "provider": "str", "region": "str", "simulated": "bool", "nodes": "list[Slot]", "start_s": "int", "end_s": "int", "price": "Decimal", "held": "Decimal", "billed": "Decimal", "release_fee": "Decimal", "used_s": "int", "energy_wh": NotRequired["int"], "carbon_g": NotRequired["int"], "green_wh": "int", "disputed": "bool", "extending": "bool", "resale_price": NotRequired["Decimal"], "delivery_id": NotRequired["int"], "notes": "list[Note]"})
 Logs = TypedDict("Logs", {"job": "JobView", "data": "str", "offset": "int"})
 Matched = TypedDict("Matched", {"retired_wh": "int", "buying_wh": "int", "cost": "Decimal"})
 NodeHealth = TypedDict("NodeHealth", {"name": "str", "state": "str", "reason": NotRequired["str"], "temperature_c": NotRequired["int"], "power_w": NotRequired["int"], "utilisation_percent": NotRequired["int"], "memory_percent": NotRequired["int"], "energy_j": NotRequired["int"]})
 NodeSpec = TypedDict("NodeSpec", {"name": "str", "model": "str", "units": "int", "memory_mib": NotRequired["int"], "uuids": "list[str]", "grade": "Grade"})
-NodeView = TypedDict("NodeView", {"name": "str", "model": "str", "units": "int", "leased_units": "int", "grade": "str", "grade_expires_s": "int", "state": "str", "reason": NotRequired["str"], "temperature_c": NotRequired["int"], "power_w": NotRequired["int"], "utilisation_percent": NotRequired["int"]})
+NodeView = TypedDict("NodeView", {"name": "str", "model": "str", "units": "int", "leased_units": "int", "grade": "str", "grade_expires_s": "int", "state": "str", "reason": NotRequired["str"], "temperature_c": NotRequired["int"], "power_w": NotRequired["int"], "utilisation_percent": NotRequired["int"], "health_index": "int", "failure_risk_percent": "int", "anomalies": "list[str]"})
 Note = TypedDict("Note", {"time_s": "int", "text": "str"})
 Offer = TypedDict("Offer", {"model": "str", "grade": "str", "standard_units": "Decimal", "region": "str", "provider": "str", "interconnect": "str", "simulated": "bool", "available": "int", "price": "Decimal", "spot_price": NotRequired["Decimal"], "guaranteed_price": NotRequired["Decimal"], "carbon": NotRequired["int"], "green_price": NotRequired["Decimal"]})
 Outcome = TypedDict("Outcome", {"accepted": "int", "rejected": "list[Rejection]"})
@@ -72,6 +73,8 @@ def release(*, lease_id: int) -> Request[LeaseView]: "Ends a lease and its jobs.
 def replace(*, lease_id: int, node: str | None = None) -> Request[LeaseView]: "Swaps nodes of a lease for others of the same cluster."; return Request("private/grid.replace", locals())
 def resell(*, lease_id: int, price: Price | None = None, from_s: int | None = None) -> Request[LeaseView]: "Offers a lease's remaining time to other buyers."; return Request("private/grid.resell", locals())
 def dispute(*, lease_id: int, from_s: int, to_s: int, reason: str) -> Request[LeaseView]: "Disputes reported usage, which stops the lease's payments."; return Request("private/grid.dispute", locals())
+def get_extension_quote(*, lease_id: int, end_s: int, max_price: Price | None = None) -> Request[Quote]: "Returns the price and total of extending a lease."; return Request("private/grid.get_extension_quote", locals())
+def get_activity() -> Request[list[Activity]]: "Lists the market's latest events since the service started, newest first."; return Request("public/grid.get_activity", locals())
 def upload_folder(*, sha256: str, offset: int, data: str) -> Request[Uploaded]: "Uploads a piece of a job's zipped folder."; return Request("private/grid.upload_folder", locals())
 def submit_job(*, request_id: str, command: str, lease_id: int | None = None, resources: Mapping[str, Any] | None = None, name: str | None = None, setup: str | None = None, env: Mapping[str, str] | None = None, folder_sha256: str | None = None) -> Request[JobView]: "Runs a job on a lease, or on machines that are rented for it."; return Request("private/grid.submit_job", locals())
 def get_jobs(*, count: int | None = None, continuation: str | None = None) -> Request[JobPage]: "Lists the account's jobs."; return Request("private/grid.get_jobs", locals())

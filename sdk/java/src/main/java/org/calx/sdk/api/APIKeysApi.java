@@ -27,4 +27,22 @@ public final class APIKeysApi {
     public static Request<String> removeApiKey(String id) {
         return Request.of("private/remove_api_key", String.class).with("id", id);
     }
+
+    /** Lists a customer's API keys, without their secrets. */
+    public static Request<List<ApiKeyInfo>> getAccountKeys(long accountId) {
+        return Request.of("private/calx.get_account_keys", new TypeReference<List<ApiKeyInfo>>() {})
+                .with("account_id", accountId);
+    }
+
+    /** Creates an API key for a customer. Optional: public_key, expires_at, ip_whitelist. */
+    public static Request<ApiKeyInfo> createAccountKey(long accountId, String maxScope) {
+        return Request.of("private/calx.create_account_key", ApiKeyInfo.class)
+                .with("account_id", accountId)
+                .with("max_scope", maxScope);
+    }
+
+    /** Revokes a customer's API key at every gateway. Optional: cancel. */
+    public static Request<String> revokeAccountKey(String id) {
+        return Request.of("private/calx.revoke_account_key", String.class).with("id", id);
+    }
 }

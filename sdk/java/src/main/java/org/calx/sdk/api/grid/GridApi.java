@@ -154,6 +154,18 @@ public final class GridApi {
                 .with("reason", reason);
     }
 
+    /** Returns the price and total of extending a lease. Optional: max_price. */
+    public static Request<Quote> getExtensionQuote(long leaseId, long endS) {
+        return Request.of("private/grid.get_extension_quote", Quote.class)
+                .with("lease_id", leaseId)
+                .with("end_s", endS);
+    }
+
+    /** Lists the market's latest events since the service started, newest first. */
+    public static Request<List<Activity>> getActivity() {
+        return Request.of("public/grid.get_activity", new TypeReference<List<Activity>>() {});
+    }
+
     /** Uploads a piece of a job's zipped folder. */
     public static Request<Uploaded> uploadFolder(String sha256, long offset, String data) {
         return Request.of("private/grid.upload_folder", Uploaded.class)

@@ -19,6 +19,7 @@ public record LeaseView(
         BigDecimal price,
         BigDecimal held,
         BigDecimal billed,
+        BigDecimal releaseFee,
         long usedS,
         Long energyWh,
         Long carbonG,

@@ -1,5 +1,7 @@
 package org.calx.sdk.api.grid;
 
+import java.util.List;
+
 /** Generated; the API reference describes its fields. */
 public record NodeView(
         String name,
@@ -12,4 +14,7 @@ public record NodeView(
         String reason,
         Long temperatureC,
         Long powerW,
-        Long utilisationPercent) {}
+        Long utilisationPercent,
+        long healthIndex,
+        long failureRiskPercent,
+        List<String> anomalies) {}

@@ -1,0 +1,17 @@
+package org.calx.sdk.api.supervision;
+
+import java.util.List;
+
+/** Generated; the API reference describes its fields. */
+public record Application(
+        String name,
+        boolean company,
+        String country,
+        String lei,
+        String birthDate,
+        String identifier,
+        List<Owner> owners,
+        List<String> bankAccounts,
+        boolean riskDisclosureAccepted,
+        long experienceYears,
+        boolean canBearLosses) {}

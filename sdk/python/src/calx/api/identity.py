@@ -1,0 +1,35 @@
+"""Generated from the API's declarations by GeneratedSdkTest. Do not edit."""
+
+# fmt: off
+# ruff: noqa
+from collections.abc import Mapping, Sequence
+from decimal import Decimal
+from typing import Any
+
+from typing_extensions import NotRequired, TypedDict
+
+from calx.request import Price, Request
+
+BankAccount = TypedDict("BankAccount", {"id": "str", "address": "str", "registered": "bool", "usable_at": "int"})
+Credentials = TypedDict("Credentials", {"client_id": "str", "client_secret": "str", "expires_at": "int", "username": "str", "role": "str"})
+Customer = TypedDict("Customer", {"account_id": "int", "name": "str", "status": "str", "deposit_reference": "str", "bank_accounts": "list[BankAccount]"})
+Invitation = TypedDict("Invitation", {"user_id": "int", "token": "str", "expires_at": "int"})
+Invited = TypedDict("Invited", {"username": "str", "role": "str", "totp_secret": "str", "totp_uri": "str"})
+Options = TypedDict("Options", {"oidc": "bool", "registered_bank_accounts": "bool"})
+Redirect = TypedDict("Redirect", {"url": "str", "flow": "str"})
+Resolved = TypedDict("Resolved", {"values": "dict[str, str]"})
+Session = TypedDict("Session", {"id": "str", "user_id": "int", "created_at": "int", "expires_at": "int", "address": "str"})
+UserInfo = TypedDict("UserInfo", {"user_id": "int", "username": "str", "role": "str", "account_id": "int", "method": "str"})
+
+def get_options() -> Request[Options]: "Says how people sign in and withdraw at this venue."; return Request("public/identity.get_options", locals())
+def get_invitation(*, token: str) -> Request[Invited]: "Shows an open invitation and its TOTP secret."; return Request("public/identity.get_invitation", locals())
+def accept_invitation(*, token: str, password: str, code: str) -> Request[Credentials]: "Sets the password, enrols the second factor and starts a session."; return Request("public/identity.accept_invitation", locals())
+def sign_in(*, username: str, password: str, code: str) -> Request[Credentials]: "Starts a session with a password and a one-time code."; return Request("public/identity.sign_in", locals())
+def start_oidc() -> Request[Redirect]: "Starts a sign-in at the OpenID Connect provider."; return Request("public/identity.start_oidc", locals())
+def finish_oidc(*, flow: str, state: str, code: str, token: str | None = None, totp_code: str | None = None) -> Request[Credentials]: "Starts a session from the provider's redirect."; return Request("public/identity.finish_oidc", locals())
+def get_sessions() -> Request[list[Session]]: "Lists the caller's sessions, newest first; an API key has none."; return Request("private/identity.get_sessions", locals())
+def end_session(*, id: str) -> Request[str]: "Ends one of the caller's sessions at every gateway."; return Request("private/identity.end_session", locals())
+def get_bank_accounts() -> Request[list[BankAccount]]: "Lists the account's bank accounts, removed ones included."; return Request("private/identity.get_bank_accounts", locals())
+def add_bank_account(*, address: str, code: str) -> Request[BankAccount]: "Registers a bank account, which can be used after the waiting period."; return Request("private/identity.add_bank_account", locals())
+def remove_bank_account(*, address: str) -> Request[BankAccount]: "Removes a bank account."; return Request("private/identity.remove_bank_account", locals())
+def check_destination(*, address: str) -> Request[BankAccount]: "Checks where a withdrawal may go."; return Request("private/identity.check_destination", locals())

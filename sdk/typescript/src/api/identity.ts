@@ -1,0 +1,38 @@
+// Generated from the API's declarations by GeneratedSdkTest. Do not edit.
+export type Decimal = string;
+export type BankAccount = { id: string; address: string; registered: boolean; usable_at: number };
+export type Credentials = { client_id: string; client_secret: string; expires_at: number; username: string; role: "trader" | "viewer" | "provider" | "operator" | "compliance" | "regulator" };
+export type Customer = { account_id: number; name: string; status: "active" | "restricted" | "frozen" | "closed"; deposit_reference: string; bank_accounts: Array<BankAccount> };
+export type Invitation = { user_id: number; token: string; expires_at: number };
+export type Invited = { username: string; role: "trader" | "viewer" | "provider" | "operator" | "compliance" | "regulator"; totp_secret: string; totp_uri: string };
+export type Options = { oidc: boolean; registered_bank_accounts: boolean };
+export type Redirect = { url: string; flow: string };
+export type Resolved = { values: Record<string, string> };
+export type Session = { id: string; user_id: number; created_at: number; expires_at: number; address: string };
+export type UserInfo = { user_id: number; username: string; role: "trader" | "viewer" | "provider" | "operator" | "compliance" | "regulator"; account_id: number; method: "invited" | "password" | "oidc" };
+export type Methods = {
+  /** Says how people sign in and withdraw at this venue. */ 'public/identity.get_options': { params: Record<string, never>; result: Options };
+  /** Shows an open invitation and its TOTP secret. */ 'public/identity.get_invitation': { params: { token: string }; result: Invited };
+  /** Sets the password, enrols the second factor and starts a session. */ 'public/identity.accept_invitation': { params: { token: string; password: string; code: string }; result: Credentials };
+  /** Starts a session with a password and a one-time code. */ 'public/identity.sign_in': { params: { username: string; password: string; code: string }; result: Credentials };
+  /** Starts a sign-in at the OpenID Connect provider. */ 'public/identity.start_oidc': { params: Record<string, never>; result: Redirect };
+  /** Starts a session from the provider's redirect. */ 'public/identity.finish_oidc': { params: { flow: string; state: string; code: string; token?: string; totp_code?: string }; result: Credentials };
+  /** Lists the caller's sessions, newest first; an API key has none. */ 'private/identity.get_sessions': { params: Record<string, never>; result: Array<Session> };
+  /** Lists a user's sessions, newest first. */ 'private/identity.get_user_sessions': { params: { user_id: number }; result: Array<Session> };
+  /** Ends one of the caller's sessions at every gateway. */ 'private/identity.end_session': { params: { id: string }; result: string };
+  /** Ends all of a user's sessions at every gateway. */ 'private/identity.end_user_sessions': { params: { user_id: number }; result: string };
+  /** Lists the account's bank accounts, removed ones included. */ 'private/identity.get_bank_accounts': { params: Record<string, never>; result: Array<BankAccount> };
+  /** Registers a bank account, which can be used after the waiting period. */ 'private/identity.add_bank_account': { params: { address: string; code: string }; result: BankAccount };
+  /** Removes a bank account. */ 'private/identity.remove_bank_account': { params: { address: string }; result: BankAccount };
+  /** Checks where a withdrawal may go. */ 'private/identity.check_destination': { params: { address: string }; result: BankAccount };
+  /** Registers or removes a customer's bank account, which the operator has verified. */ 'private/identity.set_bank_account': { params: { account_id: number; address: string; action: "add" | "add_now" | "remove" }; result: BankAccount };
+  /** Stores a name and returns the id under which to open its account. */ 'private/identity.store_name': { params: { name: string }; result: string };
+  /** Opens an account under the lowest free number. */ 'private/identity.open_account': { params: { name: string }; result: Customer };
+  /** Finds accounts, highest number first. */ 'private/identity.get_customers': { params: { account_id?: number; query?: string; count?: number }; result: Array<Customer> };
+  /** Returns the names and bank accounts behind ids from the log. */ 'private/identity.resolve': { params: { ids: Array<string> }; result: Resolved };
+  /** Permanently erases a closed account's name, bank accounts and users. */ 'private/identity.erase': { params: { account_id: number }; result: string };
+  /** Creates a user and a one-time invitation. */ 'private/identity.invite': { params: { username: string; role: "trader" | "viewer" | "provider" | "operator" | "compliance" | "regulator"; account_id?: number; reset?: boolean }; result: Invitation };
+  /** Lists all users. */ 'private/identity.get_users': { params: Record<string, never>; result: Array<UserInfo> };
+  /** Erases a user and ends their sessions. */ 'private/identity.remove_user': { params: { user_id: number }; result: string };
+};
+export type Channels = never;
