@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.calx.api.client.ExchangeClient;
@@ -23,6 +22,7 @@ import org.calx.gateway.GatewayConfig;
 import org.calx.gateway.GatewayServer;
 import org.calx.gateway.auth.MemoryKeyStore;
 import org.calx.gateway.forward.ServiceEndpoint;
+import org.calx.gateway.rate.Rate;
 import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
@@ -49,7 +49,6 @@ class SlurmRentalTest {
     private static final int GATEWAY = 3;
     private static final String TOKEN = "0123456789abcdef";
     private static final BigDecimal PRICE = new BigDecimal("2.80");
-    private static final long PAUSE_NS = 200_000_000;
 
     @TempDir
     Path folder;
@@ -87,11 +86,13 @@ class SlurmRentalTest {
             GatewayConfig settings = GatewayConfig.local(
                             0, new MemoryKeyStore().put("buyer", "secret").put("seller", "secret"))
                     .withServices(List.of(new ServiceEndpoint("grid", List.of(URI.create("http://" + api)), TOKEN)));
+            Rate any = new Rate(1_000_000, 1_000_000);
+            settings = settings.withLimits(settings.limits().withRates(any, any, any));
             try (ExchangeClient client = venue.client(GATEWAY, 1);
                     GatewayServer gateway = GatewayServer.start(settings, client);
                     HttpRpc buying = new HttpRpc("http://127.0.0.1:" + gateway.port(), "buyer", "secret");
                     HttpRpc selling = new HttpRpc("http://127.0.0.1:" + gateway.port(), "seller", "secret")) {
-                buyer = new BuyerClient(buying, () -> LockSupport.parkNanos(PAUSE_NS));
+                buyer = new BuyerClient(buying, Thread::yield);
                 story("http://127.0.0.1:" + gateway.port(), buying, selling);
             }
         }
@@ -281,14 +282,10 @@ class SlurmRentalTest {
     private void await(String what, BooleanSupplier condition) {
         venue.await(what, () -> {
             try {
-                if (condition.getAsBoolean()) {
-                    return true;
-                }
+                return condition.getAsBoolean();
             } catch (RpcException notYet) {
-                System.out.println(what + ": " + notYet.getMessage());
+                return false;
             }
-            LockSupport.parkNanos(PAUSE_NS);
-            return false;
         });
     }
 }

@@ -123,7 +123,7 @@ class AgentTest {
     @AfterEach
     void vacate() {
         if (agent != null) {
-            Poll.slowly("the agent has left", () -> {
+            Poll.until("the agent has left", () -> {
                 agent.vacate();
                 return agent.isIdle();
             });
@@ -272,7 +272,7 @@ class AgentTest {
     }
 
     private void await(BooleanSupplier condition) {
-        Poll.slowly("the agent gets there", () -> {
+        Poll.until("the agent gets there", () -> {
             cycle();
             return condition.getAsBoolean();
         });

@@ -41,7 +41,7 @@ abstract class EngineConformance {
 
     @AfterEach
     void releaseEverything() {
-        Poll.slowly("every run has ended", () -> {
+        Poll.until("every run has ended", () -> {
             List<Run> live =
                     engine().runs().stream().filter(run -> !run.hasEnded()).toList();
             live.forEach(run -> engine().cancel(run.job()));
@@ -89,7 +89,7 @@ abstract class EngineConformance {
         Job endless = job(lease, "echo started; sleep 600");
         Job next = job(lease, "next", "exit 7", "echo command", Map.of(), null);
         submit(lease, endless);
-        Poll.slowly("output streams while it runs", () -> log(endless).startsWith("started"));
+        Poll.until("output streams while it runs", () -> log(endless).startsWith("started"));
         engine().submit(lease, next);
         assertThat(engine().runs()).noneMatch(run -> run.job().equals(next.key()) && run.state() != Run.State.QUEUED);
         engine().hold(new Assignment(
@@ -131,7 +131,7 @@ abstract class EngineConformance {
 
         engine().resume(slot().node());
         engine().resume(slot().node());
-        Poll.slowly("the node is up", () -> availability(slot().node()) == Engine.Availability.UP);
+        Poll.until("the node is up", () -> availability(slot().node()) == Engine.Availability.UP);
     }
 
     Engine.Availability availability(String node) {
@@ -154,7 +154,7 @@ abstract class EngineConformance {
 
     /** An engine may refuse while a job's processes are still ending. */
     void release(long leaseId) {
-        Poll.slowly("lease " + leaseId + " is released", () -> {
+        Poll.until("lease " + leaseId + " is released", () -> {
             try {
                 engine().release(leaseId);
                 return true;
@@ -175,7 +175,7 @@ abstract class EngineConformance {
     }
 
     void submit(Assignment lease, Job job) {
-        Poll.slowly("the engine takes the job", () -> engine().submit(lease, job));
+        Poll.until("the engine takes the job", () -> engine().submit(lease, job));
     }
 
     /** Runs a command to its end. @return its output */
@@ -188,7 +188,7 @@ abstract class EngineConformance {
 
     Run await(Job job, Predicate<Run> condition) {
         Predicate<Run> wanted = run -> run.job().equals(job.key()) && condition.test(run);
-        Poll.slowly(
+        Poll.until(
                 job.key().name() + " gets there", () -> engine().runs().stream().anyMatch(wanted));
         return engine().runs().stream()
                 .filter(run -> run.job().equals(job.key()))

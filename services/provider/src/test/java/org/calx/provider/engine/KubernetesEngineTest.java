@@ -94,7 +94,7 @@ class KubernetesEngineTest extends EngineConformance {
         assertThat(await(job, Run::hasEnded).state()).isEqualTo(Run.State.LOST);
         kubelet.setReady("k2", true);
         release(lease.leaseId());
-        Poll.slowly("the namespace is gone", () -> !kubelet.kubectl("", "get", "namespaces", "-oname")
+        Poll.until("the namespace is gone", () -> !kubelet.kubectl("", "get", "namespaces", "-oname")
                 .contains("/calx-" + lease.leaseId() + "\n"));
     }
 }

@@ -55,7 +55,7 @@ class LocalEngineTest extends EngineConformance {
         Job holder =
                 job(first, "id -u; echo private | tee first-secret /tmp/first-secret /dev/shm/first-secret; sleep 612");
         submit(first, holder);
-        Poll.slowly("the secret is written", () -> log(holder).contains("private"));
+        Poll.until("the secret is written", () -> log(holder).contains("private"));
 
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String seen = output(second, """
@@ -100,7 +100,7 @@ class LocalEngineTest extends EngineConformance {
         assertThat(output(greedy, "e=$(head -c 40M /dev/zero 2>&1 >big) || rm big; echo $e"))
                 .contains("No space left");
 
-        Poll.slowly("the neighbour has written", () -> !log(neighbour).isEmpty());
+        Poll.until("the neighbour has written", () -> !log(neighbour).isEmpty());
         assertThat(log(neighbour)).endsWith("\t" + machine.cores().getLast() + "\n");
         assertThat(await(neighbour, _ -> true).state()).isEqualTo(Run.State.RUNNING);
         assertThatThrownBy(() -> hold(slot())).isInstanceOf(ToolException.class).hasMessageContaining("0 are free");

@@ -62,7 +62,7 @@ class SlurmEngineTest extends EngineConformance {
         Assignment second = hold(slot());
         Job holder = job(first, "echo private > secret; id -u; sleep 600");
         submit(first, holder);
-        Poll.slowly("the secret is written", () -> !log(holder).isEmpty());
+        Poll.until("the secret is written", () -> !log(holder).isEmpty());
 
         List<String> seen = output(second, """
                         set +e; id -u

@@ -1,13 +1,11 @@
 package org.calx.testkit.process;
 
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** Waits for a condition that another process brings about. */
 public final class Poll {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
-    private static final Duration PAUSE = Duration.ofMillis(100);
 
     private Poll() {}
 
@@ -20,16 +18,5 @@ public final class Poll {
             }
             Thread.yield();
         }
-    }
-
-    /** The same for a condition that costs a process or a request each time it is asked. */
-    public static void slowly(String description, BooleanSupplier condition) {
-        until(description, () -> {
-            boolean holds = condition.getAsBoolean();
-            if (!holds) {
-                LockSupport.parkNanos(PAUSE.toNanos());
-            }
-            return holds;
-        });
     }
 }
