@@ -52,7 +52,7 @@ class FixMarketDataTest {
         venue.listOptions();
         venue.listSpread();
         FixClient.Received list = client.send("x", "320=all|559=4")
-                .expect("35=y|320=all|560=0|393=5|893=Y|231=730|541=20261231|202=2.5|58=tick=0.01");
+                .expect("35=y|320=all|560=0|393=5|893=Y|231=730|541=20261231|202=2.5|58=tick=0.01 venue-time=*");
         assertThat(list.all(167)).containsExactlyInAnyOrder("FUT", "FUT", "OPT", "OPT", "MLEG");
         assertThat(list.all(600)).containsExactly(SmallVenue.SYMBOL, FixVenue.JANUARY);
         client.send("x", "320=none|559=0|55=NONE").expect("35=y|560=2");

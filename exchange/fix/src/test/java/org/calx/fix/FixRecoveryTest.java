@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.app.UserError;
 import org.calx.fix.message.FixVersion;
@@ -152,6 +153,19 @@ class FixRecoveryTest {
                 .isEmpty());
         venue.awaitGateway();
         assertThat(trader.recover()).singleElement().satisfies(cancel -> cancel.has("11=goes|150=4|58=DISCONNECTED"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 50})
+    void sessionsOfAnotherHistoryAreForgotten(int moreCommands) {
+        trader.order("a", BID).expect("150=0");
+        venue.close();
+        venue = new FixVenue(folder.resolve("other"));
+        venue.stop();
+        IntStream.range(0, moreCommands).forEach(_ -> venue.mark(1, 2_500_000));
+        venue.startIn(folder);
+        trader = venue.trader(FixVersion.FIX44);
+        trader.order("a", BID).expect("34=2|150=0");
     }
 
     @Test

@@ -58,6 +58,11 @@ final class FixVenue extends SmallVenue {
         start(FixAcceptor.open(settings), afterSequence, true);
     }
 
+    /** Starts a gateway on the sessions in another folder. */
+    void startIn(Path folder) {
+        start(FixAcceptor.open(FixSettings.local(0, folder)), 0, true);
+    }
+
     /** Starts a gateway that finds all events so far pruned. */
     void startAfterPruning() {
         start(FixAcceptor.open(settings), lastEventSequence(), false);

@@ -135,7 +135,9 @@ class ForeignEnginesTest {
         try {
             Poll.until(
                     "the engine prints " + List.of(parts),
-                    () -> !lines(parts).isEmpty() || !lines("|35=3|").isEmpty());
+                    () -> !lines(parts).isEmpty()
+                            || !lines("|35=3|").isEmpty()
+                            || !engine.errors().isEmpty());
             assertThat(lines(parts)).isNotEmpty();
         } catch (AssertionError e) {
             throw new AssertionError(String.join("\n", lines()) + engine.errors(), e);

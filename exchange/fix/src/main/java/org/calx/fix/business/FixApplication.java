@@ -23,6 +23,7 @@ import org.calx.view.VenueMirror;
 public final class FixApplication implements SessionListener, EventReader {
     private static final System.Logger LOG = System.getLogger(FixApplication.class.getName());
     private static final String CURSOR = "cursor";
+    private static final String CURSOR_TIME = "cursor-time";
 
     private final Journal journal;
     private final Desk desk;
@@ -36,6 +37,9 @@ public final class FixApplication implements SessionListener, EventReader {
     private final Deque<Execution> backlog = new ArrayDeque<>();
 
     private List<ExchangeEvent> events = new ArrayList<>();
+    private final long restoredSequence;
+    private final long restoredNs;
+    private long reportedNs;
     private long readSequence;
     private long reportedSequence;
     private long committedSequence;
@@ -50,7 +54,9 @@ public final class FixApplication implements SessionListener, EventReader {
         securities = new Securities(desk);
         marketData = new MarketData(desk);
         requests = new Requests(desk, journal, client, handlers(), this::commit);
-        readSequence = cursor(journal);
+        restoredSequence = cursor(journal);
+        restoredNs = Long.parseLong(Objects.requireNonNullElse(journal.get(CURSOR_TIME), "0"));
+        readSequence = restoredSequence;
         reportedSequence = readSequence;
         committedSequence = readSequence;
         sessions.listen(
@@ -94,6 +100,9 @@ public final class FixApplication implements SessionListener, EventReader {
 
     @Override
     public void onEvent(long sequence, long timestampNs, boolean lastOfCommand, ExchangeEvent event) {
+        if (sequence == restoredSequence && sequence <= readSequence && timestampNs != restoredNs) {
+            forgetSessions("its store belongs to another history of the exchange");
+        }
         if (sequence <= readSequence) {
             return;
         }
@@ -107,6 +116,7 @@ public final class FixApplication implements SessionListener, EventReader {
             events = new ArrayList<>();
             if (desk.sessions().isEmpty()) {
                 reportedSequence = sequence;
+                reportedNs = timestampNs;
             } else {
                 backlog.add(execution);
             }
@@ -125,6 +135,7 @@ public final class FixApplication implements SessionListener, EventReader {
         tradeReports.reportBlocks(execution);
         corrections.report(execution);
         reportedSequence = execution.lastSequence();
+        reportedNs = execution.timestampNs;
     }
 
     /**
@@ -133,10 +144,11 @@ public final class FixApplication implements SessionListener, EventReader {
      * @param fenceSequence the result of this process's first command: no command of an earlier process can be executed after it
      */
     public void recovered(long fenceSequence, long lastSequence) {
-        if (fenceSequence <= committedSequence) {
+        if (fenceSequence <= restoredSequence) {
             forgetSessions("its store is ahead of the exchange, which has been restored or replaced");
             readSequence = lastSequence;
             reportedSequence = lastSequence;
+            reportedNs = desk.mirror().logNowNs();
         }
         requests.rejectInterrupted();
     }
@@ -192,6 +204,7 @@ public final class FixApplication implements SessionListener, EventReader {
     public void commit() {
         if (reportedSequence != committedSequence) {
             journal.put(CURSOR, Long.toString(reportedSequence));
+            journal.put(CURSOR_TIME, Long.toString(reportedNs));
             committedSequence = reportedSequence;
         }
         desk.sessions().commit();

@@ -1,5 +1,6 @@
 package org.calx.fix.business;
 
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.calx.fix.message.Fields;
+import org.calx.fix.message.Frames;
 import org.calx.fix.message.Rejection;
 import org.calx.fix.message.Reply;
 import org.calx.fix.message.Tag;
@@ -71,7 +73,7 @@ final class Securities {
         return instrument.spec.isOption() ? "OPT" : instrument.spec.kind().hasLegs() ? "MLEG" : "FUT";
     }
 
-    private static void describe(Reply entry, InstrumentView instrument) {
+    private void describe(Reply entry, InstrumentView instrument) {
         InstrumentSpec spec = instrument.spec;
         ProductSpec product = instrument.product.spec;
         entry.set(Tag.SYMBOL, spec.symbol())
@@ -82,8 +84,12 @@ final class Securities {
                 .set(Tag.CONTRACT_MULTIPLIER, instrument.pricedUnitsPerLot())
                 .micros(Tag.MIN_PRICE_INCREMENT, product.tickMicros())
                 .set(Tag.CURRENCY, product.currency().name())
-                // FIX 4.4 has no field for the tick.
-                .set(Tag.TEXT, "tick=" + Reply.decimal(product.tickMicros()));
+                // FIX 4.4 has no field for the tick, and no version has one for a clock that is not the time of day.
+                .set(
+                        Tag.TEXT,
+                        "tick=" + Reply.decimal(product.tickMicros()) + " venue-time="
+                                + Frames.timestamp(Instant.ofEpochSecond(
+                                        0, desk.mirror().venue().venueTimeNs(desk.nowNs()))));
         if (spec.isOption()) {
             boolean isCall = spec.option().type() == OptionType.CALL;
             entry.set(Tag.CFI_CODE, isCall ? "OCXXXX" : "OPXXXX")

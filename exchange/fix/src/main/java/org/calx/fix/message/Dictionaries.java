@@ -62,6 +62,8 @@ public final class Dictionaries {
     /** One of {@link #FILES} as it is published: with the supported messages only. */
     public static byte[] published(String file) {
         Document document = extended(file);
+        // QuickFIX/J's files leave the type out, and QuickFIX/Go needs it.
+        document.getDocumentElement().setAttribute("type", file.startsWith("FIXT") ? "FIXT" : "FIX");
         for (Element message : children(section(document, "messages"))) {
             String type = message.getAttribute("msgtype");
             if (RequestType.of(type) == null && !OTHER_TYPES.contains(type)) {

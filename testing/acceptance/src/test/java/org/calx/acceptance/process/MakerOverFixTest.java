@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code calx maker} quotes the options of {@code calx demo} over FIX, seen from the account's JSON-RPC side. */
 @Tag("long")
 class MakerOverFixTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(4);
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     @TempDir
     Path folder;
@@ -38,7 +38,7 @@ class MakerOverFixTest {
             assertThat(demo.awaitLine("Password=")).isEqualTo(secret);
             for (String version : List.of("5.0SP2", "4.4")) {
                 Path config = Files.writeString(folder.resolve("maker.conf"), """
-                        products = [H100]
+                        products = [H100], recordings = recordings, ops = "127.0.0.1:0"
                         venue {
                           type = fix, version = "%s", address = "%s", tls = false, ticks { H100 = 0.01 }
                           sender = "MAKER-%1$s", target = CALX, user = trader-1, password = "%s", account = 201

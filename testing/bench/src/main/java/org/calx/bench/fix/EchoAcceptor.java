@@ -2,6 +2,8 @@ package org.calx.bench.fix;
 
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.calx.service.supervisor.FreePorts;
 import quickfix.ApplicationAdapter;
 import quickfix.CompositeLogFactory;
@@ -18,11 +20,14 @@ import quickfix.SocketAcceptor;
 
 /** QuickFIX/J as it comes, with its file store and dictionary but no log. It answers every request with an execution report. */
 public final class EchoAcceptor extends ApplicationAdapter implements AutoCloseable {
+    private static final Logger ENGINE_LOG = Logger.getLogger("quickfix");
+
     private final SocketAcceptor acceptor;
     private final int port = FreePorts.find(1);
 
     /** Starts one with its store in a folder. */
     public EchoAcceptor(Path folder) throws ConfigError {
+        ENGINE_LOG.setLevel(Level.WARNING);
         SessionID id = new SessionID("FIX.4.4", "CALX", RawClient.NAME);
         SessionSettings settings = new SessionSettings();
         Map.of(

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.calx.maker.ListedMonths;
 import org.calx.maker.Notices;
 import org.calx.maker.Picture;
@@ -21,6 +23,7 @@ import org.calx.maker.port.QuoteRequests;
 /** What the venue has told of the products: listings, books, and what own orders have traded. Makes pictures of it. */
 final class Market {
     private static final Set<String> OPEN = Set.of("3", "17", "23");
+    private static final Pattern VENUE_TIME = Pattern.compile("\\bvenue-time=(\\S+)");
     private static final Set<String> CORRECTIONS = Set.of("G", "H");
     /** SecurityTradingStatus of indications and imbalances, which say nothing of whether it trades. */
     private static final Set<String> INFORMATIVE =
@@ -38,6 +41,7 @@ final class Market {
     private final Map<String, BigDecimal> ticks;
     private final Positions positions;
     private final Set<String> leftOut = new HashSet<>();
+    private long venueOffsetMs;
     private long refreshes;
     private String misfit = "";
     private String sendingTime = "";
@@ -73,6 +77,7 @@ final class Market {
 
     /** Takes in a listed instrument. What does not fit is left out. @return it, if it is new; else null */
     Listed list(Fields row) {
+        followVenueTime(row);
         if (!Listed.isKnown(row) || !products.contains(Listed.product(row)) || byName(row) != null) {
             return null;
         }
@@ -235,6 +240,16 @@ final class Market {
         }
     }
 
+    /** Contracts expire by venue time, which at a Calx demo or rehearsal is not the time of day. */
+    private void followVenueTime(Fields row) {
+        Matcher time = VENUE_TIME.matcher(row.text(Tag.TEXT));
+        try {
+            venueOffsetMs = time.find() ? Fields.time(time.group(1)).toEpochMilli() - nowMs() : 0;
+        } catch (DateTimeException e) {
+            venueOffsetMs = 0;
+        }
+    }
+
     private long nowMs() {
         try {
             return Fields.time(sendingTime).toEpochMilli();
@@ -244,7 +259,7 @@ final class Market {
     }
 
     Picture picture(long ageNs, ListedMonths months, boolean quotesFutures) {
-        long nowMs = nowMs();
+        long nowMs = nowMs() + venueOffsetMs;
         marks.update(listed, nowMs);
         long valueMicros = listed.stream().mapToLong(Listed::valueMicros).sum();
         return new Picture(
