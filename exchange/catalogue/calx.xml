@@ -2495,4 +2495,11 @@
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="limits" id="2" type="VenueLimits"/>
     </sbe:message>
+    <sbe:message name="MeterDeliveryHours" id="370" sinceVersion="12" description="Books the same reading for each of a delivery's next hours." calx:operator="true" calx:home="ClearingOrder" calx:protocol="OPEN_VENUE">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="deliveryId" id="2" type="int64"/>
+        <field name="firstHour" id="3" type="int32" description="From 0, the first of the period in UTC."/>
+        <field name="hours" id="4" type="int32" description="1 to 24."/>
+        <field name="gpuHours" id="5" type="int64" description="Of each hour; at most the delivery's GPUs."/>
+    </sbe:message>
 </sbe:messageSchema>

@@ -131,6 +131,22 @@ public sealed interface ClearingOrder extends OperatorCommand.OfClearing {
     }
 
     /**
+     * Books the same reading for each of a delivery's next hours, under one signature.
+     *
+     * @param hours 1 to {@link #MAX_HOURS}
+     * @param gpuHours of each hour, and at most the delivery's GPUs: only a single reading can cure a shortfall
+     */
+    record MeterDeliveryHours(long deliveryId, int firstHour, int hours, long gpuHours) implements ClearingOrder {
+        /** Bounds the work and the events of one command. */
+        public static final int MAX_HOURS = 24;
+
+        @Override
+        public Privilege privilege() {
+            return Privilege.METER_DELIVERY;
+        }
+    }
+
+    /**
      * Ends a delivery before its time, at the cost of one of its sides.
      *
      * @param accountId the side that fails

@@ -18,6 +18,7 @@ import org.calx.model.ClearingOrder.CertifyCapacity;
 import org.calx.model.ClearingOrder.EndDelivery;
 import org.calx.model.ClearingOrder.ListForward;
 import org.calx.model.ClearingOrder.MeterDelivery;
+import org.calx.model.ClearingOrder.MeterDeliveryHours;
 import org.calx.model.Currency;
 import org.calx.model.DeliveryStatus;
 import org.calx.model.InstrumentSpec;
@@ -106,6 +107,21 @@ public final class Deliveries {
         RejectReason reason = delivery == null || !delivery.isRunning()
                 ? RejectReason.UNKNOWN_DELIVERY
                 : delivery.meter(order.hour(), order.gpuHours());
+        if (reason == RejectReason.NONE) {
+            changed(delivery);
+        }
+        return reason;
+    }
+
+    /** Books several hours, or none. The hours after one in which the buyer fails are not booked. */
+    public RejectReason meter(MeterDeliveryHours order) {
+        if (order.gpuHours() < 0 || !NumericBounds.isWithin(order.hours(), 1, MeterDeliveryHours.MAX_HOURS)) {
+            return RejectReason.INVALID_PARAMETER;
+        }
+        Delivery delivery = open.get(order.deliveryId());
+        RejectReason reason = delivery == null || !delivery.isRunning()
+                ? RejectReason.UNKNOWN_DELIVERY
+                : delivery.meter(order.firstHour(), order.hours(), order.gpuHours());
         if (reason == RejectReason.NONE) {
             changed(delivery);
         }

@@ -66,8 +66,7 @@ final class Delivery {
         if (hour != meteredHours) {
             return RejectReason.HOUR_NOT_NEXT;
         }
-        if (Math.floorDiv(tables.venueNowNs().getAsLong(), HOUR_NS)
-                <= (long) forward.firstFixingDay() * HOURS_A_DAY + hour) {
+        if (!isOver(hour)) {
             return RejectReason.HOUR_NOT_OVER;
         }
         if (gpuHours > gpus + shortfalls.sum()) {
@@ -87,6 +86,27 @@ final class Delivery {
             prepay();
         }
         return RejectReason.NONE;
+    }
+
+    /** Books the same reading for the next hours, or says why not and books none. */
+    RejectReason meter(int firstHour, int hours, long gpuHours) {
+        if (firstHour != meteredHours) {
+            return RejectReason.HOUR_NOT_NEXT;
+        }
+        if (!isOver(firstHour + hours - 1)) {
+            return RejectReason.HOUR_NOT_OVER;
+        }
+        if (gpuHours > gpus || hours > hoursLeft()) {
+            return RejectReason.QUANTITY_TOO_LARGE;
+        }
+        for (int hour = firstHour; hour < firstHour + hours && isRunning(); hour++) {
+            meter(hour, gpuHours);
+        }
+        return RejectReason.NONE;
+    }
+
+    private boolean isOver(int hour) {
+        return Math.floorDiv(tables.venueNowNs().getAsLong(), HOUR_NS) > (long) forward.firstFixingDay() * HOURS_A_DAY + hour;
     }
 
     /** Keeps a day ahead paid, as far as the buyer's free cash goes; he has failed when not even the next hour is. */

@@ -29,6 +29,7 @@ import org.calx.model.ClearingOrder.ForceReduction;
 import org.calx.model.ClearingOrder.ListForward;
 import org.calx.model.ClearingOrder.ListFutureOption;
 import org.calx.model.ClearingOrder.MeterDelivery;
+import org.calx.model.ClearingOrder.MeterDeliveryHours;
 import org.calx.model.ClearingOrder.RaiseLimits;
 import org.calx.model.ClearingOrder.RemoveInstrument;
 import org.calx.model.ClearingOrder.SetHedger;
@@ -97,6 +98,7 @@ final class ClearingDesk {
             case ListForward c -> deliveries.list(c);
             case CertifyCapacity c -> deliveries.certify(c);
             case MeterDelivery c -> deliveries.meter(c);
+            case MeterDeliveryHours c -> deliveries.meter(c);
             case EndDelivery c -> deliveries.end(c);
             case FinishDayStep c -> dayEnds.finish(c.marketId(), c.businessDay(), c.step(), false);
             case WaiveDayStep c -> dayEnds.finish(c.marketId(), c.businessDay(), c.step(), true);

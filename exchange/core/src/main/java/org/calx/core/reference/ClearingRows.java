@@ -15,6 +15,7 @@ import org.calx.model.ClearingOrder.ForceReduction;
 import org.calx.model.ClearingOrder.ListForward;
 import org.calx.model.ClearingOrder.ListFutureOption;
 import org.calx.model.ClearingOrder.MeterDelivery;
+import org.calx.model.ClearingOrder.MeterDeliveryHours;
 import org.calx.model.ClearingOrder.RaiseLimits;
 import org.calx.model.ClearingOrder.RemoveInstrument;
 import org.calx.model.ClearingOrder.SetHedger;
@@ -46,6 +47,7 @@ public final class ClearingRows {
     private static final int APPROVE_FINAL_SETTLEMENT = 15;
     private static final int REMOVE_INSTRUMENT = 30;
     private static final int RAISE_LIMITS = 31;
+    private static final int METER_DELIVERY_HOURS = 40;
 
     private ClearingRows() {}
 
@@ -97,6 +99,7 @@ public final class ClearingRows {
             }
             case CertifyCapacity c -> write(writer, CERTIFY_CAPACITY, c.accountId(), c.productId(), c.gpus());
             case MeterDelivery c -> write(writer, METER_DELIVERY, c.deliveryId(), c.hour(), c.gpuHours());
+            case MeterDeliveryHours c -> write(writer, METER_DELIVERY_HOURS, c.deliveryId(), c.firstHour(), c.hours(), c.gpuHours());
             case EndDelivery c -> write(writer, END_DELIVERY, c.deliveryId(), c.accountId());
             case FinishDayStep c -> write(writer, FINISH_DAY_STEP, c.marketId(), c.businessDay(), c.step());
             case WaiveDayStep c -> write(writer, WAIVE_DAY_STEP, c.marketId(), c.businessDay(), c.step());
@@ -166,6 +169,7 @@ public final class ClearingRows {
                         reader.readText());
             case CERTIFY_CAPACITY -> new CertifyCapacity(small(reader), small(reader), reader.readLong());
             case METER_DELIVERY -> new MeterDelivery(reader.readLong(), small(reader), reader.readLong());
+            case METER_DELIVERY_HOURS -> new MeterDeliveryHours(reader.readLong(), small(reader), small(reader), reader.readLong());
             case END_DELIVERY -> new EndDelivery(reader.readLong(), small(reader));
             case FINISH_DAY_STEP -> new FinishDayStep(small(reader), small(reader), DayEndStep.of(small(reader)));
             case WAIVE_DAY_STEP -> new WaiveDayStep(small(reader), small(reader), DayEndStep.of(small(reader)));

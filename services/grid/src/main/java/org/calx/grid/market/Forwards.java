@@ -14,7 +14,8 @@ import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
-import org.calx.model.ClearingOrder;
+import org.calx.model.ClearingOrder.MeterDeliveryHours;
+import java.util.function.LongUnaryOperator;
 import org.calx.model.DeliveryStatus;
 import org.calx.view.InstrumentView;
 import org.calx.view.VenueMirror;
@@ -26,6 +27,10 @@ import org.calx.view.VenueMirror;
 public final class Forwards {
     private static final long NS_PER_S = 1_000_000_000;
     private static final long DAY_S = 24 * Amounts.HOUR_S;
+    private static final int MAX_COMMANDS = 100;
+
+    /** With the default dispute window, readings then lag by less than the 24 hours that a buyer has prepaid. */
+    private static final int BATCH_HOURS = 12;
 
     private final Grid grid;
     private final Leases leases;
@@ -48,7 +53,7 @@ public final class Forwards {
                 || venue.venue().clockRate().compareTo(BigDecimal.ONE) != 0) {
             return;
         }
-        List<ClearingOrder.MeterDelivery> readings = new ArrayList<>();
+        List<MeterDeliveryHours> readings = new ArrayList<>();
         grid.transact(() -> {
             venue.obligations().deliveries().values().forEach(delivery -> follow(delivery, readings));
             return null;
@@ -56,7 +61,7 @@ public final class Forwards {
         readings.forEach(reading -> inFlight = grid.runtime.client().order(reading));
     }
 
-    private void follow(ExchangeEvent.DeliveryChanged delivery, List<ClearingOrder.MeterDelivery> readings) {
+    private void follow(ExchangeEvent.DeliveryChanged delivery, List<MeterDeliveryHours> readings) {
         String key = Leases.key(Lease.Origin.DELIVERY, Long.toString(delivery.deliveryId()));
         Optional<Lease> lease = grid.leases.ofRequest(delivery.buyerAccountId(), key);
         if (delivery.status() != DeliveryStatus.RUNNING) {
@@ -72,18 +77,24 @@ public final class Forwards {
             book(delivery, key, forward.product.spec.code(), Math.max(firstS, grid.nowS()), endS);
             return;
         }
-        Lease booked = lease.get();
-        for (int hour = delivery.meteredHours(); readings.size() < 96; hour++) {
-            long fromS = firstS + hour * Amounts.HOUR_S;
-            long toS = fromS + Amounts.HOUR_S;
-            if (toS > Math.min(booked.settledS, grid.nowS())) {
-                break;
+        long settledS = Math.min(lease.get().settledS, grid.nowS());
+        long hours = Math.floorDiv(settledS - firstS, Amounts.HOUR_S);
+        read(delivery, lease.get(), firstS, settledS >= endS ? hours : hours - hours % BATCH_HOURS, readings);
+    }
+
+    /** Adds one command for each run of equal readings before an hour. Seconds that do not fill a GPU-hour carry over. */
+    private static void read(ExchangeEvent.DeliveryChanged delivery, Lease lease, long firstS, long endHour, List<MeterDeliveryHours> readings) {
+        LongUnaryOperator usedBefore = hour -> lease.usedUnitS(0, firstS + hour * Amounts.HOUR_S) / Amounts.HOUR_S;
+        LongUnaryOperator usedIn = hour -> usedBefore.applyAsLong(hour + 1) - usedBefore.applyAsLong(hour);
+        int hour = delivery.meteredHours();
+        while (hour < endHour && readings.size() < MAX_COMMANDS) {
+            long gpuHours = usedIn.applyAsLong(hour);
+            int run = 1;
+            while (run < MeterDeliveryHours.MAX_HOURS && hour + run < endHour && usedIn.applyAsLong(hour + run) == gpuHours) {
+                run++;
             }
-            // Seconds that do not fill a GPU-hour carry over to the next hour.
-            readings.add(new ClearingOrder.MeterDelivery(
-                    delivery.deliveryId(),
-                    hour,
-                    booked.usedUnitS(0, toS) / Amounts.HOUR_S - booked.usedUnitS(0, fromS) / Amounts.HOUR_S));
+            readings.add(new MeterDeliveryHours(delivery.deliveryId(), hour, run, gpuHours));
+            hour += run;
         }
     }
 
