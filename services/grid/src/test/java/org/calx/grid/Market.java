@@ -100,13 +100,13 @@ final class Market implements AutoCloseable {
     void restart() {
         close();
         GridProvider provider = new GridProvider(() -> Instant.ofEpochSecond(nowS));
-        store = Store.sqlite(folder.resolve("grid.db"));
+        store = Store.open(ConfigFile.readWithAnyKeys(folder.resolve("grid.conf")), "store", "grid");
         store.migrate("grid", provider.migrations());
         runtime = new ServiceRuntime(
                 Connection.of(venue.exchange, venue.exchange::feed), SENDER, null, TIMING, provider.detail());
         api = new ServiceApi("grid");
         runtime.start(
-                provider.create(runtime, api, ConfigFile.read(folder.resolve("grid.conf"), provider.configKeys())),
+                provider.create(runtime, api, ConfigFile.readWithAnyKeys(folder.resolve("grid.conf"))),
                 store);
         for (int cycle = 0; !runtime.isWorking(); cycle++) {
             assertThat(cycle).as("cycles until the service works").isLessThan(1_000);

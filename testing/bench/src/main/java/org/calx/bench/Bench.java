@@ -30,6 +30,7 @@ import picocli.CommandLine.Command;
             GatewayBench.class,
             FixBench.class,
             GridStartBench.class,
+            GridBench.class,
             UiBench.class
         })
 public final class Bench {

@@ -1,5 +1,7 @@
 package org.calx.grid.client;
 
+import org.calx.grid.protocol.Usage;
+
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -119,7 +121,7 @@ public final class SimulatedCluster {
     /** Reports the time since the last call and the nodes' health, and takes the new plan. */
     public void tick() {
         Update update = api.getWork(new GetWork(secret, revision));
-        plan.leases().forEach(lease -> reportUsage(lease, update.nowS()));
+        reportUsage(update.nowS());
         long elapsedS = reportedS == 0 ? 0 : update.nowS() - reportedS;
         nodes.keySet().forEach(node -> energyJ.merge(node, elapsedS * powerW(node), Long::sum));
         reportedS = update.nowS();
@@ -137,6 +139,11 @@ public final class SimulatedCluster {
         inBatches(health, Health.MAX_NODES_PER_CALL, batch -> api.heartbeat(new Heartbeat(secret, batch)));
     }
 
+    /** Asks for the plan, and ignores the answer. */
+    public void poll() {
+        api.getWork(new GetWork(secret, revision));
+    }
+
     /** Signs and sends any usage. */
     public Outcome report(List<Interval> intervals, List<Complete> complete) {
         sequence = Math.max(sequence + 1, reportedS * 1000);
@@ -144,20 +151,17 @@ public final class SimulatedCluster {
         return api.reportUsage(new ReportUsage(secret, report, Signatures.sign(key, clusterId, report)));
     }
 
-    private void reportUsage(Assignment lease, long nowS) {
-        if (nowS > Math.max(reportedS, lease.startS())) {
-            report(
-                    lease.slots().stream()
-                            .filter(slot -> nodes.get(slot.node()) != NodeState.FAILED)
-                            .map(slot -> new Interval(
-                                    lease.leaseId(),
-                                    slot.node(),
-                                    reportedS,
-                                    nowS,
-                                    slot.units(),
-                                    Optional.of((nowS - reportedS) * slot.units() * BUSY_W)))
-                            .toList(),
-                    List.of(new Complete(lease.leaseId(), nowS)));
+    private void reportUsage(long nowS) {
+        List<Assignment> running = plan.leases().stream().filter(lease -> nowS > Math.max(reportedS, lease.startS())).toList();
+        List<Interval> intervals = running.stream().flatMap(lease -> lease.slots().stream()
+                .filter(slot -> nodes.get(slot.node()) != NodeState.FAILED)
+                .map(slot -> new Interval(lease.leaseId(), slot.node(), reportedS, nowS, slot.units(), Optional.of((nowS - reportedS) * slot.units() * BUSY_W)))).toList();
+        List<Complete> complete = running.stream().map(lease -> new Complete(lease.leaseId(), nowS)).toList();
+        if (!complete.isEmpty() && Math.max(intervals.size(), complete.size()) <= Usage.MAX_ITEMS_PER_CALL) {
+            report(intervals, complete);
+        } else {
+            inBatches(intervals, Usage.MAX_ITEMS_PER_CALL, batch -> report(batch, List.of()));
+            inBatches(complete, Usage.MAX_ITEMS_PER_CALL, batch -> report(List.of(), batch));
         }
     }
 

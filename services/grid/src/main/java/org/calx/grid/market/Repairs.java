@@ -1,5 +1,9 @@
 package org.calx.grid.market;
 
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +38,12 @@ public final class Repairs {
         boolean whole = true;
         for (Placement placement : lease.current(grid.nowS())) {
             if (placement.node.isDown()) {
-                whole &= swap(lease, placement, placement.node.silent ? "fell silent" : "failed", Set.of());
+                Optional<Node> spare = spare(lease, placement, List.of());
+                spare.ifPresent(node -> {
+                    swap(lease, placement, node, placement.node.silent ? "fell silent" : "failed");
+                    grid.announce(lease, ActivityKind.REPLACED);
+                });
+                whole &= spare.isPresent();
             }
         }
         return whole || lease.tier == Tier.GUARANTEED && lease.pendingEndS == 0 && buyIn(lease);
@@ -49,38 +58,34 @@ public final class Repairs {
         if (chosen.isEmpty()) {
             throw GridErrors.NOT_FOUND.because("lease " + lease.id + " has no node " + nodeName.orElse(""));
         }
-        Set<Node> unwanted = chosen.stream().map(placement -> placement.node).collect(Collectors.toSet());
-        for (Placement placement : chosen) {
-            if (lease.placements.size() >= Lease.MAX_PLACEMENTS + lease.units) {
-                throw GridErrors.LIMIT_REACHED.because("lease " + lease.id + " has had too many replacements");
-            }
-            if (!swap(lease, placement, "was given up by the buyer", unwanted)) {
-                throw GridErrors.NO_CAPACITY.because("the cluster has no free node to replace " + placement.nodeName);
-            }
+        if (lease.placements.size() + chosen.size() > Lease.MAX_PLACEMENTS + lease.units) {
+            throw GridErrors.LIMIT_REACHED.because("lease " + lease.id + " has had too many replacements");
         }
+        Map<Placement, Node> spares = new LinkedHashMap<>();
+        for (Placement old : chosen) {
+            spares.put(old, spare(lease, old, spares.values())
+                    .orElseThrow(() -> GridErrors.NO_CAPACITY.because("the cluster has no free node to replace " + old.nodeName)));
+        }
+        spares.forEach((old, spare) -> swap(lease, old, spare, "was given up by the buyer"));
     }
 
-    private boolean swap(Lease lease, Placement old, String why, Set<Node> unwanted) {
+    /** A node of the same cluster that has room for the rest of a placement, and is neither the lease's nor taken. */
+    private Optional<Node> spare(Lease lease, Placement old, Collection<Node> taken) {
         long nowS = grid.nowS();
-        Want want =
-                new Want(lease.model, old.units, Math.max(nowS, old.fromS), old.toS, lease.tier, lease.grade, null, 0);
-        Set<Node> own =
-                lease.current(nowS).stream().map(placement -> placement.node).collect(Collectors.toSet());
-        Optional<Node> spare = Packing.rooms(old.node.cluster, want, 0, nowS).stream()
+        Want want = new Want(lease.model, old.units, Math.max(nowS, old.fromS), old.toS, lease.tier, lease.grade, null, 0);
+        Set<Node> own = lease.current(nowS).stream().map(placement -> placement.node).collect(Collectors.toSet());
+        return Packing.rooms(old.node.cluster, want, 0, nowS).stream()
                 .filter(room -> room.units() >= old.units)
                 .map(Packing.Room::node)
-                .filter(node -> !own.contains(node) && !unwanted.contains(node))
+                .filter(node -> !own.contains(node) && !taken.contains(node))
                 .findFirst();
-        spare.ifPresent(node -> {
-            grid.note(lease, "node " + old.nodeName + " " + why + " and was replaced by " + node.spec.name());
-            Placement replacement = Placement.on(node, old.units, want.fromS(), want.toS());
-            replacement.costMicros = old.costMicros;
-            move(lease, List.of(old), List.of(replacement));
-            if (old.node.isDown()) {
-                grid.announce(lease, ActivityKind.REPLACED);
-            }
-        });
-        return spare.isPresent();
+    }
+
+    private void swap(Lease lease, Placement old, Node spare, String why) {
+        grid.note(lease, "node " + old.nodeName + " " + why + " and was replaced by " + spare.spec.name());
+        Placement replacement = Placement.on(spare, old.units, Math.max(grid.nowS(), old.fromS), old.toS);
+        replacement.costMicros = old.costMicros;
+        move(lease, List.of(old), List.of(replacement));
     }
 
     /** Moves the whole lease, which must stay on one interconnect, if the seller's cover pays the higher price. */

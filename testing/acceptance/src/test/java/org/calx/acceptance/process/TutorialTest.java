@@ -38,6 +38,7 @@ class TutorialTest {
             curl -sf --retry 120 --retry-delay 1 --retry-all-errors -o /dev/null "$CALX_URL/readyz"
             until curl -s "$CALX_URL/api/v2/public/get_order_book?instrument_name=H100-30SEP26" |
               jq -e '[.result.asks[]?[1]] | add >= 30' > /dev/null; do :; done
+            until curl -s "$CALX_URL/api/v2/public/grid.get_prices" | grep -q prairie; do :; done
             """;
 
     @TempDir
@@ -70,7 +71,7 @@ class TutorialTest {
 
     @Tag("long")
     @ParameterizedTest
-    @ValueSource(strings = {"docs/trading/hedge.md", "docs/trading/first-program.md", "docs/trading/make-a-market.md"})
+    @ValueSource(strings = {"docs/trading/hedge.md", "docs/trading/first-program.md", "docs/trading/make-a-market.md", "docs/compute/rent.md"})
     void worksOnTheDemo(String page) throws IOException, InterruptedException {
         for (String tool : List.of("curl", "jq", "python3")) {
             assumeTrue(ForeignProgram.present(tool), tool + " is not installed");

@@ -1,0 +1,60 @@
+package org.calx.grid;
+
+import java.time.Duration;
+import java.io.IOException;
+import org.calx.service.store.Store;
+import org.junit.jupiter.api.Tag;
+
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
+
+/** The tests with the most SQL, on a real PostgreSQL server. */
+@Tag("long")
+class PostgresTest {
+    private static EmbeddedPostgres server;
+
+    @BeforeAll
+    static void start() throws IOException {
+        server = EmbeddedPostgres.builder().setPGStartupWait(Duration.ofMinutes(2)).start();
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        server.close();
+    }
+
+    /** Empties the service's schema, and names it as the store. */
+    private static String store() {
+        String url = server.getJdbcUrl("postgres", "postgres");
+        try (Store store = Store.postgresql(url, "grid")) {
+            store.transact(transaction -> transaction.update("DROP SCHEMA grid CASCADE"));
+        }
+        return "\nstore = \"" + url + "\"";
+    }
+
+    @Nested
+    class Payments extends MeteringTest {
+        @Override
+        String config() {
+            return store();
+        }
+    }
+
+    @Nested
+    class Output extends JobsTest {
+        @Override
+        String config() {
+            return store();
+        }
+    }
+
+    @Nested
+    class Energy extends GreenTest {
+        @Override
+        String config() throws IOException {
+            return super.config() + store();
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package org.calx.bench;
+
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.stream.IntStream;
+import java.util.List;
+import picocli.CommandLine.Option;
+import java.nio.file.Path;
+import org.calx.grid.client.SimulatedCluster;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+
+import org.HdrHistogram.Histogram;
+import org.agrona.IoUtil;
+
+/** {@code bench grid}: the compute market's service with a large fleet and many open leases. */
+@Command(
+        name = "grid",
+        mixinStandardHelpOptions = true,
+        description = "The share of a core that a fleet's reports cost the compute market, and the time of a quote.")
+final class GridBench implements Callable<Integer> {
+    private static final int NODES_PER_CLUSTER = 100;
+    private static final int HEARTBEAT_S = 10;
+    private static final int MINUTE_S = 60;
+    private static final int WARMUP_QUOTES = 300;
+    private static final double NS_PER_MS = 1e6;
+
+    @Option(names = "--nodes", defaultValue = "10000", description = "Nodes of eight GPUs, in clusters of 100.")
+    private int nodes;
+
+    @Option(names = "--leases", defaultValue = "100000", description = "Open leases, each of one node for an hour.")
+    private int leases;
+
+    @Option(names = "--quotes", defaultValue = "2000", description = "Timed quotes.")
+    private int quotes;
+
+    @Override
+    public Integer call() throws IOException {
+        Conditions conditions = Conditions.now();
+        Path folder = Files.createTempDirectory("calx-bench-grid");
+        try (GridLoad rig = new GridLoad(folder)) {
+            List<SimulatedCluster> clusters = IntStream.range(0, Math.ceilDiv(nodes, NODES_PER_CLUSTER)).mapToObj(i -> rig.cluster(i, NODES_PER_CLUSTER)).toList();
+            int fleet = clusters.size() * NODES_PER_CLUSTER;
+            for (int i = 0; i < leases; i++) {
+                rig.rent(i, i % clusters.size(), i / fleet);
+            }
+            rig.work();
+            minute(rig, clusters);
+            long busyNs = minute(rig, clusters);
+            Histogram quoted = quotes(rig, Math.ceilDiv(leases, fleet));
+            System.out.println(new JsonLine()
+                    .put("bench", "grid")
+                    .put("nodes", fleet)
+                    .put("openLeases", rig.openLeases())
+                    .put("coreShare", busyNs / (double) TimeUnit.SECONDS.toNanos(MINUTE_S))
+                    .put("quoteP50Ms", quoted.getValueAtPercentile(50) / NS_PER_MS)
+                    .put("quoteP99Ms", quoted.getValueAtPercentile(99) / NS_PER_MS)
+                    .put("conditions", conditions.json().put("load",
+                            "simulated clusters on a virtual clock; elapsed time of one thread that parses, validates and handles each call,"
+                                    + " with SQLite and without HTTP or a gateway; each node reports every 10 s, each cluster polls every"
+                                    + " second and signs its usage every minute; quotes are random, and many find nothing in any cluster")));
+        } finally {
+            IoUtil.delete(folder.toFile(), true);
+        }
+        return 0;
+    }
+
+    /** The service's time for a minute of the fleet's calls. */
+    private static long minute(GridLoad rig, List<SimulatedCluster> clusters) {
+        long beforeNs = rig.busyNs();
+        for (int second = 0; second < MINUTE_S; second++) {
+            rig.passSecond();
+            for (SimulatedCluster cluster : clusters) {
+                if (second == 0) {
+                    cluster.tick();
+                    continue;
+                }
+                cluster.poll();
+                if (second % HEARTBEAT_S == 0) {
+                    cluster.heartbeat();
+                }
+            }
+        }
+        return rig.busyNs() - beforeNs;
+    }
+
+    private Histogram quotes(GridLoad rig, int bookedHours) {
+        SplittableRandom random = new SplittableRandom(1);
+        Histogram times = new Histogram(3);
+        for (int i = -WARMUP_QUOTES; i < quotes; i++) {
+            long beforeNs = rig.busyNs();
+            rig.quote(1 << random.nextInt(8), 1 + random.nextInt(24), random.nextInt(2 * bookedHours + 1));
+            if (i >= 0) {
+                times.recordValue(rig.busyNs() - beforeNs);
+            }
+        }
+        return times;
+    }
+}
