@@ -1,5 +1,7 @@
 package org.calx.grid;
 
+import java.util.stream.Stream;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -230,7 +232,8 @@ final class Market implements AutoCloseable {
     }
 
     List<Map<String, String>> bill(int account) {
-        return new BuyerClient(as(Caller.account(account, "key")), this::work).bill(Optional.empty());
+        BuyerClient buyer = new BuyerClient(as(Caller.account(account, "key")), this::work);
+ return Stream.of("2027-01", "2027-02").flatMap(month -> buyer.bill(Optional.of(month)).stream()).toList();
     }
 
     BigDecimal billed(int account) {

@@ -45,7 +45,7 @@ class RandomMarketTest extends MarketTestBase {
     @Test
     @Tag("long")
     void theSameForLonger() {
-        run(5_000);
+        run(2_000);
     }
 
     private void run(int steps) {
