@@ -1,32 +1,31 @@
 package org.calx.grid;
 
-import org.junit.jupiter.api.BeforeEach;
-import org.calx.testkit.venue.ClockedVenue;
-import org.calx.api.client.CommandOutcome;
-import java.util.concurrent.CompletableFuture;
-import org.calx.model.DeliveryStatus;
-import org.calx.api.client.ExchangeClient;
-import org.calx.api.event.ExchangeEvent;
-import org.calx.grid.api.Renting.LeaseState;
-import org.calx.grid.api.Renting.LeaseView;
-import java.util.List;
-import java.time.LocalDate;
-import org.calx.model.MarketPhase;
-import org.calx.grid.protocol.Health.NodeState;
-import java.util.Optional;
-import org.calx.api.client.OrderRequest;
-import org.calx.model.RejectReason;
-import org.calx.model.Side;
-import org.calx.grid.client.SimulatedCluster;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import static org.calx.grid.Market.ALICE;
 import static org.calx.grid.Market.HOUR;
 import static org.calx.grid.Market.SELLER;
 
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.calx.api.client.CommandOutcome;
+import org.calx.api.client.ExchangeClient;
+import org.calx.api.client.OrderRequest;
+import org.calx.api.event.ExchangeEvent;
+import org.calx.grid.api.Renting.LeaseState;
+import org.calx.grid.api.Renting.LeaseView;
+import org.calx.grid.client.SimulatedCluster;
+import org.calx.grid.protocol.Health.NodeState;
 import org.calx.model.ClearingOrder.ListForward;
 import org.calx.model.ClearingOrder.MeterDeliveryHours;
+import org.calx.model.DeliveryStatus;
+import org.calx.model.MarketPhase;
+import org.calx.model.RejectReason;
+import org.calx.model.Side;
+import org.calx.testkit.venue.ClockedVenue;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /** Alice has bought a forward on 8 GPUs for 16 January at 2.50, with no cure period and a penalty of 20 %. It has expired on the 15th. */
 class ForwardsTest extends MarketTestBase {
@@ -37,7 +36,19 @@ class ForwardsTest extends MarketTestBase {
     void expire() {
         ClockedVenue venue = market.venue;
         ExchangeClient operator = venue.operator;
-        venue.done(operator.order(new ListForward(FORWARD, ClockedVenue.PRODUCT, TODAY + 1, TODAY + 1, TODAY, 8 * 24, 2_500_000, 2_000, 2_000, 0, 0, "H100.DLV-15JAN27")));
+        venue.done(operator.order(new ListForward(
+                FORWARD,
+                ClockedVenue.PRODUCT,
+                TODAY + 1,
+                TODAY + 1,
+                TODAY,
+                8 * 24,
+                2_500_000,
+                2_000,
+                2_000,
+                0,
+                0,
+                "H100.DLV-15JAN27")));
         venue.done(operator.setMark(FORWARD, 2_500_000));
         venue.done(operator.setRiskArray(FORWARD, 1, new long[16]));
         venue.done(operator.setMarketPhase(ClockedVenue.MARKET, TODAY, MarketPhase.OPEN));
@@ -56,7 +67,8 @@ class ForwardsTest extends MarketTestBase {
     }
 
     private RejectReason meter(int firstHour, int hours, long gpuHours) {
-        CompletableFuture<CommandOutcome> sent = market.venue.operator.order(new MeterDeliveryHours(1, firstHour, hours, gpuHours));
+        CompletableFuture<CommandOutcome> sent =
+                market.venue.operator.order(new MeterDeliveryHours(1, firstHour, hours, gpuHours));
         while (!sent.isDone()) {
             market.venue.operator.poll();
         }
@@ -67,15 +79,21 @@ class ForwardsTest extends MarketTestBase {
     void theBuyerGetsALeaseAndTheClearingHousePaysItsReadings() {
         SimulatedCluster cluster = market.cluster(SELLER, 1, "9.00", 0);
         market.pass(10);
-        assertThat(market.lease(ALICE, 1)).returns(Optional.of(1L), LeaseView::deliveryId).returns(LeaseState.RESERVED, LeaseView::state);
+        assertThat(market.lease(ALICE, 1))
+                .returns(Optional.of(1L), LeaseView::deliveryId)
+                .returns(LeaseState.RESERVED, LeaseView::state);
 
         for (int hour = -12; hour < 30; hour++) {
             cluster.set("n1", hour == 5 ? NodeState.FAILED : NodeState.HEALTHY);
             market.pass(HOUR);
         }
 
-        assertThat(delivery()).returns(DeliveryStatus.METERED, ExchangeEvent.DeliveryChanged::status).returns(184L, ExchangeEvent.DeliveryChanged::deliveredGpuHours);
-        assertThat(market.gain(ALICE)).as("184 GPU-hours at 2.50, less 0.50 for each of the 8 lost").isEqualByComparingTo("-456");
+        assertThat(delivery())
+                .returns(DeliveryStatus.METERED, ExchangeEvent.DeliveryChanged::status)
+                .returns(184L, ExchangeEvent.DeliveryChanged::deliveredGpuHours);
+        assertThat(market.gain(ALICE))
+                .as("184 GPU-hours at 2.50, less 0.50 for each of the 8 lost")
+                .isEqualByComparingTo("-456");
         assertThat(market.billed(ALICE)).isZero();
     }
 
@@ -83,11 +101,18 @@ class ForwardsTest extends MarketTestBase {
     void aSellerWithoutMachinesIsLeftToOperatorsWhoseBatchIsAllOrNothing() {
         market.skip(20 * HOUR);
 
-        assertThat(List.of(meter(1, 2, 8), meter(0, 9, 8), meter(0, 8, 9), meter(0, 0, 8), meter(0, 25, 8))).containsExactly(
-                RejectReason.HOUR_NOT_NEXT, RejectReason.HOUR_NOT_OVER, RejectReason.QUANTITY_TOO_LARGE, RejectReason.INVALID_PARAMETER, RejectReason.INVALID_PARAMETER);
+        assertThat(List.of(meter(1, 2, 8), meter(0, 9, 8), meter(0, 8, 9), meter(0, 0, 8), meter(0, 25, 8)))
+                .containsExactly(
+                        RejectReason.HOUR_NOT_NEXT,
+                        RejectReason.HOUR_NOT_OVER,
+                        RejectReason.QUANTITY_TOO_LARGE,
+                        RejectReason.INVALID_PARAMETER,
+                        RejectReason.INVALID_PARAMETER);
         assertThat(delivery().meteredHours()).isZero();
         assertThat(meter(0, 8, 7)).isEqualTo(RejectReason.NONE);
-        assertThat(delivery()).returns(56L, ExchangeEvent.DeliveryChanged::deliveredGpuHours).returns(8L, ExchangeEvent.DeliveryChanged::failedGpuHours);
+        assertThat(delivery())
+                .returns(56L, ExchangeEvent.DeliveryChanged::deliveredGpuHours)
+                .returns(8L, ExchangeEvent.DeliveryChanged::failedGpuHours);
         market.skip(48 * HOUR);
         assertThat(meter(8, 17, 8)).as("past the last hour").isEqualTo(RejectReason.QUANTITY_TOO_LARGE);
     }

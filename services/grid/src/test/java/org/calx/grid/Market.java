@@ -1,7 +1,5 @@
 package org.calx.grid;
 
-import java.util.stream.Stream;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -18,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.EventFeed;
 import org.calx.api.client.ExchangeClient;
@@ -107,9 +106,7 @@ final class Market implements AutoCloseable {
         runtime = new ServiceRuntime(
                 Connection.of(venue.exchange, venue.exchange::feed), SENDER, null, TIMING, provider.detail());
         api = new ServiceApi("grid");
-        runtime.start(
-                provider.create(runtime, api, ConfigFile.readWithAnyKeys(folder.resolve("grid.conf"))),
-                store);
+        runtime.start(provider.create(runtime, api, ConfigFile.readWithAnyKeys(folder.resolve("grid.conf"))), store);
         for (int cycle = 0; !runtime.isWorking(); cycle++) {
             assertThat(cycle).as("cycles until the service works").isLessThan(1_000);
             cycleNs += 50_000_000;
@@ -233,7 +230,9 @@ final class Market implements AutoCloseable {
 
     List<Map<String, String>> bill(int account) {
         BuyerClient buyer = new BuyerClient(as(Caller.account(account, "key")), this::work);
- return Stream.of("2027-01", "2027-02").flatMap(month -> buyer.bill(Optional.of(month)).stream()).toList();
+        return Stream.of("2027-01", "2027-02")
+                .flatMap(month -> buyer.bill(Optional.of(month)).stream())
+                .toList();
     }
 
     BigDecimal billed(int account) {

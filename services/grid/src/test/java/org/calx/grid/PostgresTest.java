@@ -1,14 +1,13 @@
 package org.calx.grid;
 
-import java.time.Duration;
-import java.io.IOException;
-import org.calx.service.store.Store;
-import org.junit.jupiter.api.Tag;
-
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.io.IOException;
+import java.time.Duration;
+import org.calx.service.store.Store;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 
 /** The tests with the most SQL, on a real PostgreSQL server. */
 @Tag("long")
@@ -17,7 +16,9 @@ class PostgresTest {
 
     @BeforeAll
     static void start() throws IOException {
-        server = EmbeddedPostgres.builder().setPGStartupWait(Duration.ofMinutes(2)).start();
+        server = EmbeddedPostgres.builder()
+                .setPGStartupWait(Duration.ofMinutes(2))
+                .start();
     }
 
     @AfterAll
@@ -26,7 +27,7 @@ class PostgresTest {
     }
 
     /** Empties the service's schema, and names it as the store. */
-    private static String store() {
+    private String store() {
         String url = server.getJdbcUrl("postgres", "postgres");
         try (Store store = Store.postgresql(url, "grid")) {
             store.transact(transaction -> transaction.update("DROP SCHEMA grid CASCADE"));

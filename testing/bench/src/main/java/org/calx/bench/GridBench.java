@@ -1,19 +1,18 @@
 package org.calx.bench;
 
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import java.nio.file.Files;
 import java.io.IOException;
-import java.util.stream.IntStream;
-import java.util.List;
-import picocli.CommandLine.Option;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import org.calx.grid.client.SimulatedCluster;
+import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-
+import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 import org.agrona.IoUtil;
+import org.calx.grid.client.SimulatedCluster;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** {@code bench grid}: the compute market's service with a large fleet and many open leases. */
 @Command(
@@ -41,7 +40,9 @@ final class GridBench implements Callable<Integer> {
         Conditions conditions = Conditions.now();
         Path folder = Files.createTempDirectory("calx-bench-grid");
         try (GridLoad rig = new GridLoad(folder)) {
-            List<SimulatedCluster> clusters = IntStream.range(0, Math.ceilDiv(nodes, NODES_PER_CLUSTER)).mapToObj(i -> rig.cluster(i, NODES_PER_CLUSTER)).toList();
+            List<SimulatedCluster> clusters = IntStream.range(0, Math.ceilDiv(nodes, NODES_PER_CLUSTER))
+                    .mapToObj(i -> rig.cluster(i, NODES_PER_CLUSTER))
+                    .toList();
             int fleet = clusters.size() * NODES_PER_CLUSTER;
             for (int i = 0; i < leases; i++) {
                 rig.rent(i, i % clusters.size(), i / fleet);
@@ -50,17 +51,23 @@ final class GridBench implements Callable<Integer> {
             minute(rig, clusters);
             long busyNs = minute(rig, clusters);
             Histogram quoted = quotes(rig, Math.ceilDiv(leases, fleet));
-            System.out.println(new JsonLine()
-                    .put("bench", "grid")
-                    .put("nodes", fleet)
-                    .put("openLeases", rig.openLeases())
-                    .put("coreShare", busyNs / (double) TimeUnit.SECONDS.toNanos(MINUTE_S))
-                    .put("quoteP50Ms", quoted.getValueAtPercentile(50) / NS_PER_MS)
-                    .put("quoteP99Ms", quoted.getValueAtPercentile(99) / NS_PER_MS)
-                    .put("conditions", conditions.json().put("load",
-                            "simulated clusters on a virtual clock; elapsed time of one thread that parses, validates and handles each call,"
-                                    + " with SQLite and without HTTP or a gateway; each node reports every 10 s, each cluster polls every"
-                                    + " second and signs its usage every minute; quotes are random, and many find nothing in any cluster")));
+            System.out.println(
+                    new JsonLine()
+                            .put("bench", "grid")
+                            .put("nodes", fleet)
+                            .put("openLeases", rig.openLeases())
+                            .put("coreShare", busyNs / (double) TimeUnit.SECONDS.toNanos(MINUTE_S))
+                            .put("quoteP50Ms", quoted.getValueAtPercentile(50) / NS_PER_MS)
+                            .put("quoteP99Ms", quoted.getValueAtPercentile(99) / NS_PER_MS)
+                            .put(
+                                    "conditions",
+                                    conditions
+                                            .json()
+                                            .put(
+                                                    "load",
+                                                    "simulated clusters on a virtual clock; elapsed time of one thread that parses, validates and handles each call,"
+                                                            + " with SQLite and without HTTP or a gateway; each node reports every 10 s, each cluster polls every"
+                                                            + " second and signs its usage every minute; quotes are random, and many find nothing in any cluster")));
         } finally {
             IoUtil.delete(folder.toFile(), true);
         }

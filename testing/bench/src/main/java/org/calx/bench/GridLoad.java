@@ -1,47 +1,46 @@
 package org.calx.bench;
 
-import org.calx.grid.client.AgentClient;
-import org.calx.grid.state.Amounts;
-import org.calx.service.method.ApiException;
-import org.calx.service.method.ApiJson;
-import java.math.BigDecimal;
-import org.calx.service.method.Caller;
-import org.calx.api.client.CommandOutcome;
-import java.util.concurrent.CompletableFuture;
-import org.calx.app.config.ConfigFile;
-import org.calx.service.Connection;
-import org.calx.model.Currency;
-import org.calx.grid.api.Renting.Demand;
-import org.calx.grid.state.Digests;
-import org.calx.api.client.ExchangeClient;
-import java.nio.file.Files;
-import org.calx.grid.protocol.Enrolment.GradeClass;
-import org.calx.grid.api.GridErrors;
-import org.calx.grid.GridProvider;
 import java.io.IOException;
-import java.time.Instant;
-import java.util.stream.IntStream;
-import org.calx.grid.api.Selling.JoinToken;
-import tools.jackson.databind.JsonNode;
-import org.calx.service.method.NoParams;
-import java.util.Optional;
+import java.math.BigDecimal;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import org.calx.grid.protocol.Enrolment.Price;
-import org.calx.model.ProtocolVersion;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.calx.api.client.CommandOutcome;
+import org.calx.api.client.ExchangeClient;
+import org.calx.app.config.ConfigFile;
+import org.calx.cluster.InProcessExchange;
+import org.calx.grid.GridProvider;
+import org.calx.grid.api.GridErrors;
+import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.Rent;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.api.Selling.JoinToken;
+import org.calx.grid.client.AgentClient;
 import org.calx.grid.client.Rpc;
+import org.calx.grid.client.SimulatedCluster;
+import org.calx.grid.protocol.Enrolment.GradeClass;
+import org.calx.grid.protocol.Enrolment.Price;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Digests;
+import org.calx.model.Currency;
+import org.calx.model.ProtocolVersion;
 import org.calx.model.SenderRole;
-import org.calx.service.method.ServiceApi;
+import org.calx.model.VenueLimits;
+import org.calx.service.Connection;
+import org.calx.service.Service;
 import org.calx.service.ServiceConfig;
 import org.calx.service.ServiceRuntime;
-import org.calx.grid.client.SimulatedCluster;
+import org.calx.service.method.ApiException;
+import org.calx.service.method.ApiJson;
+import org.calx.service.method.Caller;
+import org.calx.service.method.NoParams;
+import org.calx.service.method.ServiceApi;
 import org.calx.service.store.Store;
-import org.calx.grid.api.Renting.Tier;
-import java.util.concurrent.TimeUnit;
-import org.calx.model.VenueLimits;
-
-import org.calx.cluster.InProcessExchange;
-import org.calx.service.Service;
+import tools.jackson.databind.JsonNode;
 
 /** The compute market beside an exchange, on one thread and a virtual clock. It adds up the time that the service takes. */
 final class GridLoad implements AutoCloseable {
@@ -67,8 +66,12 @@ final class GridLoad implements AutoCloseable {
         GridProvider provider = new GridProvider(() -> Instant.ofEpochSecond(nowS));
         store = Store.sqlite(folder.resolve("grid.db"));
         store.migrate(provider.name(), provider.migrations());
-        runtime = new ServiceRuntime(Connection.of(exchange, exchange::feed), SENDER, null, ServiceConfig.DEFAULT_TIMING, provider.detail());
-        service = provider.create(runtime, api, ConfigFile.read(Files.writeString(folder.resolve("grid.conf"), ""), provider.configKeys()));
+        runtime = new ServiceRuntime(
+                Connection.of(exchange, exchange::feed), SENDER, null, ServiceConfig.DEFAULT_TIMING, provider.detail());
+        service = provider.create(
+                runtime,
+                api,
+                ConfigFile.read(Files.writeString(folder.resolve("grid.conf"), ""), provider.configKeys()));
         runtime.start(service, store);
         while (!runtime.isWorking()) {
             cycleNs += TimeUnit.MILLISECONDS.toNanos(50);
@@ -80,7 +83,8 @@ final class GridLoad implements AutoCloseable {
         ExchangeClient operator = exchange.client(OPERATOR, 1);
         ExchangeClient gateway = exchange.client(GATEWAY, 1);
         await(operator, operator.openVenue(VenueLimits.defaults()));
-        IntStream.rangeClosed(2, ProtocolVersion.newest().number()).forEach(version -> await(operator, operator.setProtocolVersion(version)));
+        IntStream.rangeClosed(2, ProtocolVersion.newest().number())
+                .forEach(version -> await(operator, operator.setProtocolVersion(version)));
         await(operator, operator.registerSender(GATEWAY, SenderRole.GATEWAY, 0));
         await(operator, operator.registerSender(SENDER, SenderRole.SERVICE, 0));
         for (int account = 1; account <= ACCOUNTS; account++) {
@@ -95,22 +99,42 @@ final class GridLoad implements AutoCloseable {
             client.poll();
         }
         if (!command.join().accepted()) {
-            throw new IllegalStateException("the exchange rejected the setup: " + command.join().reason());
+            throw new IllegalStateException(
+                    "the exchange rejected the setup: " + command.join().reason());
         }
     }
 
     /** Joins a cluster with a region and a price of its own. */
     SimulatedCluster cluster(int number, int nodes) {
-        SimulatedCluster cluster = new SimulatedCluster(new AgentClient(as(Caller.ANONYMOUS)), Digests.hex("cluster " + number));
-        cluster.join(as(account(number)).call("private/grid.create_join_token", new NoParams(), JoinToken.class).token(), "cluster-" + number, "R" + number);
-        cluster.offer(nodes, GradeClass.A, BigDecimal.ONE, new Price("H100", BigDecimal.valueOf(200 + number, 2), false, Optional.empty(), 0));
+        SimulatedCluster cluster =
+                new SimulatedCluster(new AgentClient(as(Caller.ANONYMOUS)), Digests.hex("cluster " + number));
+        cluster.join(
+                as(account(number))
+                        .call("private/grid.create_join_token", new NoParams(), JoinToken.class)
+                        .token(),
+                "cluster-" + number,
+                "R" + number);
+        cluster.offer(
+                nodes,
+                GradeClass.A,
+                BigDecimal.ONE,
+                new Price("H100", BigDecimal.valueOf(200 + number, 2), false, Optional.empty(), 0));
         cluster.tick();
         return cluster;
     }
 
     /** Rents one node of a cluster for an hour. */
     void rent(int number, int cluster, int hour) {
-        Demand demand = new Demand("H100", 8, BigDecimal.ONE, Optional.empty(), Tier.STANDARD, Optional.of(START_S + hour * Amounts.HOUR_S), GradeClass.C, Optional.of("R" + cluster), 0);
+        Demand demand = new Demand(
+                "H100",
+                8,
+                BigDecimal.ONE,
+                Optional.empty(),
+                Tier.STANDARD,
+                Optional.of(START_S + hour * Amounts.HOUR_S),
+                GradeClass.C,
+                Optional.of("R" + cluster),
+                0);
         as(account(number + 1)).call("private/grid.rent", new Rent("" + number, demand), JsonNode.class);
         if (number % RENTS_PER_CYCLE == 0) {
             work();
@@ -120,7 +144,12 @@ final class GridLoad implements AutoCloseable {
     /** Asks every cluster for a quote. */
     void quote(int gpus, int hours, int hoursAhead) {
         try {
-            as(Caller.ANONYMOUS).call("public/grid.get_quote", Demand.of("H100", gpus, BigDecimal.valueOf(hours), Tier.STANDARD).from(nowS + hoursAhead * Amounts.HOUR_S), JsonNode.class);
+            as(Caller.ANONYMOUS)
+                    .call(
+                            "public/grid.get_quote",
+                            Demand.of("H100", gpus, BigDecimal.valueOf(hours), Tier.STANDARD)
+                                    .from(nowS + hoursAhead * Amounts.HOUR_S),
+                            JsonNode.class);
         } catch (ApiException e) {
             if (e.error() != GridErrors.NO_CAPACITY) {
                 throw e;

@@ -106,7 +106,8 @@ final class Delivery {
     }
 
     private boolean isOver(int hour) {
-        return Math.floorDiv(tables.venueNowNs().getAsLong(), HOUR_NS) > (long) forward.firstFixingDay() * HOURS_A_DAY + hour;
+        return Math.floorDiv(tables.venueNowNs().getAsLong(), HOUR_NS)
+                > (long) forward.firstFixingDay() * HOURS_A_DAY + hour;
     }
 
     /** Keeps a day ahead paid, as far as the buyer's free cash goes; he has failed when not even the next hour is. */

@@ -99,7 +99,8 @@ public final class ClearingRows {
             }
             case CertifyCapacity c -> write(writer, CERTIFY_CAPACITY, c.accountId(), c.productId(), c.gpus());
             case MeterDelivery c -> write(writer, METER_DELIVERY, c.deliveryId(), c.hour(), c.gpuHours());
-            case MeterDeliveryHours c -> write(writer, METER_DELIVERY_HOURS, c.deliveryId(), c.firstHour(), c.hours(), c.gpuHours());
+            case MeterDeliveryHours c ->
+                write(writer, METER_DELIVERY_HOURS, c.deliveryId(), c.firstHour(), c.hours(), c.gpuHours());
             case EndDelivery c -> write(writer, END_DELIVERY, c.deliveryId(), c.accountId());
             case FinishDayStep c -> write(writer, FINISH_DAY_STEP, c.marketId(), c.businessDay(), c.step());
             case WaiveDayStep c -> write(writer, WAIVE_DAY_STEP, c.marketId(), c.businessDay(), c.step());
@@ -169,7 +170,8 @@ public final class ClearingRows {
                         reader.readText());
             case CERTIFY_CAPACITY -> new CertifyCapacity(small(reader), small(reader), reader.readLong());
             case METER_DELIVERY -> new MeterDelivery(reader.readLong(), small(reader), reader.readLong());
-            case METER_DELIVERY_HOURS -> new MeterDeliveryHours(reader.readLong(), small(reader), small(reader), reader.readLong());
+            case METER_DELIVERY_HOURS ->
+                new MeterDeliveryHours(reader.readLong(), small(reader), small(reader), reader.readLong());
             case END_DELIVERY -> new EndDelivery(reader.readLong(), small(reader));
             case FINISH_DAY_STEP -> new FinishDayStep(small(reader), small(reader), DayEndStep.of(small(reader)));
             case WAIVE_DAY_STEP -> new WaiveDayStep(small(reader), small(reader), DayEndStep.of(small(reader)));

@@ -1,7 +1,5 @@
 package org.calx.grid.client;
 
-import org.calx.grid.protocol.Usage;
-
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -31,6 +29,7 @@ import org.calx.grid.protocol.Health.Heartbeat;
 import org.calx.grid.protocol.Health.NodeHealth;
 import org.calx.grid.protocol.Health.NodeState;
 import org.calx.grid.protocol.Signatures;
+import org.calx.grid.protocol.Usage;
 import org.calx.grid.protocol.Usage.Complete;
 import org.calx.grid.protocol.Usage.Interval;
 import org.calx.grid.protocol.Usage.Report;
@@ -152,11 +151,23 @@ public final class SimulatedCluster {
     }
 
     private void reportUsage(long nowS) {
-        List<Assignment> running = plan.leases().stream().filter(lease -> nowS > Math.max(reportedS, lease.startS())).toList();
-        List<Interval> intervals = running.stream().flatMap(lease -> lease.slots().stream()
-                .filter(slot -> nodes.get(slot.node()) != NodeState.FAILED)
-                .map(slot -> new Interval(lease.leaseId(), slot.node(), reportedS, nowS, slot.units(), Optional.of((nowS - reportedS) * slot.units() * BUSY_W)))).toList();
-        List<Complete> complete = running.stream().map(lease -> new Complete(lease.leaseId(), nowS)).toList();
+        List<Assignment> running = plan.leases().stream()
+                .filter(lease -> nowS > Math.max(reportedS, lease.startS()))
+                .toList();
+        List<Interval> intervals = running.stream()
+                .flatMap(lease -> lease.slots().stream()
+                        .filter(slot -> nodes.get(slot.node()) != NodeState.FAILED)
+                        .map(slot -> new Interval(
+                                lease.leaseId(),
+                                slot.node(),
+                                reportedS,
+                                nowS,
+                                slot.units(),
+                                Optional.of((nowS - reportedS) * slot.units() * BUSY_W))))
+                .toList();
+        List<Complete> complete = running.stream()
+                .map(lease -> new Complete(lease.leaseId(), nowS))
+                .toList();
         if (!complete.isEmpty() && Math.max(intervals.size(), complete.size()) <= Usage.MAX_ITEMS_PER_CALL) {
             report(intervals, complete);
         } else {

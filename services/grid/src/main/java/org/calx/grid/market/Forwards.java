@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongUnaryOperator;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.grid.api.Renting.LeaseState;
@@ -15,7 +16,6 @@ import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.model.ClearingOrder.MeterDeliveryHours;
-import java.util.function.LongUnaryOperator;
 import org.calx.model.DeliveryStatus;
 import org.calx.view.InstrumentView;
 import org.calx.view.VenueMirror;
@@ -83,14 +83,21 @@ public final class Forwards {
     }
 
     /** Adds one command for each run of equal readings before an hour. Seconds that do not fill a GPU-hour carry over. */
-    private static void read(ExchangeEvent.DeliveryChanged delivery, Lease lease, long firstS, long endHour, List<MeterDeliveryHours> readings) {
+    private static void read(
+            ExchangeEvent.DeliveryChanged delivery,
+            Lease lease,
+            long firstS,
+            long endHour,
+            List<MeterDeliveryHours> readings) {
         LongUnaryOperator usedBefore = hour -> lease.usedUnitS(0, firstS + hour * Amounts.HOUR_S) / Amounts.HOUR_S;
         LongUnaryOperator usedIn = hour -> usedBefore.applyAsLong(hour + 1) - usedBefore.applyAsLong(hour);
         int hour = delivery.meteredHours();
         while (hour < endHour && readings.size() < MAX_COMMANDS) {
             long gpuHours = usedIn.applyAsLong(hour);
             int run = 1;
-            while (run < MeterDeliveryHours.MAX_HOURS && hour + run < endHour && usedIn.applyAsLong(hour + run) == gpuHours) {
+            while (run < MeterDeliveryHours.MAX_HOURS
+                    && hour + run < endHour
+                    && usedIn.applyAsLong(hour + run) == gpuHours) {
                 run++;
             }
             readings.add(new MeterDeliveryHours(delivery.deliveryId(), hour, run, gpuHours));

@@ -1,11 +1,10 @@
 package org.calx.grid.market;
 
 import java.util.Collection;
-import java.util.LinkedHashMap;
-import java.util.Map;
-
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -63,8 +62,11 @@ public final class Repairs {
         }
         Map<Placement, Node> spares = new LinkedHashMap<>();
         for (Placement old : chosen) {
-            spares.put(old, spare(lease, old, spares.values())
-                    .orElseThrow(() -> GridErrors.NO_CAPACITY.because("the cluster has no free node to replace " + old.nodeName)));
+            spares.put(
+                    old,
+                    spare(lease, old, spares.values())
+                            .orElseThrow(() -> GridErrors.NO_CAPACITY.because(
+                                    "the cluster has no free node to replace " + old.nodeName)));
         }
         spares.forEach((old, spare) -> swap(lease, old, spare, "was given up by the buyer"));
     }
@@ -72,8 +74,10 @@ public final class Repairs {
     /** A node of the same cluster that has room for the rest of a placement, and is neither the lease's nor taken. */
     private Optional<Node> spare(Lease lease, Placement old, Collection<Node> taken) {
         long nowS = grid.nowS();
-        Want want = new Want(lease.model, old.units, Math.max(nowS, old.fromS), old.toS, lease.tier, lease.grade, null, 0);
-        Set<Node> own = lease.current(nowS).stream().map(placement -> placement.node).collect(Collectors.toSet());
+        Want want =
+                new Want(lease.model, old.units, Math.max(nowS, old.fromS), old.toS, lease.tier, lease.grade, null, 0);
+        Set<Node> own =
+                lease.current(nowS).stream().map(placement -> placement.node).collect(Collectors.toSet());
         return Packing.rooms(old.node.cluster, want, 0, nowS).stream()
                 .filter(room -> room.units() >= old.units)
                 .map(Packing.Room::node)

@@ -1,21 +1,22 @@
 package org.calx.grid.cli;
 
-import java.io.ByteArrayInputStream;
-import org.calx.grid.api.Renting.Demand;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.Map;
-import java.util.Optional;
-import java.nio.file.Path;
-import java.util.Random;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.calx.grid.api.Renting.Tier;
-import org.calx.app.UserError;
-import java.util.zip.ZipInputStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.zip.ZipInputStream;
+import org.calx.app.UserError;
+import org.calx.grid.api.Renting.Demand;
+import org.calx.grid.api.Renting.Tier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class JobFileTest {
     private static final String JOB = """
@@ -47,7 +48,10 @@ class JobFileTest {
     void valuesStayAsWrittenHoweverTheFileIsSaved() throws IOException {
         JobFile job = read(JOB);
 
-        assertThat(job.resources().orElseThrow()).returns(Optional.of("NO"), Demand::region).returns(Tier.SPOT, Demand::tier).returns(8, Demand::gpus);
+        assertThat(job.resources().orElseThrow())
+                .returns(Optional.of("NO"), Demand::region)
+                .returns(Tier.SPOT, Demand::tier)
+                .returns(8, Demand::gpus);
         assertThat(job.resources().flatMap(Demand::maxPrice).orElseThrow()).isEqualByComparingTo("2.8");
         assertThat(job.env()).isEqualTo(Map.of("RATE", "0.10"));
         assertThat(job.setup()).contains("pip install torch\nls");
@@ -58,8 +62,10 @@ class JobFileTest {
 
     @Test
     void aMistakeIsNamed() {
-        assertThatThrownBy(() -> read(JOB.replace("max-price", "maxprice"))).hasMessageContaining("line 5: maxprice is unknown");
-        assertThatThrownBy(() -> read(JOB.replace("gpus: 8", "gpus: many"))).hasMessageContaining("resources.gpus must be a number");
+        assertThatThrownBy(() -> read(JOB.replace("max-price", "maxprice")))
+                .hasMessageContaining("line 5: maxprice is unknown");
+        assertThatThrownBy(() -> read(JOB.replace("gpus: 8", "gpus: many")))
+                .hasMessageContaining("resources.gpus must be a number");
         assertThatThrownBy(() -> read(JOB + "name: again\n")).hasMessageContaining("name appears twice");
         assertThatThrownBy(() -> read("name: x\n")).hasMessageContaining("command is missing");
         assertThatThrownBy(() -> read("[".repeat(100_000))).isInstanceOf(UserError.class);
@@ -78,7 +84,10 @@ class JobFileTest {
             try {
                 assertThat(read(text.toString()).command()).as("seed %d", seed).isNotEmpty();
             } catch (UserError e) {
-                assertThat(e.getMessage()).as("seed %d", seed).contains("job.yaml: ").doesNotContain("\n");
+                assertThat(e.getMessage())
+                        .as("seed %d", seed)
+                        .contains("job.yaml: ")
+                        .doesNotContain("\n");
             }
         }
     }

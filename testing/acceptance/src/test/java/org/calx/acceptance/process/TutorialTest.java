@@ -71,7 +71,13 @@ class TutorialTest {
 
     @Tag("long")
     @ParameterizedTest
-    @ValueSource(strings = {"docs/trading/hedge.md", "docs/trading/first-program.md", "docs/trading/make-a-market.md", "docs/compute/rent.md"})
+    @ValueSource(
+            strings = {
+                "docs/trading/hedge.md",
+                "docs/trading/first-program.md",
+                "docs/trading/make-a-market.md",
+                "docs/compute/rent.md"
+            })
     void worksOnTheDemo(String page) throws IOException, InterruptedException {
         for (String tool : List.of("curl", "jq", "python3")) {
             assumeTrue(ForeignProgram.present(tool), tool + " is not installed");
