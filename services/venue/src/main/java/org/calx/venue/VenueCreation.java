@@ -129,6 +129,12 @@ public final class VenueCreation {
         }
         if (node == 0) {
             files.add(folder.key(VenueSender.INDEX.name()));
+            for (RegisteredService service : VenueFile.read(folder).services()) {
+                service.createKey(folder);
+                if (service.sender().role().signs()) {
+                    files.add(folder.key(service.sender().name()));
+                }
+            }
             try (Stream<Path> prices = Files.walk(folder.prices())) {
                 prices.forEach(files::add);
             }

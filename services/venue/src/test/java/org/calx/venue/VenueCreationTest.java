@@ -88,7 +88,9 @@ class VenueCreationTest {
                 0);
         VenueFolder folder = new FolderVenue(temp.resolve("venue"), choices).folder;
 
-        assertThat(keys(folder, "a.example")).containsExactlyInAnyOrder("master.key", "days.pem", "index.pem");
+        assertThat(keys(folder, "a.example"))
+                .containsExactlyInAnyOrder(
+                        "master.key", "days.pem", "index.pem", "service-identity.pem", "service-records.pem");
         assertThat(keys(folder, "b.example")).containsExactlyInAnyOrder("master.key", "days.pem");
         assertThat(keys(folder, "c.example")).containsExactly("master.key");
         VenueFolder second = new VenueFolder(VenueCreation.machineFolder(folder, "b.example"));
