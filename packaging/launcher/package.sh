@@ -35,9 +35,10 @@ fill() {
   cp -R "$state/runtime" "$1/runtime"
   cp "$root/packaging/installed/calx" "$1/bin/calx"
   ln -s bin/calx "$1/calx"
-  cp "$commands" "$root/packaging/launcher/common.sh" "$1/launcher/"
+  cp "$commands" "$root/packaging/launcher/common.sh" "$root/packaging/container/container.sh" "$1/launcher/"
   cp -R "$root/packaging/systemd" "$1/systemd"
   cp -R "$root/packaging/monitoring" "$1/monitoring"
+  cp -R "$root/packaging/proxy" "$1/proxy"
   cp "$root/LICENSE" "$1/"
   cp "$root"/packaging/legal/* "$1/legal/"
   if [ -f "$page/index.html" ]; then

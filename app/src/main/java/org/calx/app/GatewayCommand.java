@@ -47,11 +47,12 @@ final class GatewayCommand implements Callable<Integer> {
     private long recordedSequence;
 
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
         GatewaySettings settings = GatewaySettings.read(file);
         tls = GatewaySettings.tls(file);
+        Duration drain = GatewaySettings.drain(file);
         fix = FixSettings.read(file).map(FixAcceptor::open);
-        try (GatewayEnd end = new GatewayEnd(END_WITHIN);
+        try (GatewayEnd end = new GatewayEnd(END_WITHIN.plus(drain));
                 ClientDriver driver = ClientDriver.start(settings.idle());
                 ExchangeClient client = connect(driver.endpoint(settings.members(), settings.host()), settings);
                 Doors doors = new Doors(settings);
@@ -67,6 +68,9 @@ final class GatewayCommand implements Callable<Integer> {
                     + ", ops http://" + settings.ops().host() + ":" + ops.port());
             fix.ifPresent(acceptor -> System.out.println("fix " + acceptor.address()));
             end.await(gateway);
+            if (drain.isPositive()) {
+                gateway.drain(drain);
+            }
             return ExitCode.OK;
         }
     }

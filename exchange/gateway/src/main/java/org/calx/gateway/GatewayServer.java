@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.calx.api.client.ExchangeClient;
 import org.calx.app.ops.Metrics;
@@ -272,9 +273,26 @@ public final class GatewayServer implements AutoCloseable {
         }
     }
 
-    /** Whether its views are whole and follow the exchange. */
+    /** Whether its views are whole and follow the exchange, and it is not draining. */
     public boolean isReady() {
-        return entrance.inside().isReady();
+        return !entrance.isDraining() && entrance.inside().isReady();
+    }
+
+    /**
+     * Moves clients to other gateways before {@link #close}. It reports that it is not ready, gives load balancers a third of the time to
+     * notice, and closes its WebSockets evenly over the rest, so that they do not all reconnect at once. Requests are served throughout.
+     */
+    public void drain(Duration within) throws InterruptedException {
+        entrance.drain();
+        Duration notice = within.dividedBy(3);
+        Thread.sleep(notice);
+        List<Connection> open = List.copyOf(connections);
+        long startNs = System.nanoTime();
+        long stepNs = within.minus(notice).toNanos() / Math.max(1, open.size());
+        for (int i = 0; i < open.size(); i++) {
+            TimeUnit.NANOSECONDS.sleep(startNs + i * stepNs - System.nanoTime());
+            open.get(i).goAway();
+        }
     }
 
     /** Adds the durations and errors of requests to these metrics. */

@@ -42,6 +42,11 @@ public interface ExchangeClient extends ExchangeCommands, AutoCloseable {
         throw new UnsupportedOperationException("this client sends no command as a value");
     }
 
+    /** How many of its {@link #MAX_UNANSWERED} places are taken. Any thread may ask. */
+    default int unanswered() {
+        return 0;
+    }
+
     /**
      * Whether another client has taken over this sender, as far as the events are read: the exchange then rejects every
      * further command of this one. A long-running process must then exit or {@link #beginEpoch}. Any thread may ask.

@@ -200,6 +200,13 @@ public final class SequencedClient extends CommandSender {
         return send(number -> OperatorMessages.write(encoder, number, command));
     }
 
+    @Override
+    public int unanswered() {
+        synchronized (window) {
+            return (int) (window.next() - window.oldest());
+        }
+    }
+
     /** Closes the log and the feed; what waits for an answer completes with {@link IllegalStateException}. */
     @Override
     public void close() {

@@ -2,6 +2,7 @@ package org.calx.app.config;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -108,6 +109,9 @@ public record GatewaySettings(
         PRESENT
     }
 
+    /** With the time to close, it stays within the minute that a process has after a signal. */
+    private static final Duration MAX_DRAIN = Duration.ofSeconds(45);
+
     private static final int MOST_WEB_SOCKETS = 50_000;
 
     /** The keys of its file. */
@@ -126,6 +130,7 @@ public record GatewaySettings(
             "attributions",
             "terminal",
             "web-sockets",
+            "drain",
             "member-doors",
             "gateway-doors",
             "services",
@@ -159,6 +164,11 @@ public record GatewaySettings(
         } catch (IllegalArgumentException e) {
             throw config.wrong("trusted-proxies", "is wrong: " + e.getMessage());
         }
+    }
+
+    /** How long the gateway drains after a termination signal; zero by default. @throws org.calx.app.UserError if it is wrong */
+    public static Duration drain(Path file) {
+        return ConfigFile.readWithAnyKeys(file).duration("drain", Duration.ZERO, MAX_DRAIN, Duration.ZERO);
     }
 
     /** The page that comes with this program; the launcher names its folder. */

@@ -97,6 +97,11 @@ public final class ExchangeLoop implements AutoCloseable {
         LockSupport.unpark(thread);
     }
 
+    /** How many questions wait. */
+    public int waiting() {
+        return tasks.size();
+    }
+
     /** Whether it works. */
     public boolean isRunning() {
         return running;

@@ -37,6 +37,7 @@ public final class Dispatcher {
     private final MethodRegistry methods;
     private final RpcContext context;
     private final RateLimiter rates;
+    private final Overload overload;
     private final Turns turns = new Turns();
     private final Guesses guesses;
     private final long answerWithinMs;
@@ -47,6 +48,7 @@ public final class Dispatcher {
         this.methods = methods;
         this.context = context;
         this.rates = rates;
+        overload = new Overload(context.client(), context.loop());
         guesses = new Guesses(System::nanoTime);
         answerWithinMs = limits.answerWithin().toMillis();
     }
@@ -220,6 +222,16 @@ public final class Dispatcher {
                         failure == null ? envelope.result(node, call.afterAnswer()) : envelope.error(counted(failure)));
     }
 
+    /** Counts a request that its connection has rejected unread. */
+    public void countRejected(Session session) {
+        rates.countRefused(session.limitKey());
+    }
+
+    /** Whether the caller keeps exceeding its rate while the gateway is overloaded, and so is to be disconnected. */
+    public boolean isFlooding(Session session) {
+        return rates.isFlooding(session.limitKey()) && overload.isOverloaded();
+    }
+
     /**
      * Lets a caller above its rates wait before its next request is read. Called between two requests by the thread that reads
      * them.
@@ -271,6 +283,7 @@ public final class Dispatcher {
             throw new RpcException(ErrorCode.WEBSOCKET_ONLY, method.name() + " needs a WebSocket");
         }
         rates.count(caller(session, method, params), method.weight());
+        overload.admit(method);
         if (method.name().equals(SIGN_IN)
                 || method.name().startsWith("public/identity.")
                 || method.name().equals("public/calx.sign_in_operator")) {

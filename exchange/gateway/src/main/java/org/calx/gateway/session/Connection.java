@@ -83,6 +83,8 @@ public final class Connection implements Subscriber {
         if (unanswered.incrementAndGet() > limits.maxUnanswered()) {
             unanswered.decrementAndGet();
             refuse(ErrorCode.QUEUE_FULL, "at most " + limits.maxUnanswered() + " requests without an answer");
+            dispatcher.countRejected(session);
+            closeIfFlooding();
             return;
         }
         CompletableFuture<Answer> begun = dispatcher.handle(session, message);
@@ -95,7 +97,19 @@ public final class Connection implements Subscriber {
                 outbound.close(WsCloseCodes.UNEXPECTED_CONDITION, "a request could not be answered");
             }
         });
+        closeIfFlooding();
         dispatcher.pause(session);
+    }
+
+    private void closeIfFlooding() {
+        if (isOpen() && dispatcher.isFlooding(session)) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "disconnected for flooding during overload: {0} from {1}",
+                    session.limitKey(),
+                    session.address());
+            outbound.close(WsCloseCodes.VIOLATED_POLICY, "flooding during overload");
+        }
     }
 
     /** Refuses a message that is too long, and closes. */

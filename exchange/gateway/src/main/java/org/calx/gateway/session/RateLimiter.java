@@ -21,6 +21,9 @@ public final class RateLimiter {
     /** Longest pause between two requests of a caller above its rate, milliseconds. */
     static final long MAX_PAUSE_MS = 256;
 
+    /** Rejected requests that a caller may have before it counts as flooding. */
+    private static final Rate REJECTIONS = new Rate(32, 2);
+
     private final GatewayLimits limits;
     private final Callers<Caller> callers;
 
@@ -53,6 +56,11 @@ public final class RateLimiter {
         return refused == 0 ? 0 : Math.min(1L << Math.min(refused - 1, Long.SIZE - 2), MAX_PAUSE_MS);
     }
 
+    /** Whether the caller's last request was above its rate, as were many shortly before it. */
+    public boolean isFlooding(String caller) {
+        return callers.of(caller).isFlooding;
+    }
+
     private Rate rate(Weight weight) {
         return switch (weight) {
             case QUERY -> limits.queries();
@@ -64,8 +72,11 @@ public final class RateLimiter {
     private final class Caller {
         private final Map<Weight, TokenBucket> buckets = new EnumMap<>(Weight.class);
         private final AtomicInteger refusedInARow = new AtomicInteger();
+        private final TokenBucket rejections;
+        private volatile boolean isFlooding;
 
         Caller(LongSupplier nanoTime) {
+            rejections = new TokenBucket(REJECTIONS, nanoTime);
             for (Weight weight : Weight.values()) {
                 buckets.put(weight, new TokenBucket(rate(weight), nanoTime));
             }
@@ -78,6 +89,7 @@ public final class RateLimiter {
             } else {
                 refusedInARow.incrementAndGet();
             }
+            isFlooding = !isWithin && !rejections.take();
             return isWithin;
         }
     }

@@ -18,6 +18,7 @@ import org.calx.view.VenueMirror;
 public final class Entrance implements AutoCloseable {
     private final Exposure exposure;
     private volatile Inside inside;
+    private volatile boolean draining;
 
     public Entrance(Inside inside) {
         this(inside, Exposure.UNRESTRICTED);
@@ -27,6 +28,16 @@ public final class Entrance implements AutoCloseable {
     public Entrance(Inside inside, Exposure exposure) {
         this.inside = inside;
         this.exposure = exposure;
+    }
+
+    /** From now on reports to load balancers that it is not ready, and goes on serving. */
+    public void drain() {
+        draining = true;
+    }
+
+    /** Whether {@link #drain} was called. */
+    public boolean isDraining() {
+        return draining;
     }
 
     Exposure exposure() {

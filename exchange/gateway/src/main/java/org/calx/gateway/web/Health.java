@@ -19,10 +19,15 @@ public final class Health implements HttpService {
                         "/livez",
                         (request, response) -> answer(
                                 response, entrance.inside().loop().isWorking(), "the gateway must be started again"))
-                .get(
-                        "/readyz",
-                        (request, response) ->
-                                answer(response, entrance.inside().isReady(), "no complete view of the exchange"));
+                .get("/readyz", (request, response) -> answerReadiness(response));
+    }
+
+    private void answerReadiness(ServerResponse response) {
+        if (entrance.isDraining()) {
+            answer(response, false, "draining");
+        } else {
+            answer(response, entrance.inside().isReady(), "no complete view of the exchange");
+        }
     }
 
     private static void answer(ServerResponse response, boolean isGood, String complaint) {

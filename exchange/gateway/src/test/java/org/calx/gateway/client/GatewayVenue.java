@@ -3,6 +3,7 @@ package org.calx.gateway.client;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import org.calx.api.client.CommandLog;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.SequencedClient;
 import org.calx.gateway.GatewayConfig;
@@ -12,6 +13,7 @@ import org.calx.gateway.guard.SessionCounts;
 import org.calx.gateway.shape.VenueNotes;
 import org.calx.model.ProtocolVersion;
 import org.calx.testkit.client.Endpoint;
+import org.calx.testkit.process.Poll;
 import org.calx.testkit.venue.SmallVenue;
 
 /** A small venue with a gateway in front, whose event stream can be broken and which can be joined by late gateways. */
@@ -20,6 +22,7 @@ final class GatewayVenue extends SmallVenue implements Endpoint {
     final MemoryKeyStore keys = new MemoryKeyStore().put(KEY, SECRET).put(READER_KEY, READER_SECRET);
     private final ExchangeClient gatewayClient;
     private volatile boolean isStreamBroken;
+    private volatile boolean isLogFull;
 
     GatewayVenue() {
         this(config -> config);
@@ -33,7 +36,8 @@ final class GatewayVenue extends SmallVenue implements Endpoint {
     /** One that has not gone further than to this protocol version. */
     GatewayVenue(ProtocolVersion version, UnaryOperator<GatewayConfig> change) {
         super(version);
-        gatewayClient = exchange.client(GATEWAY, 1);
+        CommandLog log = (buffer, offset, length) -> !isLogFull && exchange.offer(buffer, offset, length);
+        gatewayClient = new SequencedClient(GATEWAY, 1, log, exchange.feed(0));
         gatewayClient.addReader((sequence, timestampNs, lastOfCommand, event) -> {
             if (isStreamBroken) {
                 throw new IllegalStateException("the stream is broken, as the test wants it");
@@ -70,6 +74,20 @@ final class GatewayVenue extends SmallVenue implements Endpoint {
             Thread.onSpinWait();
         }
         return new LateGateway(late, client);
+    }
+
+    /** The log takes no more commands, and so many of the gateway's wait for it. */
+    void backUpTo(int commands) {
+        isLogFull = true;
+        while (gatewayClient.unanswered() < commands) {
+            gatewayClient.heartbeat();
+        }
+    }
+
+    /** The log takes commands again. Returns when all are answered. */
+    void catchUp() {
+        isLogFull = false;
+        Poll.until("the gateway's commands are answered", () -> gatewayClient.unanswered() == 0);
     }
 
     /** Breaks the gateway's event stream, and returns when it has noticed. */

@@ -1,0 +1,5 @@
+apiVersion: v2
+name: calx
+description: A Calx venue with one node, in one pod
+type: application
+version: 0.1.0
