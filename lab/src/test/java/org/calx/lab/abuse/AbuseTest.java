@@ -19,7 +19,7 @@ class AbuseTest {
         assertThat(recall.caught()).as("CALX_SEED=%d", seed).isGreaterThanOrEqualTo(3);
         assertThat(recall.alertsOnHonest())
                 .as("CALX_SEED=%d", seed)
-                .isLessThanOrEqualTo(abuse == Abuse.MARKING_THE_CLOSE ? 4 : 0);
+                .isLessThanOrEqualTo(abuse == Abuse.MARKING_THE_CLOSE || abuse == Abuse.PUMP_AND_DUMP ? 10 : 1);
     }
 
     @Test

@@ -63,7 +63,8 @@ class AuditTrailTest {
             assertThatThrownBy(() -> venue.call(Caller.account(99, "other"), "get_receipts", "kind", "trade", "id", 1))
                     .hasMessageContaining("no trade");
         } finally {
-            server.stop(0);
+            // Waits for a request under way, which still writes to the folder.
+            server.stop(30);
         }
     }
 
