@@ -74,6 +74,7 @@ record BuyerMethods(GridService service, Methods methods) {
         leases();
         quotes();
         jobs();
+        jobStates();
         money();
     }
 
@@ -228,7 +229,6 @@ record BuyerMethods(GridService service, Methods methods) {
     }
 
     private void jobs() {
-        Table<Job> jobs = service.grid.jobs;
         methods.stored(
                 command(
                                 "upload_folder",
@@ -256,6 +256,10 @@ record BuyerMethods(GridService service, Methods methods) {
                         .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, OVER_BUDGET, LIMIT_REACHED),
                 (caller, submit) ->
                         service.jobs.submit(caller.accountId(), submit).view());
+    }
+
+    private void jobStates() {
+        Table<Job> jobs = service.grid.jobs;
         methods.stored(
                 query(
                         "get_jobs",

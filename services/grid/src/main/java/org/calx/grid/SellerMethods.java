@@ -79,6 +79,7 @@ record SellerMethods(GridService service, Methods methods) {
 
     void declare() {
         fleet();
+        terms();
         auctions();
         certificates();
         oversight();
@@ -124,6 +125,9 @@ record SellerMethods(GridService service, Methods methods) {
                 query("get_sales", READ, "Lists the leases that the account has sold.", PAGING, LEASES),
                 (caller, paging) ->
                         service.page(service.grid.leases.ofCounterparty(caller.accountId(), paging), paging));
+    }
+
+    private void terms() {
         methods.stored(
                 command(
                                 "set_price",
