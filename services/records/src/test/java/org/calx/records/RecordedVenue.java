@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -146,7 +145,7 @@ final class RecordedVenue implements Connection, AutoCloseable {
         loop = Thread.ofPlatform().start(() -> {
             while (!Thread.interrupted()) {
                 runtime.doWork(nowNs);
-                LockSupport.parkNanos(1_000_000);
+                Thread.yield();
             }
         });
     }

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -41,7 +42,10 @@ public record RegisteredService(String name, VenueSender sender, int port, int i
     /** The enabled ones of these providers. @throws UserError naming the key that is wrong */
     static List<RegisteredService> read(ConfigFile file, List<ServiceProvider> providers) {
         List<RegisteredService> services = new ArrayList<>();
-        for (ServiceProvider provider : providers) {
+        // Spare ports go from the highest sender down, so a service that is added with a lower one moves no other.
+        Comparator<ServiceProvider> bySender = Comparator.comparingInt(provider -> senderOf(file, provider));
+        for (ServiceProvider provider :
+                providers.stream().sorted(bySender.reversed()).toList()) {
             String section = "services." + provider.name();
             if (file.has(section)) {
                 Set<String> keys = new HashSet<>(provider.configKeys());
@@ -54,6 +58,10 @@ public record RegisteredService(String name, VenueSender sender, int port, int i
             }
         }
         return List.copyOf(services);
+    }
+
+    private static int senderOf(ConfigFile file, ServiceProvider provider) {
+        return file.whole("services." + provider.name() + ".sender", MIN_SENDER, MAX_SENDER, 0);
     }
 
     private static RegisteredService read(

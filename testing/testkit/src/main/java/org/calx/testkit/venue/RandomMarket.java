@@ -224,8 +224,7 @@ public final class RandomMarket {
     }
 
     private long anyOrder() {
-        int newest = orders.size();
-        return newest == 0 ? 1 : orders.get(newest - 1 - random.nextInt(Math.min(newest, 100)));
+        return orders.isEmpty() ? 1 : orders.reversed().get(random.nextInt(Math.min(orders.size(), 100)));
     }
 
     private long ticks(int instrument) {
