@@ -234,11 +234,7 @@ final class Venue {
         stagedParameters.readFrom(reader);
         liveness.readFrom(reader);
         clearing.snapshot().readFrom(reader, protocol.version());
-        for (int id = 1; id <= instruments.highestId(); id++) {
-            if (instruments.exists(id)) {
-                orders.addBook(id);
-            }
-        }
+        addBooks();
         orders.readFrom(reader, protocol.version());
         reserveWorkingOrders();
         for (int id = 1; id <= accounts.highestId(); id++) {
@@ -327,6 +323,14 @@ final class Venue {
     /** Long labels are a section of their own at one version; from the next on they are among the orders' rare terms. */
     private boolean hasLabelsApart() {
         return protocol.version() == ProtocolVersion.POST_ONLY_AMENDMENTS_AND_LONG_LABELS;
+    }
+
+    private void addBooks() {
+        for (int id = 1; id <= instruments.highestId(); id++) {
+            if (instruments.exists(id)) {
+                orders.addBook(id);
+            }
+        }
     }
 
     private void reserveWorkingOrders() {

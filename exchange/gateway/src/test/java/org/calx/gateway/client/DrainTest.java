@@ -1,16 +1,29 @@
 package org.calx.gateway.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import org.calx.testkit.client.Endpoint;
 import org.calx.testkit.client.TestClient;
+import org.calx.testkit.process.Poll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class DrainTest {
+    private static final Path HAPROXY = Path.of("/usr/sbin/haproxy");
     private static final int GOING_AWAY = 1001;
 
     @Test
@@ -29,6 +42,59 @@ class DrainTest {
         }
     }
 
+    @Test
+    @Tag("long")
+    void theShippedProxySpreadsClientsAndAvoidsADrainingGateway(@TempDir Path folder) throws Exception {
+        assumeTrue(Files.isExecutable(HAPROXY), "HAProxy is not installed");
+        try (GatewayVenue venue = new GatewayVenue();
+                LateGateway second = venue.lateGateway()) {
+            int port = freePort();
+            Path log = folder.resolve("haproxy.log");
+            ProcessBuilder command = new ProcessBuilder(HAPROXY.toString(), "-f", "../../packaging/proxy/haproxy.cfg")
+                    .redirectErrorStream(true)
+                    .redirectOutput(log.toFile());
+            command.environment()
+                    .putAll(Map.of(
+                            "CALX_MAX_CONNECTIONS",
+                            "100",
+                            "CALX_BIND",
+                            "127.0.0.1:" + port,
+                            "CALX_GATEWAY_1",
+                            URI.create(venue.url()).getAuthority(),
+                            "CALX_GATEWAY_2",
+                            URI.create(second.url()).getAuthority()));
+            Process haproxy = command.start();
+            List<TestClient> clients = new ArrayList<>();
+            try {
+                Endpoint proxy = () -> "http://127.0.0.1:" + port;
+                Poll.until("the proxy answers", () -> !haproxy.isAlive() || status(proxy, "/readyz") == 200);
+                assertThat(haproxy.isAlive()).as(read(log)).isTrue();
+                connect(proxy, clients, 6);
+                assertThat(venue.gateway.openConnections()).isEqualTo(3);
+
+                venue.gateway.drain(Duration.ZERO);
+                Poll.until(
+                        "the proxy notices",
+                        () -> read(log).contains("websockets/gateway1 is DOWN")
+                                && venue.gateway.openConnections() == 0);
+                connect(proxy, clients, 3);
+
+                assertThat(venue.gateway.openConnections()).isZero();
+            } finally {
+                clients.forEach(TestClient::close);
+                haproxy.destroyForcibly().waitFor();
+                System.out.print(read(log));
+            }
+        }
+    }
+
+    private static void connect(Endpoint proxy, List<TestClient> clients, int count) {
+        for (int i = 0; i < count; i++) {
+            clients.add(new TestClient(proxy));
+            clients.getLast().signIn(GatewayVenue.KEY, GatewayVenue.SECRET).result("private/cancel_all", "{}");
+        }
+    }
+
     /** @return 0 if nothing listens */
     private static int status(Endpoint endpoint, String path) {
         try {
@@ -37,6 +103,20 @@ class DrainTest {
                     .getResponseCode();
         } catch (IOException _) {
             return 0;
+        }
+    }
+
+    private static String read(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
         }
     }
 }

@@ -2,7 +2,11 @@ package org.calx.gateway.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.util.concurrent.CompletionException;
 import org.calx.api.client.ExchangeClient;
+import org.calx.gateway.rate.Rate;
+import org.calx.gateway.session.GatewayLimits;
 import org.calx.testkit.client.TestClient;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -41,6 +45,37 @@ class OverloadTest {
                     .as("the order and the quote")
                     .isEqualTo(2);
             trader.result("private/buy", BUY);
+        }
+    }
+
+    @Test
+    void aFloodingClientIsDisconnectedOnlyDuringOverload() {
+        Rate slow = new Rate(2, 5);
+        GatewayLimits limits = GatewayLimits.defaults().withRates(slow, slow, slow);
+        try (GatewayVenue venue = new GatewayVenue(config -> config.withLimits(limits));
+                TestClient trader = new TestClient(venue).signIn(GatewayVenue.KEY, GatewayVenue.SECRET);
+                TestClient flooder = new TestClient(venue)) {
+            flood(flooder, 60);
+            assertThat(answer(flooder, "flood 59")).isNotNull();
+
+            venue.backUpTo(ExchangeClient.MAX_UNANSWERED / 2);
+            try {
+                flood(flooder, 200);
+            } catch (CompletionException e) {
+                assertThat(e).as("the connection ended under the flood").hasCauseInstanceOf(IOException.class);
+            }
+
+            assertThat(flooder.closeCode())
+                    .as("1008, unless the close frame was lost to unread input")
+                    .isIn(1008, 1006, -1);
+            trader.result("public/test", "{}");
+            venue.catchUp();
+        }
+    }
+
+    private static void flood(TestClient client, int requests) {
+        for (int i = 0; i < requests; i++) {
+            send(client, "flood " + i, "public/test", "{}");
         }
     }
 
