@@ -1,5 +1,7 @@
 package org.calx.testkit.venue;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -54,6 +56,7 @@ public final class RandomMarket {
 
     private static final int OPERATOR = 1;
     private static final int DAY = 20_783;
+    private static final int ORDERS_IN_A_CALL = 30;
     private static final int ACCOUNTS = 5;
     private static final int FUTURE = 1;
     private static final int OPTION = 2;
@@ -70,8 +73,6 @@ public final class RandomMarket {
     private final List<Long> orders = new ArrayList<>();
     private int day = DAY;
     private long version = 1;
-    private static final int ORDERS_IN_A_CALL = 30;
-
     private int done;
     private int protocol = ProtocolVersion.FIRST.number();
 
@@ -143,9 +144,7 @@ public final class RandomMarket {
     }
 
     private static void require(CommandOutcome outcome) {
-        if (outcome.reason() != RejectReason.NONE) {
-            throw new AssertionError("refused: " + outcome.reason());
-        }
+        assertThat(outcome.reason()).isEqualTo(RejectReason.NONE);
     }
 
     private void must(CompletableFuture<CommandOutcome> command) {
@@ -160,7 +159,6 @@ public final class RandomMarket {
         return command.join();
     }
 
-    /** Sends a command of the test's own as the operator, and waits for its outcome. */
     public CommandOutcome send(Function<ExchangeClient, CompletableFuture<CommandOutcome>> command) {
         return outcome(command.apply(operator));
     }
@@ -228,8 +226,7 @@ public final class RandomMarket {
     }
 
     private long ticks(int instrument) {
-        int middle = instrument == OPTION ? 10 : instrument == SPREAD ? 0 : 250;
-        return middle + random.nextInt(13) - 6;
+        return (instrument == OPTION ? 10 : instrument == SPREAD ? 0 : 250) + random.nextInt(13) - 6;
     }
 
     private void enter() {
