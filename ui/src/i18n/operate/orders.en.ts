@@ -77,6 +77,8 @@ export const orders = {
     MAX: 'the larger of calls and puts',
   },
   fields: {
+    maxOrdersPerAccount: 'Max orders per account',
+    maxFillsPerCommand: 'Max fills per command',
     marketId: 'Market',
     hedger: 'Hedger',
     segregation: 'Segregation',

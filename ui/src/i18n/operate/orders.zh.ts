@@ -79,6 +79,8 @@ export const orders: typeof en = {
     MAX: '看涨与看跌取大',
   },
   fields: {
+    maxOrdersPerAccount: '每个账户的最大委托数',
+    maxFillsPerCommand: '每条指令的最大成交笔数',
     marketId: '市场',
     hedger: '套期保值者',
     segregation: '资金隔离方式',

@@ -50,7 +50,7 @@ public final class JoinCommand implements Callable<Integer> {
             description = "Such as infiniband or ethernet. With none, the default, a lease stays on one node.")
     private String interconnect;
 
-    @Option(names = "--simulated", description = "Tell buyers that the machines are not real.")
+    @Option(names = "--simulated", description = "Label the machines as simulated for buyers.")
     private boolean simulated;
 
     @Override

@@ -13,7 +13,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 import org.calx.api.client.CommandLog;
 import org.calx.api.client.ExchangeClient;
@@ -85,7 +84,7 @@ final class IdentityVenue extends SmallVenue implements Endpoint {
         thread = Thread.ofPlatform().start(() -> {
             while (!stopping) {
                 if (runtime.doWork(System.nanoTime()) == 0) {
-                    LockSupport.parkNanos(1_000_000);
+                    Thread.yield();
                 }
             }
         });

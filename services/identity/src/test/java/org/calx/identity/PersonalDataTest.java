@@ -84,7 +84,10 @@ class PersonalDataTest {
                             person.totpSecret());
         }
         assertThat(storeFiles()).contains("$argon2id$");
+        assertErasedOnceClosed(staff, account, id);
+    }
 
+    private void assertErasedOnceClosed(TestClient staff, int account, String id) {
         String erase = json("'account_id':%d", account);
         assertThat(error(staff.call("private/identity.erase", erase))).isEqualTo("identity_conflict");
         venue.done(venue.operator.settleWithdrawal(account, 1, true, 0, ""));

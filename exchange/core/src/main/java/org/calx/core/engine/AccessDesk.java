@@ -3,6 +3,7 @@ package org.calx.core.engine;
 import org.calx.core.authority.Ed25519;
 import org.calx.core.authority.Grants;
 import org.calx.core.clearing.Clearing;
+import org.calx.core.event.ExchangeEvents;
 import org.calx.core.reference.ApiKeys;
 import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
@@ -158,7 +159,7 @@ final class AccessDesk {
             revoke(venue.apiKeys.get(row));
         }
         venue.apiKeys.create(row, key, terms);
-        venue.apiKeys.emit(row, venue.events);
+        emitKey(venue.apiKeys, row, venue.events);
         return RejectReason.NONE;
     }
 
@@ -205,5 +206,22 @@ final class AccessDesk {
     void readFrom(SnapshotReader reader) {
         venue.senders.grants().readFrom(reader);
         venue.apiKeys.readTermsFrom(reader);
+    }
+
+    /** Emits the key in a row, after its terms, so that no reader ever sees it unrestricted. @return how many events */
+    static int emitKey(ApiKeys keys, int row, ExchangeEvents events) {
+        ApiKey key = keys.get(row);
+        KeyTerms terms = keys.activeTerms(row);
+        if (terms != null) {
+            events.apiKeyTermsSet(
+                    terms.kind(),
+                    terms.verifier(),
+                    terms.expiresMs(),
+                    terms.personId(),
+                    key.keyId(),
+                    terms.allowedIps());
+        }
+        events.apiKeyRegistered(key);
+        return terms == null ? 1 : 2;
     }
 }

@@ -308,7 +308,7 @@ final class ImageRows {
     }
 
     private int key(int index) {
-        return venue.apiKeys.emit(index, events);
+        return AccessDesk.emitKey(venue.apiKeys, index, events);
     }
 
     /** House accounts first, then the accounts. */

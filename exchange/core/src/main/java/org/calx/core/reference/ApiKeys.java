@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.calx.core.event.ExchangeEvents;
 import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
 import org.calx.model.ApiKey;
@@ -139,21 +138,9 @@ public final class ApiKeys {
         return keys.get(index);
     }
 
-    /** Emits the key in a row, after its terms, so that no reader ever sees it unrestricted. @return how many events */
-    public int emit(int row, ExchangeEvents events) {
-        ApiKey key = keys.get(row);
-        KeyTerms terms = key.isRevoked() ? null : termsByRow.get(row);
-        if (terms != null) {
-            events.apiKeyTermsSet(
-                    terms.kind(),
-                    terms.verifier(),
-                    terms.expiresMs(),
-                    terms.personId(),
-                    key.keyId(),
-                    terms.allowedIps());
-        }
-        events.apiKeyRegistered(key);
-        return terms == null ? 1 : 2;
+    /** The terms of the key in a row; null if it has none or is revoked. */
+    public KeyTerms activeTerms(int row) {
+        return keys.get(row).isRevoked() ? null : termsByRow.get(row);
     }
 
     /** Writes all rows. */

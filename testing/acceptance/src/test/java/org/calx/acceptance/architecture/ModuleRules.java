@@ -58,7 +58,6 @@ final class ModuleRules {
                             "files",
                             "operations")),
             entry("supervision", List.of("model", "table", "api", "view", "service")),
-            entry("venue", List.of("model", "table", "api", "view", "service", "risk", "index", "files", "operations")),
             entry("operations", List.of("model", "table", "api", "view", "service"))));
 
     private static final Pattern BUILT_IN =

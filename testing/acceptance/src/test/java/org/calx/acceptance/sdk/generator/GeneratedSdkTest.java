@@ -13,12 +13,10 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.calx.acceptance.sdk.DeclaredServices;
 import org.calx.testkit.process.Launcher;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The SDKs' generated files are those of today's declarations. {@code -Dgolden.regenerate=true} writes them. */
-@Tag("long")
 class GeneratedSdkTest {
     private static final boolean REGENERATE = Boolean.getBoolean("golden.regenerate");
 
