@@ -1,6 +1,7 @@
 package generator;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The terms of orders that came after the first release: the record in which clients say them, and how it is written. They are the fields
@@ -40,6 +41,11 @@ final class LaterTerms {
                 String.join(", ", terms.stream().map(term -> none(source, term)).toList());
         source.doc("None of them.", List.of())
                 .line("public static final OrderTerms NONE = new OrderTerms(" + none + ");");
+        for (int count = 1; count < terms.size(); count++) {
+            if (!terms.get(count).protocol().equals(terms.get(count - 1).protocol())) {
+                olderConstructor(source, terms, count);
+            }
+        }
         String all = String.join(", ", values.stream().map(Value::name).toList());
         for (Value value : values) {
             source.line("").doc("The same with another " + value.name() + ".", List.of());
@@ -47,6 +53,24 @@ final class LaterTerms {
             source.line("return new OrderTerms(" + all + ");").line("}");
         }
         return source.line("}");
+    }
+
+    /** A constructor with the terms of an earlier protocol version, which programs written then still call. */
+    private static void olderConstructor(Source source, List<Field> terms, int count) {
+        List<Value> older = terms.stream()
+                .limit(count)
+                .flatMap(term -> term.values().stream())
+                .toList();
+        List<String> arguments = Stream.concat(
+                        older.stream().map(Value::name),
+                        terms.stream().skip(count).map(term -> none(source, term)))
+                .toList();
+        source.line("").doc("Without the terms from " + terms.get(count).javaName() + " on.", List.of());
+        source.line("public OrderTerms("
+                + String.join(
+                        ", ",
+                        older.stream().map(value -> value.declared(source)).toList()) + ") {");
+        source.line("this(" + String.join(", ", arguments) + ");").line("}");
     }
 
     /** Ends the block after the last term that the order has, so that a venue need not know those after it. */
