@@ -43,9 +43,17 @@ final class HealthRules {
         above(Metric.ECC_UNCORRECTED, 0, DRAIN, RESET);
         above(Metric.REMAPPED_ROWS_UNCORRECTABLE, 0, WATCH, "plan to replace the card if the count grows");
         above(Metric.TEMPERATURE_C, MAX_TEMPERATURE_C, WATCH, COOL);
-        // Cards without a bridge show every link as inactive.
+        // Cards without a bridge show every link as inactive, and bridged cards some: an H100 NVL uses 12 of its 18.
         if (gpu.exceeds(Metric.NVLINKS_ACTIVE, 0)) {
-            above(Metric.NVLINKS_INACTIVE, 0, DRAIN, "restart nvidia-fabricmanager, then reset the GPUs");
+            boolean bridged =
+                    String.valueOf(gpu.text(Metric.MODEL)).matches("(?i).*\\b(PCIE|NVL|RTX|DGXS|A30|A40)\\b.*");
+            above(
+                    Metric.NVLINKS_INACTIVE,
+                    0,
+                    bridged ? WATCH : DRAIN,
+                    bridged
+                            ? "compare with the bridges that are fitted"
+                            : "restart nvidia-fabricmanager, then reset the GPUs");
         }
         Double width = gpu.number(Metric.PCIE_WIDTH);
         if (width != null && gpu.exceeds(Metric.PCIE_WIDTH_MAX, width)) {

@@ -13,7 +13,10 @@ final class KernelLog {
     private static final String BUS = "(\\p{XDigit}{4,8}:\\p{XDigit}{2}:\\p{XDigit}{2})";
     private static final Pattern XID = Pattern.compile("NVRM: Xid \\((?:PCI:)?" + BUS + "[^)]*\\): (\\d{1,4})\\b");
     private static final Pattern IDENTITY = Pattern.compile("NVRM: GPU at (?:PCI:)?" + BUS + "\\S* (GPU-\\S+)");
-    private static final Pattern OFF_THE_BUS = Pattern.compile("NVRM: GPU (?:at )?" + BUS + ".*fallen off the bus");
+    private static final Pattern NAMED = Pattern.compile("NVRM: (?:The NVIDIA )?GPU (?:at )?" + BUS);
+
+    /** The driver's message of a GPU that has fallen off the bus has up to this many lines. */
+    private static final int MESSAGE_LINES = 3;
 
     private KernelLog() {}
 
@@ -23,11 +26,12 @@ final class KernelLog {
         }
         Report report = new Report("kernel-log");
         Map<String, Fields> gpus = new LinkedHashMap<>();
-        for (String line : lines) {
+        for (int at = 0; at < lines.size(); at++) {
+            String line = lines.get(at);
             Matcher found;
             if ((found = XID.matcher(line)).find()) {
                 report.xids.add(new Xid(Integer.parseInt(found.group(2)), busId(found, gpus), line.strip()));
-            } else if ((found = OFF_THE_BUS.matcher(line)).find()) {
+            } else if ((found = NAMED.matcher(line)).find() && isOffTheBus(lines, at)) {
                 report.xids.add(new Xid(79, busId(found, gpus), line.strip()));
             } else if ((found = IDENTITY.matcher(line)).find()) {
                 gpus.get(busId(found, gpus)).put("uuid", found.group(2));
@@ -40,6 +44,12 @@ final class KernelLog {
                 .distinct()
                 .forEach(report.findings::add);
         return report;
+    }
+
+    private static boolean isOffTheBus(List<String> lines, int at) {
+        return lines.subList(at, lines.size()).stream()
+                .limit(lines.get(at).contains("The NVIDIA GPU") ? MESSAGE_LINES : 1)
+                .anyMatch(line -> line.contains("fallen off the bus"));
     }
 
     private static String busId(Matcher found, Map<String, Fields> gpus) {

@@ -148,6 +148,63 @@ class ToolOutputTest {
     }
 
     @Test
+    void aGpuThatIsOffTheBusAtBootIsReportedOverThreeLines() {
+        Report report = parse("""
+            [ 4.1] NVRM: The NVIDIA GPU 0000:41:00.0
+                   NVRM: (PCI ID: 10de:2330) installed in this system has
+                   NVRM: fallen off the bus and is not responding to commands.
+            [ 4.2] NVRM: GPU 0000:61:00.0: RmInitAdapter succeeded!
+            [ 9.0] NVRM: GPU 0000:86:00.0: GPU has fallen off the bus.
+            """);
+
+        assertThat(report.xids())
+                .extracting(Xid::code, Xid::pciBusId)
+                .containsExactly(tuple(79, "0000:41:00"), tuple(79, "0000:86:00"));
+    }
+
+    @Test
+    void inactiveLinksDrainOnlyCardsThatShouldUseThemAll() {
+        Report report = parse("""
+            GPU 0: NVIDIA H100 NVL (UUID: GPU-a)
+                     Link 3: 26.562 GB/s
+                     Link 4: <inactive>
+            GPU 1: Tesla V100-SXM2-32GB (UUID: GPU-b)
+                     Link 2: 25.781 GB/s
+                     Link 3: <inactive>
+            """);
+
+        assertThat(report.findings()).extracting(Finding::severity).containsExactly(Severity.WATCH, Severity.DRAIN);
+    }
+
+    @Test
+    void differentCardsAreDifferentProducts() {
+        Report report = parse("""
+            name, pci.device_id
+            Quadro RTX 6000, 0x1E3010DE
+            NVIDIA RTX 6000 Ada Generation, 0x26B110DE
+            NVIDIA RTX 4000 SFF Ada Generation, 0x27B010DE
+            NVIDIA GeForce RTX 4090 Laptop GPU, 0x271710DE
+            NVIDIA GeForce RTX 4090 D, 0x268510DE
+            NVIDIA GeForce RTX 4070 Ti SUPER, 0x270510DE
+            NVIDIA T1000 8GB, 0x1FF010DE
+            GRID A100-4C, 0x20B010DE
+            NVIDIA A10-4Q, 0x223610DE
+            """);
+
+        assertThat(values(report, "product"))
+                .containsExactly(
+                        "RTX6000",
+                        "RTX6000-ADA",
+                        "RTX4000-SFF-ADA",
+                        "RTX4090-LAPTOP",
+                        "RTX4090-D",
+                        "RTX4070TISUPER",
+                        "T1000",
+                        "GRID-A100-4C",
+                        "A10-4Q");
+    }
+
+    @Test
     void aRecentNcclTestWithWrongValues() {
         Report report = parse("""
                 # Collective test starting: all_reduce_perf
