@@ -18,6 +18,8 @@ import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.Running.JobId;
 import org.calx.grid.api.Running.JobView;
 import org.calx.grid.api.Running.Submit;
+import org.calx.grid.api.Running.Upload;
+import org.calx.grid.api.Running.Uploaded;
 import org.calx.grid.client.BuyerClient;
 import org.calx.grid.protocol.Work.GetFolder;
 import org.calx.grid.protocol.Work.JobState;
@@ -25,6 +27,7 @@ import org.calx.grid.protocol.Work.ReportJob;
 import org.calx.grid.state.Digests;
 import org.calx.service.method.Caller;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class JobsTest extends MarketTestBase {
@@ -123,5 +126,16 @@ class JobsTest extends MarketTestBase {
         market.settle();
 
         assertThat(market.gain(ALICE)).isZero();
+    }
+
+    @Test
+    @Tag("long")
+    void foldersThatWereBegunEarlierCountTowardsTheDaysLimit() {
+        for (int offset = 0; offset < 8_192; offset++) {
+            market.call(ALICE, "upload_folder", new Upload(SECRET, offset, "AA=="), Uploaded.class);
+        }
+
+        assertThatThrownBy(() -> market.call(ALICE, "upload_folder", new Upload(SECRET, 8_192, "AA=="), Uploaded.class))
+                .hasMessageContaining("256 MiB");
     }
 }

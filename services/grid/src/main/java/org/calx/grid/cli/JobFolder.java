@@ -19,7 +19,9 @@ import org.calx.grid.api.Running;
 /** Packs a job's working folder. The same files give the same bytes, so an unchanged folder is not uploaded again. */
 final class JobFolder {
     private static final int MAX_FILES = 10_000;
-    private static final long MAX_UNPACKED_BYTES = 256 << 20;
+
+    /** No engine unpacks more, and a job that fails there has already rented its machines. */
+    private static final long MAX_UNPACKED_BYTES = 128 << 20;
 
     private JobFolder() {}
 
@@ -32,7 +34,7 @@ final class JobFolder {
         try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
             List<Path> files = new ArrayList<>();
             collect(folder, files);
-            require(files.stream().mapToLong(file -> file.toFile().length()).sum() <= MAX_UNPACKED_BYTES, "256 MiB");
+            require(files.stream().mapToLong(file -> file.toFile().length()).sum() <= MAX_UNPACKED_BYTES, "128 MiB");
             for (Path file : files) {
                 ZipEntry entry = new ZipEntry(folder.relativize(file).toString().replace(File.separatorChar, '/'));
                 entry.setTimeLocal(LocalDate.of(2000, 1, 1).atStartOfDay());

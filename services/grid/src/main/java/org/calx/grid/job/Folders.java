@@ -12,6 +12,7 @@ import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Running;
 import org.calx.grid.api.Running.Upload;
 import org.calx.grid.api.Running.Uploaded;
+import org.calx.grid.protocol.Work;
 import org.calx.grid.protocol.Work.Chunk;
 import org.calx.grid.state.Digests;
 import org.calx.grid.state.Grid;
@@ -20,7 +21,9 @@ import org.calx.service.method.ApiException;
 
 /** The zip archives of jobs' working folders, by account and digest. */
 public final class Folders {
-    private static final long MAX_BYTES_PER_ACCOUNT = 256L << 20;
+    /** 256 MiB in whole pieces. Counting pieces needs only the index, so every piece can be checked. */
+    private static final long MAX_PIECES_PER_ACCOUNT = (256L << 20) / Work.CHUNK_BYTES;
+
     private static final long KEPT_S = Duration.ofDays(1).toSeconds();
 
     private final Grid grid;
@@ -38,11 +41,10 @@ public final class Folders {
             return new Uploaded(size);
         }
         if (size + data.length > Running.MAX_FOLDER_BYTES
-                || size == 0
-                        && grid.sql().number("SELECT SUM(LENGTH(data)) FROM folder WHERE account = ?", accountId)
-                                > MAX_BYTES_PER_ACCOUNT) {
-            throw GridErrors.LIMIT_REACHED.because(
-                    "a folder has at most 32 MiB zipped, and an account uploads 256 MiB a day");
+                || grid.sql().number("SELECT COUNT(*) FROM folder WHERE account = ?", accountId)
+                        >= MAX_PIECES_PER_ACCOUNT) {
+            throw GridErrors.LIMIT_REACHED.because("a folder has at most 32 MiB zipped, and an account uploads "
+                    + MAX_PIECES_PER_ACCOUNT + " pieces (256 MiB) a day");
         }
         grid.sql()
                 .update(
