@@ -12,12 +12,16 @@ import static org.calx.grid.Market.h100;
 import java.math.BigDecimal;
 import java.util.Optional;
 import org.calx.grid.api.Renting.LeaseState;
+import org.calx.grid.api.Renting.LeaseView;
 import org.calx.grid.api.Renting.Resell;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.Selling.AuctionView;
 import org.calx.grid.api.Selling.CreateAuction;
 import org.calx.grid.api.Selling.PlaceBid;
+import org.calx.model.AccessOrder;
+import org.calx.model.AccountStatus;
 import org.calx.service.method.NoParams;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ResaleAndAuctionTest extends MarketTestBase {
@@ -111,5 +115,42 @@ class ResaleAndAuctionTest extends MarketTestBase {
                 .isEqualByComparingTo("2");
         assertThat(market.held(ALICE)).isEqualByComparingTo("16");
         assertThat(market.rent(BOB, h100(16, 3, Tier.STANDARD)).state()).isEqualTo(LeaseState.RUNNING);
+    }
+
+    private void setStatus(int account, AccountStatus status) {
+        market.venue.done(market.venue.operator.order(new AccessOrder.SetAccountStatus(account, status)));
+        market.work();
+    }
+
+    @Test
+    void aFrozenAccountSellsNothingNewAndItsLeasesGoOn() {
+        auction();
+        market.rent(ALICE, h100(8, 1, Tier.STANDARD));
+        market.act(ALICE, "resell", new Resell(2, Optional.of(BigDecimal.ONE), Optional.empty()));
+        setStatus(SELLER, AccountStatus.FROZEN);
+        setStatus(ALICE, AccountStatus.FROZEN);
+
+        assertThatThrownBy(() -> market.rent(BOB, h100(8, 1, Tier.STANDARD))).hasMessageContaining("no_capacity");
+        assertThatThrownBy(() -> bid(BOB, 1, "3.00")).hasMessageContaining("cannot sell");
+        setStatus(SELLER, AccountStatus.ACTIVE);
+        assertThat(market.rent(ALICE, h100(8, 1, Tier.STANDARD)).state()).isEqualTo(LeaseState.REJECTED);
+        assertThat(market.rent(BOB, h100(8, 1, Tier.STANDARD)).price())
+                .as("not the frozen account's offer")
+                .isEqualByComparingTo("5");
+        market.settle();
+        assertThat(market.gain(ALICE)).isEqualByComparingTo("-40");
+    }
+
+    @Test
+    @Tag("long")
+    void rejectedBidsDoNotFillAnAuction() {
+        auction();
+        market.allow(BOB, 0);
+        for (int i = 0; i < 1_000; i++) {
+            market.call(BOB, "bid", new PlaceBid("bid " + i, 1, 1, BigDecimal.TWO), LeaseView.class);
+            market.work();
+        }
+
+        assertThat(market.lease(ALICE, bid(ALICE, 1, "4.00")).held()).isEqualByComparingTo("32");
     }
 }

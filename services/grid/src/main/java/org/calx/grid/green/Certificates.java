@@ -170,7 +170,7 @@ public final class Certificates {
                 lease.accountId,
                 maxMicros,
                 lease.accountId)) {
-            if (neededWh > 0) {
+            if (neededWh > 0 && (row.accountId() == lease.accountId || grid.maySell(row.accountId()))) {
                 taken.add(row.wh() > neededWh ? split(row, neededWh) : row);
                 neededWh -= row.wh();
             }

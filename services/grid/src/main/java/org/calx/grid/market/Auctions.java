@@ -83,7 +83,7 @@ public final class Auctions {
                 GradeClass.C,
                 null,
                 0);
-        List<Packing.Room> rooms = (cluster.pools.containsKey(one.model())
+        List<Packing.Room> rooms = (cluster.pools.containsKey(one.model()) && grid.maySell(cluster.accountId)
                         ? matcher.rooms(cluster, one).stream()
                         : Stream.<Packing.Room>empty())
                         .filter(Packing.Room::isWhole)
@@ -93,7 +93,9 @@ public final class Auctions {
                         .filter(sameSize -> sameSize.size() >= request.nodes())
                         .findFirst()
                         .orElseThrow(() -> GridErrors.NO_CAPACITY.because(
-                                "the cluster does not have that many whole nodes free for that time"));
+                                grid.maySell(cluster.accountId)
+                                        ? "the cluster does not have that many whole nodes free for that time"
+                                        : "your account is restricted or owes a refund, and cannot sell"));
         List<Placement> placements = rooms.stream()
                 .limit(request.nodes())
                 .map(room -> Placement.on(room.node(), room.units(), one.fromS(), one.toS()))
@@ -121,7 +123,11 @@ public final class Auctions {
                 throw GridErrors.WRONG_STATE.because(
                         auction.accountId == buyer ? "you cannot bid in your own auction" : "bidding has ended");
             }
-            if (auction.bids.size() >= MAX_BIDS) {
+            if (!grid.maySell(auction.accountId)) {
+                throw GridErrors.WRONG_STATE.because("the auction's provider cannot sell at present");
+            }
+            // A bid that the exchange rejected costs nothing, so it must not take a place.
+            if (auction.bids.stream().filter(id -> grid.leases.get(id) != null).count() >= MAX_BIDS) {
                 throw GridErrors.LIMIT_REACHED.because("an auction takes " + MAX_BIDS + " bids");
             }
             Lease lot = grid.leases.get(auction.leaseId);
@@ -149,7 +155,8 @@ public final class Auctions {
             leases.open(bid);
             leases.hold(bid, match.totalMicros());
             grid.note(bid, "bids in auction " + auction.id);
-            grid.changed(auction).bids.add(bid.id);
+            grid.changed(auction).bids.removeIf(id -> grid.leases.get(id) == null);
+            auction.bids.add(bid.id);
             return bid;
         });
     }

@@ -169,11 +169,13 @@ public final class Leases {
             throw GridErrors.WRONG_STATE.because(
                     "a lease that is delivered, resold, bought in or being extended cannot be extended");
         }
-        boolean free = matcher.sells(cluster, lease.model)
-                && placements.stream()
-                        .allMatch(placement -> placement.node.isSellable(lease.grade, grid.nowS())
-                                && placement.node.freeUnits(lease.endS, request.endS(), lease.tier != Tier.SPOT)
-                                        >= placement.units);
+        if (!matcher.sells(cluster, lease.model)) {
+            throw GridErrors.NO_CAPACITY.because("the provider of lease " + lease.id + " cannot sell at present");
+        }
+        boolean free = placements.stream()
+                .allMatch(placement -> placement.node.isSellable(lease.grade, grid.nowS())
+                        && placement.node.freeUnits(lease.endS, request.endS(), lease.tier != Tier.SPOT)
+                                >= placement.units);
         if (!free) {
             throw GridErrors.NO_CAPACITY.because("the nodes of lease " + lease.id + " are not free for that time");
         }

@@ -112,7 +112,7 @@ public final class Matcher {
     }
 
     boolean sells(Cluster cluster, String model) {
-        return cluster.prices.containsKey(model) && grid.accounts.get(cluster.accountId).owedMicros == 0;
+        return cluster.prices.containsKey(model) && grid.maySell(cluster.accountId);
     }
 
     boolean hasBond(int accountId, long micros) {

@@ -79,6 +79,7 @@ public final class Resales {
                         .subMap(want.fromS(), false, want.toS(), false)
                         .isEmpty()
                 && want.accepts(cluster)
+                && grid.maySell(offered.accountId)
                 && offered.current(want.fromS()).stream()
                         .allMatch(placement -> placement.node.isSellable(want.grade(), grid.nowS()));
         return fits

@@ -14,6 +14,7 @@ import org.calx.grid.api.Renting.Activity;
 import org.calx.grid.api.Renting.ActivityKind;
 import org.calx.grid.api.Renting.Note;
 import org.calx.grid.protocol.Work.JobState;
+import org.calx.model.AccountStatus;
 import org.calx.service.NotActiveException;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.store.Transaction;
@@ -167,6 +168,17 @@ public final class Grid {
             accounts.add(account);
         }
         return account;
+    }
+
+    /** Whether an account may make new sales: it is not restricted, frozen or closed, and owes no refund. */
+    public boolean maySell(int accountId) {
+        Account account = accounts.get(accountId);
+        return (account == null || account.owedMicros == 0)
+                && runtime.venue()
+                        .accounts()
+                        .find(accountId)
+                        .filter(view -> view.status() != AccountStatus.ACTIVE)
+                        .isEmpty();
     }
 
     /** A cluster, even one that has left. */
