@@ -256,7 +256,7 @@ record SellerMethods(GridService service, Methods methods) {
                                 LEASE)
                         .errors(NOT_FOUND, WRONG_STATE),
                 (caller, request) -> resolve(
-                        lease(request.leaseId(), lease -> lease.placements.stream()
+                        lease(request.leaseId(), lease -> lease.disputed().stream()
                                 .allMatch(placement -> placement.payee == caller.accountId())),
                         true));
         methods.stored(

@@ -13,18 +13,26 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.calx.grid.api.Billing.Dispute;
+import org.calx.grid.api.Billing.ReportPage;
+import org.calx.grid.api.Renting.LeaseId;
+import org.calx.grid.api.Renting.LeaseView;
 import org.calx.grid.api.Renting.Replace;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.api.Running.JobId;
 import org.calx.grid.api.Running.JobView;
 import org.calx.grid.api.Selling.Fleet;
 import org.calx.grid.api.Selling.SetBond;
+import org.calx.grid.client.BuyerClient;
 import org.calx.grid.client.SimulatedCluster;
 import org.calx.grid.protocol.Health.Heartbeat;
 import org.calx.grid.protocol.Health.NodeHealth;
 import org.calx.grid.protocol.Health.NodeState;
+import org.calx.grid.protocol.Work.GetFolder;
 import org.calx.grid.protocol.Work.JobOrder;
 import org.calx.grid.protocol.Work.Slot;
 import org.calx.grid.state.Digests;
+import org.calx.service.method.Caller;
 import org.junit.jupiter.api.Test;
 
 class ReplacementTest extends MarketTestBase {
@@ -133,5 +141,82 @@ class ReplacementTest extends MarketTestBase {
                         .nodes())
                 .extracting(Slot::node)
                 .containsExactly("n1", "n3");
+    }
+
+    private void submitGuaranteedJob() {
+        bond(50);
+        market.call(
+                ALICE,
+                "submit_job",
+                Map.of("request_id", "1", "resources", h100(8, 10, Tier.GUARANTEED), "command", "true"),
+                JobView.class);
+        market.work();
+    }
+
+    @Test
+    void aJobEarnsACreditForItsNodesFailureButNotForItsOwnSlowStart() {
+        SimulatedCluster cluster = market.cluster(SELLER, 1, "2.00", 0);
+        submitGuaranteedJob();
+        market.skip(3_089);
+        fail(cluster, "n1");
+        market.skip(910);
+        market.call(ALICE, "cancel_job", new JobId(1), JobView.class);
+        market.settle();
+        market.pass(24 * HOUR);
+        market.settle();
+
+        assertThat(market.gain(ALICE))
+                .as("911 s failed, of which 4 are allowed, for 8 GPUs at 2.20")
+                .isEqualByComparingTo("4.434222");
+    }
+
+    /** Lease 1 runs for half an hour on the seller's cluster, and then for as long on the rival's. */
+    private void buyIn() {
+        SimulatedCluster cluster = market.cluster(SELLER, 1, "2.00", 0);
+        market.cluster(RIVAL, 1, "2.20", 0);
+        bond(50);
+        market.rent(ALICE, h100(8, 10, Tier.GUARANTEED));
+        market.pass(HOUR / 2);
+        fail(cluster, "n1");
+        market.pass(HOUR / 2);
+    }
+
+    @Test
+    void aClusterThatALeaseHasLeftGetsNoMoreFolders() {
+        buyIn();
+        String sha256 =
+                new BuyerClient(market.as(Caller.account(ALICE, "key")), market::work).upload(new byte[] {1, 2, 3});
+        market.call(
+                ALICE,
+                "submit_job",
+                Map.of("request_id", "1", "lease_id", 1, "command", "true", "folder_sha256", sha256),
+                JobView.class);
+
+        assertThat(market.agents
+                        .getFolder(new GetFolder(Digests.hex("cluster-2"), 1, 0))
+                        .data())
+                .isEqualTo("AQID");
+        assertThatThrownBy(() -> market.agents.getFolder(new GetFolder(Digests.hex("cluster-1"), 1, 0)))
+                .hasMessageContaining("not_found");
+    }
+
+    @Test
+    void aDisputeOfTimeBeforeABuyInConcernsTheFirstProvider() {
+        long startS = market.nowS;
+        buyIn();
+        assertThatThrownBy(() -> market.act(ALICE, "dispute", new Dispute(1, startS, market.nowS, "slow")))
+                .hasMessageContaining("another cluster");
+        market.act(ALICE, "dispute", new Dispute(1, startS, startS + 600, "slow"));
+
+        assertThat(market.as(Caller.operator(1, "operator"))
+                        .call("private/grid.get_usage_reports", new LeaseId(1), ReportPage.class)
+                        .reports())
+                .isNotEmpty()
+                .allMatch(report -> report.text().lines().anyMatch("1"::equals), "signed by cluster 1");
+        assertThatThrownBy(() -> market.call(RIVAL, "concede", new LeaseId(1), LeaseView.class))
+                .hasMessageContaining("not_found");
+        assertThat(market.call(SELLER, "concede", new LeaseId(1), LeaseView.class)
+                        .disputed())
+                .isFalse();
     }
 }

@@ -159,9 +159,13 @@ public final class Jobs {
         job.logBytes += data.length;
     }
 
-    /** A piece of the folder of a job that the cluster runs. */
+    /** A piece of the folder of a job that the cluster runs. A cluster that the lease has left gets none. */
     public Chunk folder(Cluster cluster, GetFolder request) {
-        return folders.read(placed(cluster, request.jobId()), request.offset());
+        Job job = placed(cluster, request.jobId());
+        if (grid.leases.find(job.leaseId).orElseThrow().clusterId != cluster.id) {
+            throw GridErrors.NOT_FOUND.because("the cluster has no job " + job.id);
+        }
+        return folders.read(job, request.offset());
     }
 
     private Job placed(Cluster cluster, long jobId) {

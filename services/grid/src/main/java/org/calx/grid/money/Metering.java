@@ -131,16 +131,18 @@ public final class Metering {
         }
     }
 
-    /** The reports in which the lease's cluster has stated its usage. */
+    /** The reports in which a cluster has stated the lease's usage: the cluster of the disputed time, or else the latest. */
     public ReportPage reports(Lease lease, Paging page) {
-        String key = grid.cluster(lease.clusterId).publicKey;
+        long clusterId =
+                lease.dispute == null ? lease.clusterId : lease.disputed().getFirst().clusterId;
+        String key = grid.cluster(clusterId).publicKey;
         List<SignedReport> reports = grid.sql()
                 .query(
                         """
             SELECT sequence, signed_text, signature FROM usage_report
             WHERE cluster = ? AND sequence < ? AND signed_text LIKE ? ORDER BY sequence DESC LIMIT ?""",
                         row -> new SignedReport(row.getLong(1), row.getString(2), row.getString(3), key),
-                        lease.clusterId,
+                        clusterId,
                         page.below(),
                         "%\"lease_id\":" + lease.id + ",%",
                         page.count());
@@ -164,6 +166,15 @@ public final class Metering {
         }
         if (dispute.toS() > grid.nowS() || lease.usedUnitS(dispute.fromS(), dispute.toS()) == 0) {
             throw ApiException.invalid("to_s", "must end a past interval in which usage is reported");
+        }
+        if (lease.during(dispute.fromS(), dispute.toS()).stream()
+                        .map(placement -> placement.clusterId)
+                        .distinct()
+                        .count()
+                > 1) {
+            throw ApiException.invalid(
+                    "to_s",
+                    "must not reach past the lease's move to another cluster; dispute one cluster's time after the other");
         }
         grid.note(
                 lease,

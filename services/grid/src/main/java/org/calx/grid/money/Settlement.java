@@ -1,6 +1,7 @@
 package org.calx.grid.money;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -10,6 +11,7 @@ import org.calx.grid.state.Account;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Node;
 import org.calx.grid.state.Placement;
 
 /** Pays for usage once its dispute window has passed, and returns what is left of a lease's money. */
@@ -125,12 +127,29 @@ public final class Settlement {
     /** Lost time at the first price. The allowance is that of the whole lease, and a credit is never taken back. */
     private static long creditMicros(Lease lease) {
         long lostUnitS = lease.units * (lease.settledS - lease.startS) - lease.billedUnitS;
+        if (lease.origin == Lease.Origin.JOB) {
+            // A job is not billed while it is fetched and started, and its buyer decides how long that takes.
+            lostUnitS = Math.min(lostUnitS, failedUnitS(lease));
+        }
         long allowedUnitS = lease.units * (lease.endS - lease.startS) / LOSS_ALLOWED_ONE_IN;
         long creditMicros = Math.max(0, lostUnitS - allowedUnitS)
                 * lease.pricesMicros.firstEntry().getValue()
                 / Amounts.HOUR_S;
         long paidMicros = lease.paidMicros.getOrDefault(Flow.CREDIT + " " + lease.accountId, 0L);
         return Math.clamp(creditMicros, paidMicros, paidMicros + freeCoverMicros(lease));
+    }
+
+    /** The settled time in which the lease's nodes were reported as failed. */
+    private static long failedUnitS(Lease lease) {
+        long unitS = 0;
+        for (Placement placement : lease.placements) {
+            long toS = Math.min(placement.toS, lease.settledS);
+            for (Node.Outage outage : placement.node == null ? List.<Node.Outage>of() : placement.node.outages) {
+                unitS += placement.units
+                        * Math.max(0, Math.min(toS, outage.toS()) - Math.max(placement.fromS, outage.fromS()));
+            }
+        }
+        return unitS;
     }
 
     /** The seller's cover that is not promised to a provider who was bought in. */

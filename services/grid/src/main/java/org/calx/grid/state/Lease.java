@@ -138,6 +138,18 @@ public final class Lease extends Document {
         return placements.stream().filter(placement -> placement.covers(atS)).toList();
     }
 
+    /** The placements that overlap an interval. */
+    public List<Placement> during(long fromS, long toS) {
+        return placements.stream()
+                .filter(placement -> Math.max(placement.fromS, fromS) < Math.min(placement.toS, toS))
+                .toList();
+    }
+
+    /** The placements in the disputed time, which are of one cluster; without a dispute, all of them. */
+    public List<Placement> disputed() {
+        return dispute == null ? placements : during(dispute.fromS(), dispute.toS());
+    }
+
     /** The nodes at this time, or at its start if that is later. */
     public List<Slot> slots(long nowS) {
         return current(nowS).stream()
