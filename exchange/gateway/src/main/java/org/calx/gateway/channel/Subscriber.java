@@ -15,6 +15,11 @@ public interface Subscriber {
     /** Closes the connection when what is queued has been written. */
     void close(String reason);
 
+    /** Takes no more requests and sends no more notifications, and closes once the requests in flight are answered, within a second. */
+    default void closeWhenAnswered(String reason) {
+        close(reason);
+    }
+
     /** Whether it may still be sent to. */
     boolean isOpen();
 }

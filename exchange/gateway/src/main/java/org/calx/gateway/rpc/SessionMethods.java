@@ -112,7 +112,8 @@ final class SessionMethods {
     private void end(Session other, String reason) {
         other.signIn(null);
         context.guards().end(other.guards(), SessionEnd.DROPPED);
-        other.connection().close(reason);
+        // A key that rotates itself has its successor's secret only in the answer that is on its way.
+        other.connection().closeWhenAnswered(reason);
     }
 
     private CompletionStage<JsonNode> setHeartbeat(Call call) {

@@ -3,6 +3,7 @@ package org.calx.gateway.session;
 import io.helidon.common.buffers.DataWriter;
 import io.helidon.websocket.WsCloseCodes;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.calx.gateway.channel.Frame;
@@ -28,9 +29,14 @@ public final class Connection implements Subscriber {
     private final Guards guards;
     private final Consumer<Connection> onEnd;
     private final AtomicInteger unanswered = new AtomicInteger();
+
+    /** Falls after an answer is queued; {@link #unanswered} falls before, so that the client can send its next request at once. */
+    private final AtomicInteger unqueued = new AtomicInteger();
+
     private ConnectionCount.Place place;
     private Session session;
     private volatile Outbound outbound;
+    private volatile String endReason;
 
     /**
      * @param waiting characters that may wait for all readers together
@@ -80,6 +86,9 @@ public final class Connection implements Subscriber {
 
     /** Takes a message, and returns when the next one may be read. */
     void take(String message) {
+        if (endReason != null) {
+            return;
+        }
         if (unanswered.incrementAndGet() > limits.maxUnanswered()) {
             unanswered.decrementAndGet();
             refuse(ErrorCode.QUEUE_FULL, "at most " + limits.maxUnanswered() + " requests without an answer");
@@ -87,6 +96,7 @@ public final class Connection implements Subscriber {
             closeIfFlooding();
             return;
         }
+        unqueued.incrementAndGet();
         CompletableFuture<Answer> begun = dispatcher.handle(session, message);
         begun.whenComplete((answer, failure) -> {
             unanswered.decrementAndGet();
@@ -95,6 +105,9 @@ public final class Connection implements Subscriber {
             } else {
                 LOG.log(System.Logger.Level.ERROR, "a request was not answered", failure);
                 outbound.close(WsCloseCodes.UNEXPECTED_CONDITION, "a request could not be answered");
+            }
+            if (unqueued.decrementAndGet() == 0 && endReason != null) {
+                close(endReason);
             }
         });
         closeIfFlooding();
@@ -158,7 +171,9 @@ public final class Connection implements Subscriber {
 
     @Override
     public void send(Frame message) {
-        outbound.send(message);
+        if (endReason == null) {
+            outbound.send(message);
+        }
     }
 
     @Override
@@ -174,6 +189,16 @@ public final class Connection implements Subscriber {
     @Override
     public void close(String reason) {
         outbound.close(WsCloseCodes.NORMAL_CLOSE, reason);
+    }
+
+    @Override
+    public void closeWhenAnswered(String reason) {
+        endReason = reason;
+        if (unqueued.get() == 0) {
+            close(reason);
+        } else {
+            CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(() -> close(reason));
+        }
     }
 
     @Override

@@ -155,6 +155,21 @@ class KeyMethodsTest {
     }
 
     @Test
+    void aKeyThatRotatesOrRevokesItselfGetsTheAnswerBeforeItsConnectionEnds() {
+        start("");
+        JsonNode key = admin.result(CREATE, json("'max_scope':'account:read_write'"));
+        for (int i = 0; i < 5; i++) {
+            TestClient own = client(key);
+            key = own.result("private/reset_api_key", id(key));
+            assertThat(own.closeCode()).isEqualTo(1_000);
+        }
+
+        TestClient last = client(key);
+        assertThat(last.result("private/remove_api_key", id(key)).asString()).isEqualTo("ok");
+        assertThat(last.closeCode()).isEqualTo(1_000);
+    }
+
+    @Test
     void anEd25519KeySignsInOnceWithEachSignatureAndHasNoSecret() throws GeneralSecurityException {
         start("");
         KeyPair pair = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
