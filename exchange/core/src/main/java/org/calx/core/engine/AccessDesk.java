@@ -129,9 +129,11 @@ final class AccessDesk {
         return status(accountId) == AccountStatus.RESTRICTED || status(accountId) == AccountStatus.FROZEN;
     }
 
-    /** Why cash may not move between two accounts, or {@link RejectReason#NONE}. */
-    RejectReason checkTransfer(int fromId, int toId) {
-        return status(toId) == AccountStatus.CLOSED ? RejectReason.ACCOUNT_FROZEN : checkMoneyOut(fromId);
+    /** Why cash may not move between two accounts, or {@link RejectReason#NONE}. @param actorId the payer, or its clearing member */
+    RejectReason checkTransfer(int actorId, int fromId, int toId) {
+        RejectReason reason =
+                status(toId) == AccountStatus.CLOSED ? RejectReason.ACCOUNT_FROZEN : checkMoneyOut(fromId);
+        return reason == RejectReason.NONE ? checkMoneyOut(actorId) : reason;
     }
 
     /** @param byVenue whether the sender uses its privilege; staff keys and sessions need that */

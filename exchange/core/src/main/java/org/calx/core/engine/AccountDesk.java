@@ -190,7 +190,8 @@ public final class AccountDesk {
             long amountMicros,
             Currency currency,
             TransferPurpose purpose) {
-        if (envelope.beginOwn(header, accountId) && passes(access.checkTransfer(fromAccountId, toAccountId))) {
+        if (envelope.beginOwn(header, accountId)
+                && passes(access.checkTransfer(accountId, fromAccountId, toAccountId))) {
             end.finish(
                     house.members.transfer(
                             accountId,

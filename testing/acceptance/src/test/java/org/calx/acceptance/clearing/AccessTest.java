@@ -20,8 +20,10 @@ import org.calx.model.PrivilegeSet;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.PublicKey;
 import org.calx.model.RejectReason;
+import org.calx.model.Segregation;
 import org.calx.model.SenderRole;
 import org.calx.model.Side;
+import org.calx.model.TransferPurpose;
 import org.calx.testkit.venue.SmallVenue;
 import org.calx.view.AccountView;
 import org.calx.view.Detail;
@@ -157,6 +159,24 @@ class AccessTest {
                 .isEqualTo(RejectReason.ACCOUNT_FROZEN);
         assertThat(result(gateway, gateway.setAllowance(TRADER, SERVICE, 0, Currency.USD)))
                 .isEqualTo(RejectReason.NONE);
+    }
+
+    @Test
+    void aStoppedMemberCannotMoveTheCashOfItsOtherAccounts() {
+        int other = SmallVenue.MAKER_ACCOUNT;
+        venue.done(operator.assignAccount(other, TRADER, Segregation.HOUSE, 0));
+        assertThat(transfer(TRADER, other, TRADER)).isEqualTo(RejectReason.NONE);
+
+        venue.done(operator.setKillSwitch(TRADER, true));
+        assertThat(transfer(TRADER, other, TRADER)).isEqualTo(RejectReason.KILL_SWITCH);
+        venue.done(operator.setKillSwitch(TRADER, false));
+        venue.done(operator.setAccountStatus(TRADER, AccountStatus.FROZEN));
+        assertThat(transfer(TRADER, other, TRADER)).isEqualTo(RejectReason.ACCOUNT_FROZEN);
+        assertThat(transfer(other, other, TRADER)).as("by the payer itself").isEqualTo(RejectReason.NONE);
+    }
+
+    private RejectReason transfer(int actorId, int fromId, int toId) {
+        return result(gateway, gateway.transferCash(actorId, fromId, toId, USD, Currency.USD, TransferPurpose.OTHER));
     }
 
     @Test

@@ -62,7 +62,7 @@ final class ModelMembers {
     RejectReason transfer(AccountCommand.Transfer transfer) {
         int fromId = transfer.fromId();
         int toId = transfer.toId();
-        if (state.isStoppedFromPaying(fromId)) {
+        if (state.isStoppedFromPaying(fromId) || state.isStoppedFromPaying(transfer.accountId())) {
             return RejectReason.KILL_SWITCH;
         }
         if (transfer.micros() <= 0 || fromId == toId) {
