@@ -249,7 +249,8 @@ final class BankAccounts {
     /** A mistyped IBAN is better caught now than by a returned payment. */
     private static void check(String address) {
         String compact = compact(address);
-        if (!compact.matches("[!-~]+")) {
+        // Not the compact form, whose upper case turns some other letters into ASCII.
+        if (!address.matches("[ -~]+") || compact.isEmpty()) {
             throw ApiException.invalid("address", "must be printable ASCII");
         }
         if (compact.matches("[A-Z]{2}[0-9]{2}[A-Z0-9]{11,30}")) {

@@ -7,6 +7,7 @@ import org.calx.model.KeyKind;
 import org.calx.model.PublicKey;
 import org.calx.service.Secrets;
 import org.calx.service.method.Access;
+import org.calx.service.method.ApiException;
 import org.calx.service.method.Caller;
 import org.calx.service.method.Field;
 import org.calx.service.method.MethodSpec;
@@ -138,8 +139,14 @@ final class Sessions {
                 context.vault().seal(id, address));
         return () -> {
             PublicKey digest = PublicKey.of(Secrets.sha256(secret));
-            context.sendAndWait(client -> client.createApiKey(
-                    user.accountId(), user.role().scopes(), KeyKind.SESSION, digest, expiresMs, user.id(), id, ""));
+            try {
+                context.sendAndWait(client -> client.createApiKey(
+                        user.accountId(), user.role().scopes(), KeyKind.SESSION, digest, expiresMs, user.id(), id, ""));
+            } catch (ApiException rejected) {
+                // Otherwise it would be listed, and would count towards the user's max.
+                context.transactAndWait(later -> later.update("DELETE FROM sign_in WHERE id = ?", id));
+                throw rejected;
+            }
             return new Credentials(id, secret, expiresMs, user.username(), user.role());
         };
     }

@@ -8,6 +8,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.IntStream;
+import org.calx.model.ApiKey;
+import org.calx.model.KeyKind;
+import org.calx.model.PublicKey;
 import org.calx.testkit.client.TestClient;
 import org.calx.testkit.venue.SmallVenue;
 import org.junit.jupiter.api.AfterEach;
@@ -109,6 +112,20 @@ class PeopleTest {
         assertThat(second.closeCode()).isEqualTo(1_000);
         venue.nowMs.addAndGet(Duration.ofHours(12).toMillis());
         assertThat(other.closeCode()).isEqualTo(1_000);
+    }
+
+    @Test
+    void aSignInThatTheExchangeRejectsLeavesNoSession() {
+        IdentityVenue.Person person = venue.person("trader", "trader", ACCOUNT);
+        TestClient client = venue.client(person.session());
+        for (int i = 1; i < 64; i++) {
+            venue.done(venue.operator.createApiKey(
+                    ACCOUNT, ApiKey.READ, KeyKind.HMAC, PublicKey.NONE, 0, 0, "key" + i, ""));
+        }
+
+        assertThat(error(signIn("trader", IdentityVenue.PASSWORD, venue.nextCode(person.totpSecret()))))
+                .isEqualTo("identity_conflict");
+        assertThat(client.result("private/identity.get_sessions", "{}")).hasSize(1);
     }
 
     @Test

@@ -59,6 +59,10 @@ class PersonalDataTest {
         assertThat(client.call(add, json("'address':'DE03120300000000202051','code':'x'"))
                         .toString())
                 .contains("check digits");
+        assertThat(client.call(add, json("'address':'Konto 12, Hauptstraße','code':'x'"))
+                        .toString())
+                .as("private/withdraw would reject it")
+                .contains("printable ASCII");
         String id = client.result(
                         add,
                         json(
