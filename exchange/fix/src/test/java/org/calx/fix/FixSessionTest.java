@@ -21,6 +21,7 @@ import javax.net.ssl.TrustManagerFactory;
 import org.calx.fix.message.FixVersion;
 import org.calx.fix.message.RequestType;
 import org.calx.gateway.GatewayConfig;
+import org.calx.gateway.auth.Identity;
 import org.calx.gateway.auth.Signatures;
 import org.calx.gateway.rate.Rate;
 import org.calx.model.ApiKey;
@@ -86,6 +87,31 @@ class FixSessionTest {
                     .as("cancels have their own limit")
                     .isEqualTo("7");
             assertThat(venue.traderOrders()).hasSizeBetween(3, trader.nextOut - 5);
+        }
+    }
+
+    @Test
+    void aLogonOverTheRateLimitGetsNoLogoutThatWouldUseUpASequenceNumber() {
+        try (FixVenue venue = new FixVenue(folder);
+                FixClient client = venue.connect(FixVersion.FIX44, "TRADER")) {
+            Poll.until("a Logon is over the limit", () -> {
+                FixClient.Received answer = client.reconnect()
+                        .sendLogon(SmallVenue.KEY, "wrong", "")
+                        .read();
+                if (answer != null) {
+                    answer.has("35=5|58=INVALID_CREDENTIALS*");
+                }
+                return answer == null;
+            });
+        }
+    }
+
+    @Test
+    void aKeyThatCountsInUnitsCannotLogOn() {
+        try (FixVenue venue = new FixVenue(folder);
+                FixClient client = venue.connect(FixVersion.FIX44, "TRADER")) {
+            client.sendLogon(SmallVenue.KEY + Identity.UNITS_SUFFIX, SmallVenue.SECRET, "")
+                    .expect("35=5|58=INVALID_PARAMETER: tag 553*");
         }
     }
 

@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.net.ProtocolException;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -39,6 +40,9 @@ final class Connection implements Subscriber, Runnable {
     private static final int MAX_HANDED_OVER = 64;
     /** A WebSocket subscribes to many channels with one request, where FIX clients send one for each instrument. */
     private static final int SUBSCRIPTIONS_PER_QUERY = 16;
+
+    private static final Set<String> TRANSIENT =
+            Set.of("TOO_MANY_REQUESTS", "RETRY", "SYSTEM_MAINTENANCE", "TIMED_OUT");
 
     private final Host host;
     private final Socket tcp;
@@ -128,7 +132,9 @@ final class Connection implements Subscriber, Runnable {
                     caller.address(),
                     isLoggedOn() ? "" : " failed: the session is in use");
         } catch (Rejection rejection) {
-            write(new Output.Text(logon.logout(rejection)));
+            if (!TRANSIENT.contains(rejection.name())) {
+                write(new Output.Text(logon.logout(rejection)));
+            }
         }
         return isLoggedOn();
     }

@@ -71,6 +71,10 @@ final class Logon {
         if (identity == null || !identity.mayRead()) {
             throw new Rejection("FORBIDDEN", "needs scope account:read");
         }
+        if (identity.inUnits()) {
+            throw Rejection.invalid(
+                    Tag.USERNAME, "must not end with " + Identity.UNITS_SUFFIX + ": quantities are always lots");
+        }
         SessionName.Role role = identity.mayTrade() ? SessionName.Role.TRADING : SessionName.Role.READING;
         if (role == SessionName.Role.TRADING && !isDropCopy && body.has(Tag.CANCEL_ON_DISCONNECT)) {
             String verb = body.flag(Tag.CANCEL_ON_DISCONNECT) ? "enable" : "disable";
