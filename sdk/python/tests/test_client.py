@@ -5,6 +5,7 @@ import contextlib
 import io
 import json
 import os
+import resource
 import runpy
 import sys
 import unittest
@@ -95,6 +96,22 @@ class ClientTest(unittest.TestCase):
         with self.assertRaises(calx.OutcomeUnknown):
             self.client.send(exchange.buy(instrument_name=FUTURE, amount=1, price="2.40"))
         self.assertEqual(2, len(self.client.open_orders()))
+
+    def test_neither_a_later_rejection_nor_an_ignored_id_settles_a_lost_answer(self) -> None:
+        act("lose-answer")
+        with self.assertRaisesRegex(calx.OutcomeUnknown, "price_wrong_tick"):
+            self.client.buy(FUTURE, 1, price="2.405")
+        act("lose-answer")
+        with self.assertRaises(calx.OutcomeUnknown) as raised:
+            self.client.call("private/withdraw", currency="USD", amount=0, address="bank", request_id="a")
+        self.assertNotIn("above zero", str(raised.exception), "it was sent again")
+
+    def test_a_process_with_many_open_files_keeps_its_connection(self) -> None:
+        soft, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
+        resource.setrlimit(resource.RLIMIT_NOFILE, (max(soft, 2048), hard))
+        for _ in range(1024):
+            self.addCleanup(os.close, os.open(os.devnull, os.O_RDONLY))
+        self.assertEqual(self.client.open_orders(), self.client.open_orders())
 
     def test_a_local_book_equals_the_exchanges_through_drops_duplicates_and_a_restart(self) -> None:
         faults = 0

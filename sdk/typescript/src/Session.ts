@@ -12,6 +12,16 @@ export interface ClientOptions extends Pick<ConnectionOptions, 'WebSocket'> {
 
 const QUERY = /^\w+\/(\w+\.)?((get|list)_\w+|ticker|test|hello|status|simulate_portfolio|what_if|resolve_order)$/;
 
+/** The methods that recognise a repeat, each with the parameter that identifies it. Others may ignore such a parameter. */
+const ID_PARAMS: Record<string, string | undefined> = {
+  'private/buy': 'client_order_id',
+  'private/sell': 'client_order_id',
+  'private/grid.rent': 'request_id',
+  'private/grid.submit_job': 'request_id',
+  'private/grid.create_auction': 'request_id',
+  'private/grid.bid': 'request_id',
+};
+
 /** Delays that double from 50 ms to 2 s, each cut by up to half so that clients do not return together. */
 const delayMs = (attempt: number) => Math.min(2_000, 50 * 2 ** attempt) * (1 - Math.random() / 2);
 const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
@@ -51,7 +61,7 @@ export class Session {
 
   async call(method: string, params: Record<string, unknown>): Promise<unknown> {
     const deadlineMs = performance.now() + this.timeoutMs;
-    const isIdempotent = QUERY.test(method) || Boolean(params.client_order_id ?? params.request_id);
+    const isIdempotent = QUERY.test(method) || Boolean(params[ID_PARAMS[method] ?? '']);
     let lost: RpcError | undefined;
     for (let attempt = 0; ; attempt++) {
       await this.ready(deadlineMs).catch((error: unknown) => {
@@ -60,7 +70,9 @@ export class Session {
       try {
         return await this.connection.call(method, params);
       } catch (error) {
-        if (!(error instanceof RpcError) || !isTransient(error)) throw error;
+        if (!(error instanceof RpcError)) throw error;
+        // The rejection of a repeat, such as for a key revoked meanwhile, says nothing of the first attempt.
+        if (!isTransient(error)) throw lost && !QUERY.test(method) ? new OutcomeUnknown(method, params, error) : error;
         if (!isNotExecuted(error)) lost = error;
         const waitMs = delayMs(attempt);
         if ((lost && !isIdempotent) || performance.now() + waitMs > deadlineMs) {

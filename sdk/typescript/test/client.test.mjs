@@ -88,6 +88,16 @@ test('a lost answer never enters an order twice', async () => {
   assert.equal((await client.openOrders()).length, 2);
 });
 
+test('neither a later rejection nor an ignored id settles a lost answer', async () => {
+  await act('lose-answer');
+  await assert.rejects(client.buy(FUTURE, 1, { price: '2.405' }), /^OutcomeUnknown: .*price_wrong_tick/);
+  await act('lose-answer');
+  const nothing = { currency: 'USD', amount: 0, address: 'bank', request_id: 'a' };
+  const wasSentOnce = (error) => error instanceof OutcomeUnknown && error.cause.code < 0;
+  await assert.rejects(client.call('private/withdraw', nothing), wasSentOnce);
+  await client.openOrders();
+});
+
 test('orders wait at a rate limit', async () => {
   await act('throttle');
   await Promise.all(Array.from({ length: 8 }, () => client.buy(FUTURE, 1, { price: '2.40' })));

@@ -17,6 +17,15 @@ Price = Decimal | str | int | float
 _QUERY = re.compile(
     r"\w+/(\w+\.)?((get|list)_\w+|ticker|test|hello|status|subscribe|simulate_portfolio|what_if|resolve_order)"
 )
+# The methods that recognise a repeat, each with the parameter that identifies it. Others may ignore such a parameter.
+_ID_PARAMS = {
+    "private/buy": "client_order_id",
+    "private/sell": "client_order_id",
+    "private/grid.rent": "request_id",
+    "private/grid.submit_job": "request_id",
+    "private/grid.create_auction": "request_id",
+    "private/grid.bid": "request_id",
+}
 _SHAPES = json.loads((files("calx.api") / "shapes.json").read_text())
 
 
@@ -31,11 +40,14 @@ class Request(Generic[R]):
         self.params = {name.rstrip("_"): value for name, value in params.items() if value is not None}
 
     @property
+    def is_query(self) -> bool:
+        """Whether it changes nothing."""
+        return bool(_QUERY.fullmatch(self.method))
+
+    @property
     def is_idempotent(self) -> bool:
         """Whether sending it twice does no more than sending it once."""
-        return bool(
-            _QUERY.fullmatch(self.method) or self.params.get("client_order_id") or self.params.get("request_id")
-        )
+        return self.is_query or bool(self.params.get(_ID_PARAMS.get(self.method, "")))
 
     def encode(self, request_id: int) -> str:
         message = {"jsonrpc": "2.0", "id": request_id, "method": self.method, "params": self.params}

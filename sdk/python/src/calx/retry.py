@@ -42,6 +42,9 @@ class Retry:
     def delay_s(self, error: CalxError | OSError) -> float:
         """How long to wait before the next attempt. Raises if there is to be none."""
         if not is_transient(error):
+            # The rejection of a repeat, such as for a key revoked meanwhile, says nothing of the first attempt.
+            if self._lost and not self._request.is_query:
+                raise OutcomeUnknown(self._request.method, self._request.params, error) from error
             raise error
         if not (isinstance(error, Unreachable) or (isinstance(error, ApiError) and error.name in _NOT_EXECUTED)):
             self._lost = error

@@ -1,7 +1,7 @@
 """Signed JSON-RPC requests over HTTP."""
 
 import http.client
-import select
+import selectors
 from typing import Any
 
 from calx.errors import Unreachable
@@ -48,9 +48,12 @@ class Transport:
 
     def _connect(self) -> None:
         socket = self._connection.sock
-        # An idle connection is readable only if the gateway has closed it.
-        if socket is not None and not select.select([socket], [], [], 0)[0]:
-            return
+        if socket is not None:
+            # An idle connection is readable only if the gateway has closed it. `select` fails from descriptor 1024 on.
+            with selectors.DefaultSelector() as selector:
+                selector.register(socket, selectors.EVENT_READ)
+                if not selector.select(0):
+                    return
         self.close()
         try:
             self._connection.connect()

@@ -56,7 +56,11 @@ final class HttpTransport {
                     } else if (NOT_EXECUTED.contains(e.name())) {
                         notExecuted = e;
                     } else {
-                        throw e;
+                        // The rejection of a repeat, such as for a key revoked meanwhile, says nothing of the first
+                        // attempt.
+                        throw lost == null || Request.isQuery(method)
+                                ? e
+                                : new OutcomeUnknownException(method, params, e);
                     }
                 } catch (SSLHandshakeException e) {
                     notExecuted = new CalxException("cannot reach " + endpoint + ": " + e.getMessage(), e);

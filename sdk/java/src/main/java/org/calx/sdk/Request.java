@@ -1,5 +1,6 @@
 package org.calx.sdk;
 
+import java.util.Map;
 import java.util.regex.Pattern;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JavaType;
@@ -14,6 +15,14 @@ import tools.jackson.databind.node.ObjectNode;
 public final class Request<R> {
     private static final Pattern QUERY = Pattern.compile(
             "\\w+/(\\w+\\.)?((get|list)_\\w+|ticker|test|hello|status|simulate_portfolio|what_if|resolve_order)");
+    /** The methods that recognise a repeat, each with the parameter that identifies it. Others may ignore such a parameter. */
+    private static final Map<String, String> ID_PARAMS = Map.of(
+            "private/buy", "client_order_id",
+            "private/sell", "client_order_id",
+            "private/grid.rent", "request_id",
+            "private/grid.submit_job", "request_id",
+            "private/grid.create_auction", "request_id",
+            "private/grid.bid", "request_id");
 
     final String method;
     final ObjectNode params;
@@ -49,9 +58,13 @@ public final class Request<R> {
 
     /** Whether sending it twice does no more than sending it once. */
     boolean isIdempotent() {
-        return QUERY.matcher(method).matches()
-                || params.hasNonNull("client_order_id")
-                || params.hasNonNull("request_id");
+        return isQuery(method)
+                || ID_PARAMS.containsKey(method)
+                        && !params.path(ID_PARAMS.get(method)).asString("").isEmpty();
+    }
+
+    static boolean isQuery(String method) {
+        return QUERY.matcher(method).matches();
     }
 
     R read(JsonNode json) {

@@ -130,6 +130,19 @@ class JavaSdkTest {
     }
 
     @Test
+    void neitherALaterRejectionNorAnIgnoredIdSettlesALostAnswer() {
+        venue.act("lose-answer");
+        assertThatThrownBy(() -> client.buy(SYMBOL, 1, new BigDecimal("2.405")))
+                .isInstanceOf(OutcomeUnknownException.class)
+                .hasMessageContaining("price_wrong_tick");
+        venue.act("lose-answer");
+        Map<String, Object> nothing = Map.of("currency", "USD", "amount", 0, "address", "bank", "request_id", "a");
+        assertThatThrownBy(() -> client.call("private/withdraw", nothing))
+                .isInstanceOf(OutcomeUnknownException.class)
+                .hasCauseInstanceOf(IOException.class);
+    }
+
+    @Test
     void rentsGpusAndSignsWithAnEd25519Key(@TempDir Path folder) throws IOException {
         try (SdkVenue grid = SdkVenue.withServices(folder);
                 CalxClient buyer = new CalxClient(grid.url(), KEY, SECRET);

@@ -61,6 +61,10 @@ final class SdkVenue extends SmallVenue {
 
     final List<ServedService> services = new ArrayList<>();
     private final MemoryKeyStore keys = new MemoryKeyStore().put(KEY, SECRET);
+    /** What marks the answers that {@code lose-answer} applies to. */
+    private static final List<String> LOSABLE =
+            List.of("\"result\":{\"order\"", "price_wrong_tick", "must be above zero");
+
     private final Random flow;
     private final Random network;
     private final List<Long> orderIds = new ArrayList<>();
@@ -201,7 +205,7 @@ final class SdkVenue extends SmallVenue {
     private Fate fate(String message) {
         watcher.accept(message);
         Fate fate = Fate.PASS;
-        if (message.contains("\"result\":{\"order\"") && losesNextOrderAnswer.getAndSet(false)) {
+        if (LOSABLE.stream().anyMatch(message::contains) && losesNextOrderAnswer.getAndSet(false)) {
             fate = Fate.CUT;
         } else if (isStormy && message.contains("\"channel\":\"calx.orders.")) {
             int draw = network.nextInt(20);
