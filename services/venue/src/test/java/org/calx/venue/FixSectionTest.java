@@ -21,7 +21,7 @@ class FixSectionTest {
                 temp.resolve("venue/venue.conf"), "\nfix { address = \"0.0.0.0:9878\" }\n", StandardOpenOption.APPEND);
         assertThatThrownBy(() -> VenueFile.read(venue.folder)).hasMessageContaining("unencrypted");
 
-        venue.edit("fix { address", "insecure-http = true\nfix { address");
+        venue.edit("\nfix {", "\ninsecure-http = true\nfix {");
         assertThat(venue.update().apply().restarted()).containsExactly("gateway-0");
         ConfigFile gateway = ConfigFile.readWithAnyKeys(venue.folder.runConfig("gateway-0"));
         assertThat(gateway.address("fix.address")).hasToString("0.0.0.0:9878");
