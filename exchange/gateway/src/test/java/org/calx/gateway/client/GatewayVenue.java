@@ -3,6 +3,7 @@ package org.calx.gateway.client;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import org.agrona.DirectBuffer;
 import org.calx.api.client.CommandLog;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.SequencedClient;
@@ -36,7 +37,17 @@ final class GatewayVenue extends SmallVenue implements Endpoint {
     /** One that has not gone further than to this protocol version. */
     GatewayVenue(ProtocolVersion version, UnaryOperator<GatewayConfig> change) {
         super(version);
-        CommandLog log = (buffer, offset, length) -> !isLogFull && exchange.offer(buffer, offset, length);
+        CommandLog log = new CommandLog() {
+            @Override
+            public boolean offer(DirectBuffer buffer, int offset, int length) {
+                return !isLogFull && exchange.offer(buffer, offset, length);
+            }
+
+            @Override
+            public int poll() {
+                return exchange.poll();
+            }
+        };
         gatewayClient = new SequencedClient(GATEWAY, 1, log, exchange.feed(0));
         gatewayClient.addReader((sequence, timestampNs, lastOfCommand, event) -> {
             if (isStreamBroken) {
