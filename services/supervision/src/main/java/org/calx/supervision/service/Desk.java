@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.calx.service.ServiceRuntime;
@@ -63,6 +64,10 @@ record Desk(
                     .orTimeout(MAX_REPLAY.toSeconds(), TimeUnit.SECONDS)
                     .join();
         } catch (CompletionException e) {
+            if (e.getCause() instanceof TimeoutException) {
+                // The work may still run, and clients take service_unavailable to mean that it did not.
+                throw e;
+            }
             throw e.getCause() instanceof ApiException answer
                     ? answer
                     : ApiError.SERVICE_UNAVAILABLE.because(e.getCause().toString());
