@@ -61,7 +61,7 @@ class LocalEngineTest extends EngineConformance {
             String seen = output(second, """
                     set +e; id -u
                     echo "files: $(find /work /tmp /dev/shm /calx -name first-secret)$(ls -d /home /root /sys %s 2>/dev/null)"
-                    echo "processes: $(cat /proc/[0-9]*/cmdline | grep -ac 'sleep.612')"
+                    echo "processes: $(cat /proc/[0-9]*/cmdline | grep -ac 'sleep.61[2]')"
                     echo "agent's variables: $(cat /proc/[0-9]*/environ 2>/dev/null | grep -ac hunter2)"
                     grep -E '^(CapEff|NoNewPrivs)' /proc/self/status | tr -d '\\t'
                     (: <>/dev/tcp/127.0.0.1/%d) 2>/dev/null; echo "connect: $?"
