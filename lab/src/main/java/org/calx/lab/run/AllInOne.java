@@ -208,14 +208,16 @@ final class AllInOne implements DemoVenue {
 
     @Override
     public void endTrading() {
-        CloseHelper.quietCloseAll(services);
-        services.clear();
+        services.forEach(DemoServiceHost::stopParticipants);
         if (market != null) {
             market.stop();
             join(marketThread);
             market.close();
         }
         CloseHelper.quietCloseAll(marketConnection, gateway, gatewayClient);
+        // After the gateway, which would report them as lost.
+        CloseHelper.quietCloseAll(services);
+        services.clear();
     }
 
     @Override

@@ -47,6 +47,7 @@ final class DemoServiceHost implements AutoCloseable {
     private final String token = UUID.randomUUID().toString();
     private Thread thread;
     private volatile CompletableFuture<AutoCloseable> participants;
+    private volatile boolean ending;
     private volatile boolean stopping;
 
     DemoServiceHost(DemoService service, DemoSettings settings) {
@@ -125,7 +126,7 @@ final class DemoServiceHost implements AutoCloseable {
                 if (runtime.doWork(System.nanoTime()) == 0) {
                     LockSupport.parkNanos(IDLE_NS);
                 }
-                if (participants == null && runtime.isWorking()) {
+                if (participants == null && !ending && runtime.isWorking()) {
                     participants = startParticipants(url, notices);
                 }
             }
@@ -137,7 +138,7 @@ final class DemoServiceHost implements AutoCloseable {
         DemoService.Context context = new DemoService.Context(url, folder, secrets, settings);
         return CompletableFuture.supplyAsync(() -> service.startParticipants(context), Thread::startVirtualThread)
                 .exceptionally(problem -> {
-                    if (!stopping) {
+                    if (!ending) {
                         notices.accept(
                                 "the participants of " + service.name() + " did not start: " + problem.getCause());
                     }
@@ -149,12 +150,17 @@ final class DemoServiceHost implements AutoCloseable {
         return folder.resolve("service.conf");
     }
 
-    @Override
-    public void close() {
+    /** Stops the simulated participants, while they can still reach the gateway. The service goes on. */
+    void stopParticipants() {
+        ending = true;
         if (participants != null && participants.isDone()) {
             CloseHelper.quietClose(participants.join());
             participants = CompletableFuture.completedFuture(null);
         }
+    }
+
+    @Override
+    public void close() {
         stopping = true;
         AllInOne.join(thread);
         if (participants != null) {

@@ -24,8 +24,8 @@ final class ServiceStream implements Runnable {
     private final Listener listener;
     private boolean outageLogged;
 
-    /** A service that starts together with the gateway gets a minute before its absence is logged. */
-    private long quietUntilNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+    /** A service that starts together with the gateway gets five minutes before its absence is logged. */
+    private long quietUntilNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
 
     /** Called on the stream's thread. */
     interface Listener {
