@@ -23,8 +23,11 @@ import tools.jackson.databind.JsonNode;
 /** All channels and who listens to them. Used on the exchange loop's thread alone. */
 public final class ChannelHub implements ChangeListener {
     private static final String USER_PREFIX = "user.";
-    /** A market maker follows every option that it quotes, so a key that may trade gets this many times the channels. */
-    private static final long TRADER_FACTOR = 10;
+    /** A market maker follows every option that it quotes, so a key that may trade gets more channels. */
+    private static final int TRADER_CHANNELS = 5_000;
+
+    /** An operator's limit below the default applies to every connection. */
+    private static final int DEFAULT_CHANNELS = 500;
 
     private final VenueMirror mirror;
     private final LongSupplier nanoTime;
@@ -79,7 +82,8 @@ public final class ChannelHub implements ChangeListener {
         Map<String, Subscription> mine = subscriptions.computeIfAbsent(subscriber, unused -> new LinkedHashMap<>());
         Set<String> all = new LinkedHashSet<>(mine.keySet());
         all.addAll(channels);
-        long limit = (signedIn != null && signedIn.mayTrade() ? TRADER_FACTOR : 1) * maxSubscriptions;
+        boolean isTrader = signedIn != null && signedIn.mayTrade() && maxSubscriptions >= DEFAULT_CHANNELS;
+        int limit = isTrader ? Math.max(TRADER_CHANNELS, maxSubscriptions) : maxSubscriptions;
         if (all.size() > limit) {
             throw new RpcException(ErrorCode.TOO_MANY_SUBSCRIPTIONS, "at most " + limit + " channels a connection");
         }

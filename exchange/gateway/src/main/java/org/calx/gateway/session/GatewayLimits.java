@@ -9,7 +9,7 @@ import org.calx.gateway.rate.Rate;
  * @param maxMessageBytes longest message, in characters of a WebSocket message or bytes of an HTTP body
  * @param maxConnections most WebSockets at a time. An address, or a key, may have as many of them as are free: alone half. One
  *     more is closed with code 1013
- * @param maxSubscriptions most channels of a connection; ten times as many with a key that may trade
+ * @param maxSubscriptions most channels of a connection; unless it is lowered, a key that may trade has at least 5,000
  * @param maxQueuedMessages most messages that wait for a slow reader; one more closes the connection with code 1008
  * @param maxQueuedChars most characters that wait for a slow reader, answers and notifications
  * @param maxUnanswered most requests of a connection without an answer

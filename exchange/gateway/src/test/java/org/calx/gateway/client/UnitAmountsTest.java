@@ -15,8 +15,7 @@ import tools.jackson.databind.JsonNode;
 class UnitAmountsTest {
     private static final String DECEMBER = "'instrument_name':'H100-31DEC26'";
 
-    private final GatewayVenue venue =
-            new GatewayVenue(config -> config.withLimits(config.limits().withMaxSubscriptions(2)));
+    private final GatewayVenue venue = new GatewayVenue();
     private final TestClient lots = new TestClient(venue).signIn(GatewayVenue.KEY, GatewayVenue.SECRET);
     private final TestClient units = new TestClient(venue).signIn(GatewayVenue.KEY + "+units", GatewayVenue.SECRET);
 
@@ -69,7 +68,6 @@ class UnitAmountsTest {
     void eachConnectionGetsMarketDataInItsOwnUnit() {
         String book = "book.H100-31DEC26.raw";
         String byOrder = "calx.orders.H100-31DEC26";
-        // Three channels are above the limit of a connection that may not trade.
         String channels = json("'channels':['%s','%s','quote.H100-31DEC26']".formatted(book, byOrder));
         lots.result("public/subscribe", channels);
         units.result("public/subscribe", channels);

@@ -69,7 +69,7 @@ class OpenVenueTest {
 
             Map.of(page.get(0), 4, page.get(1), 4, page.get(3), 4, page.get(5), 4, page.get(2), 0)
                     .forEach((repeated, code) -> assertOneLine(repeated, code));
-            assertOneLine("calx operate clock --dir myvenue --set 2200-01-01T00:00:00Z", 4);
+            assertOneLine("calx operate clock --dir myvenue --set 2099-01-01T00:00:00Z", 4);
             assertThat(cash(alice)).as("100,000 less ten taker fees").isEqualByComparingTo("99985");
 
             process("myvenue", "gateway-0").destroyForcibly();
@@ -132,7 +132,11 @@ class OpenVenueTest {
             killEverything();
             assertThat(up(page.get(1)).awaitLine("listening ")).isEqualTo(url);
             assertThat(position(alice, "H100-30SEP26")).isEqualTo(10);
+            Poll.until("every process is ready", () -> exitCode("calx status rehearsal") == 0);
             assertThat(succeed("calx status rehearsal")).contains("COMPUTE      business date 2026-08-06, open");
+            Poll.until(
+                    "the maker quotes again",
+                    () -> alice.result(ticker).path("best_ask_amount").asInt(0) > 0);
             bob.result("private/buy?instrument_name=H100-30SEP26&amount=10&type=market");
             assertThat(position(bob, "H100-30SEP26")).isZero();
         }
