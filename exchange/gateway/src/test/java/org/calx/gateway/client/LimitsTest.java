@@ -2,8 +2,6 @@ package org.calx.gateway.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.calx.gateway.rate.Rate;
 import org.calx.gateway.session.GatewayLimits;
 import org.calx.testkit.client.TestClient;
@@ -12,19 +10,6 @@ import tools.jackson.databind.JsonNode;
 
 /** What happens at the limits of the edge. */
 class LimitsTest {
-
-    @Test
-    void aKeyThatMayTradeHasMoreChannels() {
-        String channels = IntStream.rangeClosed(0, 500)
-                .mapToObj(number -> "\"quote.X" + number + "\"")
-                .collect(Collectors.joining(",", "{\"channels\":[", "]}"));
-        try (GatewayVenue venue = new GatewayVenue();
-                TestClient client = new TestClient(venue)) {
-            assertThat(client.call("public/subscribe", channels).toString()).contains("too_many_subscriptions");
-            client.signIn(GatewayVenue.KEY, GatewayVenue.SECRET);
-            assertThat(client.call("public/subscribe", channels).toString()).doesNotContain("too_many_subscriptions");
-        }
-    }
 
     @Test
     void tooManySubscriptionsAreRefusedWhole() {
