@@ -144,7 +144,9 @@ final class ObligationMethods {
         int agentId = count(call.params(), "agent_id");
         Currency currency = AccountMethods.settlement(call.params().text("currency"), context);
         long micros = call.params().micros(AMOUNT);
-        return ok(client -> client.setAllowance(call.identity().accountId(), agentId, micros, currency));
+        return ok(
+                ProtocolVersion.OPEN_VENUE,
+                client -> client.setAllowance(call.identity().accountId(), agentId, micros, currency));
     }
 
     private int instrumentId(Call call) {
@@ -160,12 +162,22 @@ final class ObligationMethods {
     }
 
     private CompletionStage<JsonNode> ok(Function<ExchangeClient, CompletableFuture<CommandOutcome>> command) {
-        return send(command).thenApply(outcome -> Json.text("ok"));
+        return ok(ProtocolVersion.MEMBERS_AND_DELIVERY, command);
+    }
+
+    private CompletionStage<JsonNode> ok(
+            ProtocolVersion since, Function<ExchangeClient, CompletableFuture<CommandOutcome>> command) {
+        return send(since, command).thenApply(outcome -> Json.text("ok"));
     }
 
     private CompletionStage<CommandOutcome> send(Function<ExchangeClient, CompletableFuture<CommandOutcome>> command) {
+        return send(ProtocolVersion.MEMBERS_AND_DELIVERY, command);
+    }
+
+    private CompletionStage<CommandOutcome> send(
+            ProtocolVersion since, Function<ExchangeClient, CompletableFuture<CommandOutcome>> command) {
         return commands.sendSince(
-                        ProtocolVersion.MEMBERS_AND_DELIVERY,
+                        since,
                         "this venue's clearing house does not do that yet",
                         () -> command.apply(context.client()))
                 .thenApply(outcome -> {

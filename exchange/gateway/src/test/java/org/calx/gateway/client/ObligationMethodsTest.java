@@ -9,6 +9,7 @@ import org.calx.model.Currency;
 import org.calx.model.ExerciseStyle;
 import org.calx.model.MarketPhase;
 import org.calx.model.OptionType;
+import org.calx.model.ProtocolVersion;
 import org.calx.model.Segregation;
 import org.calx.model.Side;
 import org.calx.testkit.client.TestClient;
@@ -51,6 +52,17 @@ class ObligationMethodsTest {
         venue.done(venue.operator.setRiskArray(id, 1, ScenarioArray.ofFuture(50_000_000)));
         venue.done(venue.operator.submitOrder(OrderRequest.limit(MAKER, id, Side.SELL, ticks, 3)));
         venue.done(venue.operator.submitOrder(OrderRequest.limit(TRADER, id, Side.BUY, ticks, 3)));
+    }
+
+    /** An older venue would ignore the command without an answer. */
+    @Test
+    void anOlderVenuesGatewayRejectsAnAllowance() {
+        try (GatewayVenue older = new GatewayVenue(ProtocolVersion.MEMBERS_AND_DELIVERY, config -> config);
+                TestClient trader = new TestClient(older).signIn(GatewayVenue.KEY, GatewayVenue.SECRET)) {
+            String allowance = "{\"agent_id\":20,\"currency\":\"USD\",\"amount\":500}";
+            assertThat(trader.error("private/calx.set_allowance", allowance).toString())
+                    .contains("does not do that yet");
+        }
     }
 
     @Test

@@ -14,7 +14,6 @@ import org.calx.api.client.OrderRequest;
 import org.calx.api.client.SequencedClient;
 import org.calx.api.event.ExchangeEvent.HoldChanged;
 import org.calx.model.Currency;
-import org.calx.model.ProtocolVersion;
 import org.calx.model.RejectReason;
 import org.calx.model.SenderRole;
 import org.calx.model.Side;
@@ -28,7 +27,7 @@ class HoldsTest {
     private static final int SERVICE = 3;
     private static final int OTHER_SERVICE = 4;
 
-    private ClearingVenue venue = new ClearingVenue();
+    private final ClearingVenue venue = new ClearingVenue();
     private int epoch;
 
     @BeforeEach
@@ -124,13 +123,5 @@ class HoldsTest {
             }
         }
         assertThat(cashMicros(SELLER)).isPositive();
-    }
-
-    @Test
-    void anOlderVenueHasNoHolds() {
-        venue = new ClearingVenue(ProtocolVersion.MEMBERS_AND_DELIVERY, 0, 0);
-        open();
-
-        assertThat(allow(GATEWAY, SERVICE, USD)).isEqualTo(RejectReason.LATER_PROTOCOL_VERSION);
     }
 }
