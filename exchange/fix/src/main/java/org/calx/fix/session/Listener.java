@@ -117,8 +117,8 @@ public final class Listener implements AutoCloseable {
     }
 
     /** Gives clients a moment to read their Logout. */
-    public void awaitClosed(Duration patience) throws InterruptedException {
-        long deadlineNs = System.nanoTime() + patience.toNanos();
+    public void awaitClosed(Duration timeout) throws InterruptedException {
+        long deadlineNs = System.nanoTime() + timeout.toNanos();
         for (Thread reader : connections.values()) {
             reader.join(Duration.ofNanos(deadlineNs - System.nanoTime()));
         }

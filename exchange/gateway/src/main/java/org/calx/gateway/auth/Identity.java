@@ -16,7 +16,7 @@ public record Identity(String keyId, int accountId, int scopes, long expiresMs, 
     /** Appended to a client id, it makes the amounts of that login units of the underlying instead of lots. */
     public static final String UNITS_SUFFIX = "+units";
 
-    /** Somebody whose amounts are lots. */
+    /** An identity whose amounts are in lots. */
     public Identity(String keyId, int accountId, int scopes, long expiresMs, SignIn signIn) {
         this(keyId, accountId, scopes, expiresMs, signIn, false);
     }
