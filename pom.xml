@@ -32,6 +32,7 @@
     <module>analytics/files</module>
     <module>analytics/fleet</module>
     <module>trading/maker</module>
+    <module>trading/broker</module>
     <module>exchange/gateway</module>
     <module>services/operations</module>
     <module>services/records</module>
@@ -117,6 +118,7 @@
       <dependency><groupId>org.calx</groupId><artifactId>finance</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>fleet</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>maker</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.calx</groupId><artifactId>broker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>fix</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>operations</artifactId><version>${project.version}</version></dependency>

@@ -32,6 +32,7 @@
     <dependency><groupId>org.calx</groupId><artifactId>finance</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>fleet</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>maker</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>broker</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>pricing</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>table</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>files</artifactId></dependency>

@@ -1,6 +1,7 @@
 package org.calx.app;
 
 import java.util.List;
+import org.calx.app.broker.BrokerCommand;
 import org.calx.app.compute.ComputeCommand;
 import org.calx.app.emergency.EmergencyCommand;
 import org.calx.app.emergency.ProtocolCommand;
@@ -93,6 +94,7 @@ public final class Main implements Runnable {
             PublisherCommand.class,
             ProviderCommand.class,
             MakerCommand.class,
+            BrokerCommand.class,
             ServiceCommand.class,
             SurveilCommand.class,
             AuditCommand.class,

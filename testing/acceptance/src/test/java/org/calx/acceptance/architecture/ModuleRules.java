@@ -43,6 +43,7 @@ final class ModuleRules {
             entry("finance", List.of("table", "service")),
             entry("fleet", List.of("table", "service")),
             entry("maker", List.of("model", "pricing", "api", "view", "service")),
+            entry("broker", List.of("model", "table", "api", "view", "service")),
             entry(
                     "venue",
                     List.of(

@@ -1,0 +1,10 @@
+package org.calx.app.broker;
+
+import picocli.CommandLine.Command;
+
+/** {@code calx broker}. */
+@Command(
+        name = "broker",
+        description = "Run a broker that routes clients' orders over several venues.",
+        subcommands = {})
+public final class BrokerCommand {}

@@ -1,0 +1,2 @@
+/** The commands of the broker. */
+package org.calx.app.broker;

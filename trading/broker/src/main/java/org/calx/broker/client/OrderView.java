@@ -1,0 +1,37 @@
+package org.calx.broker.client;
+
+import org.calx.model.Side;
+
+/**
+ * A client's order at one moment.
+ *
+ * @param clientOrderId the latest, if the order was replaced
+ * @param unknownLots sent to a venue that has not said what became of them
+ * @param averagePriceMicros of the fills, markup included; 0 without fills
+ * @param reason why it was cancelled, or empty
+ */
+public record OrderView(
+        long orderId,
+        String client,
+        String clientOrderId,
+        String instrument,
+        Side side,
+        long lots,
+        long limitPriceMicros,
+        String strategy,
+        Status status,
+        long filledLots,
+        long workingLots,
+        long unknownLots,
+        long averagePriceMicros,
+        long commissionMicros,
+        String reason,
+        long createdNs) {
+    /** {@code FILLED} and {@code CANCELLED} are final. */
+    public enum Status {
+        OPEN,
+        CANCELLING,
+        FILLED,
+        CANCELLED
+    }
+}

@@ -1,0 +1,30 @@
+package org.calx.broker.venue;
+
+/** What a venue reports. Any thread may call it. Reports and fills may repeat and arrive in any order. */
+public interface VenueListener {
+    /** The session is logged in. The broker reconciles before it routes. */
+    void onConnected();
+
+    void onDisconnected(String reason);
+
+    /** The best levels of a book, after each change and at least once a second. */
+    void onBook(VenueBook book);
+
+    /** The feed lost updates, so the book is unusable until the next {@link #onBook}. */
+    void onGap(String symbol);
+
+    /** A public trade, the broker's own included. */
+    void onTrade(String symbol, long priceMicros, long lots);
+
+    /** The venue's mark price or index. */
+    void onMark(String symbol, long priceMicros);
+
+    void onReport(ChildReport report);
+
+    void onFill(VenueFill fill);
+
+    /** A maker's answer to {@link VenuePort#requestQuotes}. */
+    void onQuote(long requestId, String quoteId, long priceMicros, long lots);
+
+    void onReconciled(long requestId, VenueState state);
+}

@@ -1,0 +1,53 @@
+package org.calx.broker.venue;
+
+import java.util.List;
+import java.util.Set;
+import org.calx.model.Side;
+
+/**
+ * The broker's connection to one venue. One thread calls it, and no method may block. A request that cannot be sent is
+ * dropped, never queued for the next connection: the broker notices the silence and reconciles.
+ */
+public interface VenuePort extends AutoCloseable {
+    /** What a venue offers beyond limit and immediate-or-cancel orders. */
+    enum Feature {
+        FILL_OR_KILL,
+        ICEBERG,
+        AT_CLOSE,
+        MIN_QUANTITY,
+        QUOTE_REQUESTS,
+        /** Two of the broker's orders may trade with each other. */
+        SELF_MATCH
+    }
+
+    /** Constant, and available before {@link #start}. */
+    Set<Feature> features();
+
+    /** Connects in the background, reconnects until closed, and subscribes to these symbols. */
+    void start(Set<String> symbols, VenueListener listener);
+
+    /**
+     * Called about every millisecond, for a port without threads of its own.
+     *
+     * @param nowNs since the epoch
+     */
+    default void poll(long nowNs) {}
+
+    /** Sends an order. The broker never sends an id twice. */
+    void send(ChildOrder order);
+
+    /** Asks to cancel an order, possibly one of an earlier process, and possibly more than once. */
+    void cancel(ChildOrder order);
+
+    /**
+     * Asks for the state and all fills of these orders, and for the account's positions and funds. The answer is one
+     * {@link VenueListener#onReconciled}, or nothing if the venue cannot give all of it; the broker then asks again.
+     */
+    void reconcile(long requestId, List<ChildOrder> orders);
+
+    /** Asks makers for firm quotes. Only called with {@link Feature#QUOTE_REQUESTS}. */
+    default void requestQuotes(long requestId, String symbol, Side side, long lots) {}
+
+    @Override
+    void close();
+}
