@@ -45,7 +45,10 @@ public final class Orders {
     private static double perSecond(int port, double seconds) throws IOException {
         try (Wire wire = new Wire(port)) {
             wire.send(SIGN_IN);
-            wire.read();
+            String signIn = wire.read();
+            if (signIn.contains("\"error\"")) {
+                throw new IOException("sign-in failed: " + signIn);
+            }
             for (int i = 0; i < AT_ONCE; i++) {
                 wire.send(ORDER);
             }
