@@ -14,12 +14,16 @@ public enum IdleMode {
     SPARING,
 
     /** Never sleep: the lowest latency, for the price of a core per thread. */
-    YIELD;
+    YIELD,
+
+    /** Sleep at once, up to 8 milliseconds: for services that no order waits for. */
+    BACKGROUND;
 
     IdleStrategy strategy() {
         return switch (this) {
             case BACKOFF -> backoff(10, 20, 1, 500);
             case SPARING -> backoff(1, 1, 250, 1_000);
+            case BACKGROUND -> backoff(1, 1, 250, 8_000);
             case YIELD -> new YieldingIdleStrategy();
         };
     }

@@ -1,5 +1,7 @@
 package org.calx.service;
 
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.BackoffIdleStrategy;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,7 +10,6 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongToIntFunction;
 import java.util.function.Supplier;
@@ -29,7 +30,8 @@ import org.calx.model.RejectReason;
  */
 public final class ServiceProcess {
     private static final System.Logger LOG = System.getLogger("org.calx.service");
-    private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long MIN_IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long MAX_IDLE_NS = TimeUnit.MILLISECONDS.toNanos(8);
     private static final long HUNG_NS = TimeUnit.MINUTES.toNanos(1);
 
     /** What a process does: opens its parts, works until {@link #isStopping}, closes them. */
@@ -93,12 +95,11 @@ public final class ServiceProcess {
     public void loop(LongToIntFunction work) {
         cycleNs = System.nanoTime();
         looping = true;
+        IdleStrategy idle = new BackoffIdleStrategy(0, 0, MIN_IDLE_NS, MAX_IDLE_NS);
         while (!isStopping()) {
             long nowNs = System.nanoTime();
             cycleNs = nowNs;
-            if (work.applyAsInt(nowNs) == 0) {
-                LockSupport.parkNanos(IDLE_NS);
-            }
+            idle.idle(work.applyAsInt(nowNs));
         }
     }
 

@@ -1,5 +1,6 @@
 package org.calx.venue;
 
+import org.calx.cluster.IdleMode;
 import static com.typesafe.config.ConfigUtil.quoteString;
 
 import com.typesafe.config.ConfigUtil;
@@ -228,13 +229,14 @@ public final class ProcessFiles {
     }
 
     private String client(VenueSender sender, Admin kind, int node, HostPort admin) {
+        boolean inBackground = deployment.idle() == IdleMode.SPARING && kind != Admin.GATEWAY && kind != Admin.MAKER;
         return "members = %s\nhost = %s\nsender = %d\nops = \"%s\"\nidle = %s\n"
                         .formatted(
                                 deployment.nodesText(),
                                 quoteString(deployment.nodes().get(node).host()),
                                 sender.id(),
                                 admin,
-                                deployment.idleText())
+                                inBackground ? "background" : deployment.idleText())
                 + (kind == Admin.GATEWAY || kind == Admin.MAKER || hasStandby(kind) ? "" : SLOW_BEAT)
                 + (sender.role().signs() ? "key = \"../keys/" + sender.name() + ".pem\"\n" : "");
     }

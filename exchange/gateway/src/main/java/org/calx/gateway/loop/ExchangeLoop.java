@@ -30,6 +30,11 @@ public final class ExchangeLoop implements AutoCloseable {
 
     private static final long EXPECTS_RESULT_NS = 2_000_000;
 
+    /** Waking up 5,000 times a second costs a virtual machine a fifth of a core, so a quiet gateway sleeps longer. */
+    private static final long QUIET_IDLE_NS = 1_000_000;
+
+    private static final long QUIET_AFTER_NS = 5_000_000;
+
     /** How long questions are answered before the exchange is listened to again; the last one may take longer. */
     private static final long QUESTIONS_NS = 500_000;
 
@@ -114,6 +119,7 @@ public final class ExchangeLoop implements AutoCloseable {
 
     private void run() {
         long taskNs = System.nanoTime();
+        long workNs = taskNs;
         try {
             while (running) {
                 roundNs = System.nanoTime();
@@ -121,7 +127,11 @@ public final class ExchangeLoop implements AutoCloseable {
                 int tasksRun = runTasks();
                 taskNs = tasksRun > 0 ? roundNs : taskNs;
                 tick.run();
-                if (work + tasksRun == 0) {
+                if (work + tasksRun > 0) {
+                    workNs = roundNs;
+                } else if (roundNs - workNs > QUIET_AFTER_NS) {
+                    LockSupport.parkNanos(QUIET_IDLE_NS);
+                } else {
                     LockSupport.parkNanos(roundNs - taskNs < EXPECTS_RESULT_NS ? NAP_NS : IDLE_NS);
                 }
             }

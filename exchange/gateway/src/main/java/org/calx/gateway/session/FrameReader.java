@@ -14,7 +14,7 @@ import java.time.Duration;
 
 /**
  * Reads one WebSocket on the web server's virtual thread. Virtual threads are not interrupted by the clock, so one whose
- * client always has more to say lets the others go first after each frame. A connection that is being closed is read for its
+ * client always has more to say lets the others go first after each time slice. A connection that is being closed is read for its
  * end alone, and slowly.
  */
 public final class FrameReader implements ServerConnection {
@@ -22,6 +22,9 @@ public final class FrameReader implements ServerConnection {
 
     /** A character has at most 3 bytes of UTF-8 where Java counts one; the rest is for the frame. */
     private static final int BYTES_OF_CHARACTER = 4;
+
+    /** A yield wakes another carrier thread and costs as much as an order, so it is not done for every frame. */
+    private static final long TIME_SLICE_NS = 250_000;
 
     private static final int MOST_CONTROL_BYTES = 125;
     private static final long PAUSE_WHEN_CLOSING_MS = 1;
@@ -57,8 +60,12 @@ public final class FrameReader implements ServerConnection {
             return;
         }
         try {
+            long yieldedNs = System.nanoTime();
             while (!isStopping && !thread.isInterrupted() && take(next())) {
-                Thread.yield();
+                if (System.nanoTime() - yieldedNs > TIME_SLICE_NS) {
+                    Thread.yield();
+                    yieldedNs = System.nanoTime();
+                }
             }
         } catch (WsCloseException e) {
             connection.close(e.closeCode(), e.getMessage());
