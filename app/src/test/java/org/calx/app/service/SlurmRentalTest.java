@@ -190,6 +190,7 @@ class SlurmRentalTest {
                         Optional.empty(),
                         command,
                         Optional.of(env),
+                        Optional.empty(),
                         Optional.empty()),
                 JobView.class);
     }

@@ -251,7 +251,8 @@ record BuyerMethods(GridService service, Methods methods) {
                                         Optional.empty(),
                                         "python train.py",
                                         Optional.empty(),
-                                        Optional.empty()),
+                                        Optional.empty(),
+                                        Optional.of(3_600L)),
                                 JOB)
                         .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, OVER_BUDGET, LIMIT_REACHED),
                 (caller, submit) ->

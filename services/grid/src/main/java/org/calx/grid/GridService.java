@@ -24,6 +24,7 @@ import org.calx.grid.market.Repairs;
 import org.calx.grid.market.Resales;
 import org.calx.grid.money.Bills;
 import org.calx.grid.money.Escrow;
+import org.calx.grid.money.IndexFeed;
 import org.calx.grid.money.Metering;
 import org.calx.grid.money.Settlement;
 import org.calx.grid.state.Amounts;
@@ -37,7 +38,7 @@ import org.calx.service.store.Transaction;
 /** Puts the parts of the service together, and runs their timed work. */
 final class GridService implements Service {
     private static final long FORWARDS_EVERY_S = 10;
-    private static final long CARBON_EVERY_S = 60;
+    private static final long FILES_EVERY_S = 60;
 
     final Grid grid;
     final Escrow escrow;
@@ -58,6 +59,7 @@ final class GridService implements Service {
     final Jobs jobs;
     private final Lifecycle lifecycle;
     private final Forwards forwards;
+    private final IndexFeed indexFeed;
     private long lastS;
     private boolean leasesDue;
 
@@ -82,6 +84,7 @@ final class GridService implements Service {
         jobs = new Jobs(grid, leases, folders);
         lifecycle = new Lifecycle(grid, leases, repairs, resales, settlement);
         forwards = new Forwards(grid, leases, matcher);
+        indexFeed = new IndexFeed(grid, bills);
         escrow.onAnswer(Escrow.Kind.LEASE, lifecycle::onHold);
         escrow.onAnswer(Escrow.Kind.BOND, fleets::onHold);
         escrow.onAnswer(Escrow.Kind.CERTIFICATES, certificates::onHold);
@@ -117,11 +120,13 @@ final class GridService implements Service {
     private void everySecond(long nowS) {
         registry.doWork();
         auctions.doWork();
+        jobs.endOverdue();
         if (nowS / FORWARDS_EVERY_S != lastS / FORWARDS_EVERY_S) {
             forwards.doWork();
         }
-        if (nowS / CARBON_EVERY_S != lastS / CARBON_EVERY_S) {
+        if (nowS / FILES_EVERY_S != lastS / FILES_EVERY_S) {
             carbon.refresh();
+            indexFeed.doWork();
         }
         if (nowS / Amounts.HOUR_S != lastS / Amounts.HOUR_S) {
             grid.transact(() -> {

@@ -53,7 +53,8 @@ class JobsTest extends MarketTestBase {
                         Optional.empty(),
                         "true",
                         Optional.empty(),
-                        folderSha256),
+                        folderSha256,
+                        Optional.empty()),
                 JobView.class);
     }
 

@@ -8,6 +8,9 @@ import static org.calx.grid.Market.RIVAL;
 import static org.calx.grid.Market.SELLER;
 import static org.calx.grid.Market.h100;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +47,12 @@ import org.junit.jupiter.api.Test;
 class MeteringTest extends MarketTestBase {
     private SimulatedCluster cluster;
     private long startS;
+
+    @Override
+    String config() throws IOException {
+        return "prices-folder = "
+                + Files.createDirectory(folder.resolve("prices")).getFileName();
+    }
 
     @BeforeEach
     void rent() {
@@ -168,6 +177,21 @@ class MeteringTest extends MarketTestBase {
 
         assertThat(market.gain(SELLER)).isEqualByComparingTo("28.80");
         assertThat(market.held(ALICE)).isZero();
+    }
+
+    @Test
+    void aDaysRentalsAreWrittenForTheIndexAfterMidnight() throws IOException {
+        market.clusters.add(cluster);
+        market.settle();
+        Path file = folder.resolve("prices/rentals-2027-01-15.csv");
+        assertThat(file).doesNotExist();
+
+        market.pass(24 * HOUR);
+
+        assertThat(Files.readAllLines(file)).hasSize(2);
+        assertThat(Files.readAllLines(file).getLast())
+                .startsWith("2027-01-15,trade,cluster-1,")
+                .contains(",3.6000,16.000000,");
     }
 
     @Test

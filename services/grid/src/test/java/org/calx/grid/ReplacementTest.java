@@ -2,6 +2,7 @@ package org.calx.grid;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 import static org.calx.grid.Market.ALICE;
 import static org.calx.grid.Market.BOB;
 import static org.calx.grid.Market.HOUR;
@@ -13,6 +14,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.calx.grid.api.Billing.Dispute;
 import org.calx.grid.api.Billing.ReportPage;
 import org.calx.grid.api.Renting.LeaseId;
@@ -198,6 +200,20 @@ class ReplacementTest extends MarketTestBase {
                 .isEqualTo("AQID");
         assertThatThrownBy(() -> market.agents.getFolder(new GetFolder(Digests.hex("cluster-1"), 1, 0)))
                 .hasMessageContaining("not_found");
+    }
+
+    @Test
+    void theBillNamesTheClusterOfEachTime() {
+        buyIn();
+        market.pass(9 * HOUR);
+        market.settle();
+
+        Map<String, Long> unitS = market.bill(ALICE).stream()
+                .collect(Collectors.groupingBy(
+                        row -> row.get("PublisherName"),
+                        Collectors.summingLong(row -> Long.parseLong(row.get("x_UnitSeconds")))));
+        assertThat(unitS.get("cluster-1")).isCloseTo(8 * HOUR / 2, within(16L));
+        assertThat(unitS.get("cluster-2")).isCloseTo(8 * 19 * HOUR / 2, within(16L));
     }
 
     @Test

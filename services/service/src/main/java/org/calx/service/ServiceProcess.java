@@ -1,7 +1,5 @@
 package org.calx.service;
 
-import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.BackoffIdleStrategy;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +12,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongToIntFunction;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
 import org.calx.app.Ending;
 import org.calx.app.ExitCode;
 import org.calx.app.Logging;

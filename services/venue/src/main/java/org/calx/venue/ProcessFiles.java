@@ -1,6 +1,5 @@
 package org.calx.venue;
 
-import org.calx.cluster.IdleMode;
 import static com.typesafe.config.ConfigUtil.quoteString;
 
 import com.typesafe.config.ConfigUtil;
@@ -18,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.calx.app.config.HostPort;
+import org.calx.cluster.IdleMode;
 import org.calx.venue.Deployment.Admin;
 
 /**

@@ -130,6 +130,7 @@ final class GridStartBench implements Callable<Integer> {
                         Optional.empty(),
                         "echo started",
                         Optional.empty(),
+                        Optional.empty(),
                         Optional.empty()),
                 JobView.class);
         int[] received = {0};

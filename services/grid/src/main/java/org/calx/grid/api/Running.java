@@ -13,6 +13,9 @@ public final class Running {
     /** Max size of a job's zipped folder. */
     public static final int MAX_FOLDER_BYTES = 32 << 20;
 
+    /** The longest time limit of a job, which is the longest lease. */
+    public static final long MAX_TIME_LIMIT_S = 366 * 86_400;
+
     private Running() {}
 
     /** A piece of a zip archive of a job's working folder. */
@@ -55,7 +58,15 @@ public final class Running {
             Optional<Map<String, String>> env,
 
             @Field(value = "SHA-256 of an uploaded folder.", min = 64, max = 64)
-            Optional<String> folderSha256) {}
+            Optional<String> folderSha256,
+
+            @Field(
+                    value =
+                            "The job fails once an attempt has run this long. Of a lease's waiting jobs, those with short limits start first.",
+                    unit = "s",
+                    min = 1,
+                    max = MAX_TIME_LIMIT_S)
+            Optional<Long> timeLimitS) {}
 
     /** Names a job. */
     public record JobId(@Field("The job's number.") long jobId) {}

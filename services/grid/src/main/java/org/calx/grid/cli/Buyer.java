@@ -143,7 +143,8 @@ public final class Buyer {
                         file.setup(),
                         file.command(),
                         Optional.of(file.env()),
-                        zip.map(client::upload)),
+                        zip.map(client::upload),
+                        file.timeLimitS()),
                 JobView.class);
         String submitted = "job " + job.jobId() + " on lease " + job.leaseId();
         if (detach) {

@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
@@ -38,9 +40,12 @@ public record JobFile(
         Optional<Path> folder,
         Optional<String> setup,
         String command,
-        Map<String, String> env) {
+        Map<String, String> env,
+        Optional<Long> timeLimitS) {
     private static final int MAX_BYTES = 128 * 1024;
-    private static final List<String> KEYS = List.of("name", "resources", "folder", "setup", "command", "env");
+    private static final Pattern TIME = Pattern.compile("([1-9]\\d{0,8}) ?([smhd])");
+    private static final List<String> KEYS =
+            List.of("name", "resources", "folder", "setup", "command", "env", "time_limit");
     private static final List<String> RESOURCE_KEYS =
             List.of("model", "gpus", "cores", "hours", "max_price", "tier", "grade", "region", "flexible_hours");
 
@@ -95,7 +100,22 @@ public record JobFile(
                 field.apply("command")
                         .map(node -> script(node, "command"))
                         .orElseThrow(() -> new IllegalArgumentException("command is missing")),
-                env);
+                env,
+                field.apply("time_limit").map(JobFile::seconds));
+    }
+
+    private static long seconds(Node node) {
+        Matcher time = TIME.matcher(scalar(node, "time_limit").strip());
+        if (!time.matches()) {
+            throw at(node, "time_limit must be a whole number with s, m, h or d, such as 90m");
+        }
+        return Long.parseLong(time.group(1))
+                * switch (time.group(2)) {
+                    case "s" -> 1;
+                    case "m" -> 60;
+                    case "h" -> 3_600;
+                    default -> 86_400;
+                };
     }
 
     private static Demand demand(Node node) {

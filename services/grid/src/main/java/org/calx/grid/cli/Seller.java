@@ -17,7 +17,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.calx.app.CsvTable;
-import org.calx.app.CsvText;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.grid.api.Billing.GetTrades;
@@ -26,7 +25,7 @@ import org.calx.grid.api.Green.Certificate;
 import org.calx.grid.api.Green.Holding;
 import org.calx.grid.api.Green.Import;
 import org.calx.grid.api.Green.OfferCertificates;
-import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.api.RentalTable;
 import org.calx.grid.api.Selling.AuctionView;
 import org.calx.grid.api.Selling.ClusterId;
 import org.calx.grid.api.Selling.CreateAuction;
@@ -36,7 +35,6 @@ import org.calx.grid.api.Selling.NodeView;
 import org.calx.grid.api.Selling.SetBond;
 import org.calx.grid.client.BuyerClient;
 import org.calx.grid.client.Rpc;
-import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Enrolment.Outcome;
 import org.calx.grid.protocol.Enrolment.Rejection;
 import org.calx.service.method.NoParams;
@@ -171,30 +169,9 @@ public final class Seller {
     /** Prints a day's rentals as observations for {@code calx index compute}. */
     public void trades(LocalDate date) {
         List<RentalTrade> trades = rpc.list("public/grid.get_trades", new GetTrades(date), RentalTrade.class);
-        String currency = client.info().currency();
         terminal.result(
                 Map.of("trades", trades),
-                () ->
-                        "date,kind,provider,group,region,model,gpu_count,term,currency,unit,price,gpu_hours,source,generated"
-                                + trades.stream()
-                                        .filter(trade -> !Enrolment.CPU.equals(trade.model()))
-                                        .map(trade -> "\n"
-                                                + CsvText.line(List.of(
-                                                        date.toString(),
-                                                        "trade",
-                                                        trade.provider().replaceAll("[,\"#]", " "),
-                                                        trade.group(),
-                                                        trade.region(),
-                                                        trade.model(),
-                                                        "1",
-                                                        trade.tier() == Tier.SPOT ? "spot" : "on-demand",
-                                                        currency,
-                                                        "gpu-hour",
-                                                        text(trade.price()),
-                                                        text(trade.gpuHours()),
-                                                        "calx-grid",
-                                                        trade.simulated() ? "1" : "0")))
-                                        .collect(Collectors.joining()));
+                () -> RentalTable.csv(date, client.info().currency(), trades));
     }
 
     /** Imports a registry's file of certificates for an account. */

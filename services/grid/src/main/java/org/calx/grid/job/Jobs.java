@@ -58,6 +58,7 @@ public final class Jobs {
             job.setup = withoutNul("setup", request.setup().orElse(""));
             job.command = withoutNul("command", request.command());
             job.env = environment(request.env().orElse(Map.of()));
+            job.timeLimitS = request.timeLimitS().orElse(0L);
             job.folderSha256 = request.folderSha256().orElse("");
             job.folderBytes = request.folderSha256()
                     .map(sha256 -> folders.verifiedSize(accountId, sha256))
@@ -111,6 +112,22 @@ public final class Jobs {
         }
     }
 
+    /** Fails the jobs that have run for their time limit. Their agents then stop them. */
+    public void endOverdue() {
+        List<Job> overdue = grid.jobs.open().stream()
+                .filter(job -> job.state == JobState.RUNNING
+                        && job.timeLimitS > 0
+                        && grid.nowS() - job.startedS >= job.timeLimitS)
+                .toList();
+        if (!overdue.isEmpty()) {
+            grid.transact(() -> {
+                overdue.forEach(
+                        job -> finish(job, JobState.FAILED, "it ran for its time limit of " + job.timeLimitS + " s"));
+                return null;
+            });
+        }
+    }
+
     private void finish(Job job, JobState state, String message) {
         grid.finish(job, state, message);
         Lease lease = grid.leases.get(job.leaseId);
@@ -138,6 +155,9 @@ public final class Jobs {
             job.exitCode = report.exitCode().orElse(null);
             finish(job, report.state(), message);
         } else if (job.isOpen()) {
+            if (job.state != JobState.RUNNING) {
+                job.startedS = grid.nowS();
+            }
             job.state = report.state();
             job.message = message;
         }

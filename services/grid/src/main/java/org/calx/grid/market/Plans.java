@@ -72,6 +72,7 @@ public final class Plans {
                 job.command,
                 job.env,
                 job.folderBytes,
-                job.folderSha256);
+                job.folderSha256,
+                job.timeLimitS);
     }
 }

@@ -67,7 +67,7 @@ public final class Bills {
                         lease.id,
                         lease.accountId,
                         lease.seller,
-                        lease.clusterId,
+                        lease.clusterAt(fromS),
                         lease.model,
                         lease.tier.name(),
                         kind.name(),

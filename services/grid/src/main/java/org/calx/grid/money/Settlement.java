@@ -56,7 +56,8 @@ public final class Settlement {
         }
         if (lease.payableS > lease.settledS && nowS >= lease.payableAtS) {
             long fromS = lease.settledS;
-            grid.changed(lease).settledS = lease.payableS;
+            // One charge for each cluster, so that bills and the index name the provider of the time.
+            grid.changed(lease).settledS = Math.min(lease.payableS, lease.movedAfterS(fromS));
             pay(lease, fromS, Bills.Kind.USAGE);
             return nowS;
         }

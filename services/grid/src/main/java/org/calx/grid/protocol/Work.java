@@ -91,7 +91,10 @@ public final class Work {
             long folderBytes,
 
             @Field("SHA-256 of that archive in hex; empty for none.")
-            String folderSha256) {}
+            String folderSha256,
+
+            @Field(value = "Its time limit, for its priority; 0 for none. The venue enforces it.", unit = "s")
+            long timeLimitS) {}
 
     /** How far a job is. */
     public enum JobState {

@@ -19,6 +19,12 @@ public final class Job extends Document {
     public Integer exitCode;
     public String message;
 
+    /** 0 for none. */
+    public long timeLimitS;
+
+    /** When this attempt was first reported as running. */
+    public long startedS;
+
     /** The stored output of all attempts. */
     public long logBytes;
 

@@ -145,6 +145,24 @@ public final class Lease extends Document {
                 .toList();
     }
 
+    /** The cluster that had the lease at a time; outside its time, the latest. */
+    public long clusterAt(long atS) {
+        return during(atS, atS + 1).stream()
+                .map(placement -> placement.clusterId)
+                .findFirst()
+                .orElse(clusterId);
+    }
+
+    /** When the lease first moved to another cluster after a time; {@link Long#MAX_VALUE} if it has not. */
+    public long movedAfterS(long atS) {
+        long cluster = clusterAt(atS);
+        return placements.stream()
+                .filter(placement -> placement.fromS > atS && placement.clusterId != cluster)
+                .mapToLong(placement -> placement.fromS)
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+
     /** The placements in the disputed time, which are of one cluster; without a dispute, all of them. */
     public List<Placement> disputed() {
         return dispute == null ? placements : during(dispute.fromS(), dispute.toS());

@@ -14,6 +14,7 @@ import org.calx.model.Currency;
  * @param disputeWindowS how long complete usage waits before it is paid
  * @param reportDeadlineS usage that is not reported within this time is never paid
  * @param paymentIntervalS the shortest stretch of a running lease that is paid at once
+ * @param pricesFolder where the index reads its observations
  * @param registries the accounts that may import certificates
  */
 public record Settings(
@@ -25,6 +26,7 @@ public record Settings(
         long paymentIntervalS,
         int releaseFeePercent,
         Optional<Path> carbonFile,
+        Optional<Path> pricesFolder,
         Set<String> registries) {
 
     /** The configuration keys. */
@@ -37,6 +39,7 @@ public record Settings(
             "payment-interval",
             "release-fee-percent",
             "carbon-file",
+            "prices-folder",
             "certificate-registries");
 
     /** @throws org.calx.app.UserError naming the key that is wrong */
@@ -50,6 +53,7 @@ public record Settings(
                 seconds(config, "payment-interval", 1, Duration.ofHours(1)),
                 config.whole("release-fee-percent", 0, 100, 20),
                 config.optionalPath("carbon-file"),
+                config.optionalPath("prices-folder"),
                 config.has("certificate-registries") ? Set.copyOf(config.texts("certificate-registries")) : Set.of());
     }
 

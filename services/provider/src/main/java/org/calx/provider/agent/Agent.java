@@ -225,7 +225,9 @@ final class Agent {
 
     private long priority(Assignment lease, JobOrder order) {
         int units = lease.slots().stream().mapToInt(Slot::units).sum();
-        return MAX_PRIORITY - (long) QueueOrder.DEFAULT.rankS(seenS(order), lease.endS() - lease.startS(), units);
+        long leaseS = lease.endS() - lease.startS();
+        long limitS = order.timeLimitS() == 0 ? leaseS : Math.min(order.timeLimitS(), leaseS);
+        return MAX_PRIORITY - (long) QueueOrder.DEFAULT.rankS(seenS(order), limitS, units);
     }
 
     private void reportUsage() {

@@ -158,6 +158,23 @@ class AgentTest {
     }
 
     @Test
+    void aJobWithAShortLimitGoesFirstAndIsStoppedAtItsLimit() {
+        JobView unlimited = submit("cat first", Optional.empty());
+        JobView limited =
+                submit("echo limited > first; echo started; tail -f /dev/null", Optional.empty(), Optional.of(30L));
+        await(() -> log(limited).length > 0);
+        assertThat(view(unlimited).state()).isEqualTo(JobState.QUEUED);
+
+        pass(30);
+        await(() -> view(unlimited).state().isFinal());
+
+        assertThat(view(limited).state()).isEqualTo(JobState.FAILED);
+        assertThat(view(limited).message())
+                .hasValueSatisfying(text -> assertThat(text).contains("time limit"));
+        assertThat(log(unlimited)).asString().isEqualTo("limited\n");
+    }
+
+    @Test
     void aFaultStopsTheBillAndDrainsTheNodeUntilItIsResumed() throws IOException {
         pass(100);
         Files.writeString(
@@ -279,6 +296,10 @@ class AgentTest {
     }
 
     private JobView submit(String command, Optional<String> folderSha256) {
+        return submit(command, folderSha256, Optional.empty());
+    }
+
+    private JobView submit(String command, Optional<String> folderSha256, Optional<Long> timeLimitS) {
         return buyer.call(
                 "submit_job",
                 new Submit(
@@ -289,7 +310,8 @@ class AgentTest {
                         Optional.empty(),
                         command,
                         Optional.of(Map.of()),
-                        folderSha256),
+                        folderSha256,
+                        timeLimitS),
                 JobView.class);
     }
 

@@ -171,7 +171,7 @@ abstract class EngineConformance {
 
     static Job job(Assignment lease, String name, String setup, String command, Map<String, String> env, Path zip) {
         return new Job(
-                new JobOrder(IDS.incrementAndGet(), 1, lease.leaseId(), name, setup, command, env, 0, ""), zip, 1);
+                new JobOrder(IDS.incrementAndGet(), 1, lease.leaseId(), name, setup, command, env, 0, "", 0), zip, 1);
     }
 
     void submit(Assignment lease, Job job) {

@@ -63,7 +63,8 @@ public final class Venue {
         int gateways = args.length == 0 ? 1 : Integer.parseInt(args[0]);
         for (int i = 0; i < gateways; i++) {
             ExchangeClient client = exchange.client(GATEWAY + i, 1);
-            GatewayServer gateway = GatewayServer.start(config(args.length > 0), client, commands.getLast().join().eventSequence());
+            GatewayServer gateway = GatewayServer.start(
+                    config(args.length > 0), client, commands.getLast().join().eventSequence());
             open.add(gateway);
             open.add(client);
             while (!gateway.isReady()) {

@@ -1,0 +1,49 @@
+package org.calx.grid.money;
+
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import org.calx.grid.api.RentalTable;
+import org.calx.grid.state.Grid;
+
+/** Writes each past day's rentals into the folder that the index reads. */
+public final class IndexFeed {
+    private static final System.Logger LOG = System.getLogger(IndexFeed.class.getName());
+
+    private final Grid grid;
+    private final Bills bills;
+    private LocalDate written;
+
+    /** Feeds the rentals of this grid, if its settings name a folder. */
+    public IndexFeed(Grid grid, Bills bills) {
+        this.grid = grid;
+        this.bills = bills;
+    }
+
+    /** Writes yesterday's file unless it exists. A failure is logged, and the next call tries again. */
+    public void doWork() {
+        LocalDate yesterday = LocalDate.ofInstant(Instant.ofEpochSecond(grid.nowS()), ZoneOffset.UTC)
+                .minusDays(1);
+        if (grid.settings.pricesFolder().isEmpty() || yesterday.equals(written)) {
+            return;
+        }
+        Path file = grid.settings.pricesFolder().orElseThrow().resolve("rentals-" + yesterday + ".csv");
+        String text = RentalTable.csv(
+                yesterday, grid.settings.currency().name(), grid.transact(() -> bills.trades(yesterday)));
+        try {
+            if (text.lines().count() > 1 && !Files.exists(file)) {
+                // The index skips hidden files, so it never reads half of this one.
+                Path partial = Files.writeString(file.resolveSibling("." + file.getFileName()), text + "\n");
+                Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+            }
+            written = yesterday;
+        } catch (IOException e) {
+            LOG.log(Level.WARNING, "cannot write " + file + ", and will try again: " + e);
+        }
+    }
+}
