@@ -2420,8 +2420,21 @@
         <field name="personId" id="7" type="int32" description="The person whose session it is; 0 for a program's key."/>
         <data name="keyId" id="8" type="varText"/>
         <data name="allowedIps" id="9" type="varText" description="Comma-separated addresses and CIDR ranges; empty for all."/>
+        <data name="createdBy" id="10" type="varText" description="The id of the key that created it, user:N for a person, or empty for an operator's command."/>
     </sbe:message>
-    <sbe:message name="RevokeApiKey" id="336" sinceVersion="12" description="Revokes an API key or ends a session, for the account itself or by privilege." calx:protocol="OPEN_VENUE" calx:desk="accountDesk">
+    <sbe:message name="CreateChildApiKey" id="337" sinceVersion="12" description="Creates an API key on behalf of a key or session that is not revoked, and records its creator." calx:protocol="OPEN_VENUE" calx:desk="accountDesk">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="accountId" id="2" type="int32"/>
+        <field name="scopes" id="3" type="int32" description="Bits, as in ApiKey."/>
+        <field name="kind" id="4" type="KeyKind"/>
+        <field name="verifier" id="5" type="PublicKey" description="The Ed25519 public key, or zero for HMAC."/>
+        <field name="expiresMs" id="6" type="int64" description="Milliseconds since 1970-01-01; 0 for never."/>
+        <field name="replacesParent" id="7" type="BooleanType" description="Whether the parent is revoked, and the new key gets the parent's creator."/>
+        <data name="keyId" id="8" type="varText"/>
+        <data name="allowedIps" id="9" type="varText" description="Comma-separated addresses and CIDR ranges; empty for all."/>
+        <data name="parentKeyId" id="10" type="varText"/>
+    </sbe:message>
+    <sbe:message name="RevokeApiKey" id="336" sinceVersion="12" description="Revokes an API key with the keys of its account that descend from it, or ends a session, for the account itself or by privilege." calx:protocol="OPEN_VENUE" calx:desk="accountDesk">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="cancel" id="3" type="BooleanType" description="Whether the account's orders and pending withdrawals are cancelled too."/>

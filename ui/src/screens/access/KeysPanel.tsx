@@ -12,6 +12,7 @@ interface ApiKey {
   public_key?: string;
   max_scope: string;
   expires_at?: number;
+  created_by?: string;
   ip_whitelist: string[];
 }
 
@@ -56,6 +57,7 @@ export function KeysPanel({ accountId }: { accountId?: number }) {
       cell: (key) => (key.expires_at ? <Time ms={key.expires_at} /> : texts.never),
     },
     { key: 'ips', head: texts.ips, start: true, cell: (key) => key.ip_whitelist.join(', ') || texts.any },
+    { key: 'creator', head: texts.createdBy, start: true, cell: (key) => key.created_by ?? texts.operator },
     {
       key: 'act',
       head: texts.actions,

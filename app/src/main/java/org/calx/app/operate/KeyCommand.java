@@ -29,6 +29,7 @@ import org.calx.model.ProtocolVersion;
 import org.calx.model.PublicKey;
 import org.calx.operations.manual.OperatorClient;
 import org.calx.venue.VenueFolder;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -46,17 +47,20 @@ final class KeyCommand {
         private String id;
 
         ApiKey find(OperatorClient operator) {
-            int needed = ProtocolVersion.OPEN_VENUE.number();
-            if (operator.venue().venue().protocolVersion() < needed) {
-                throw new UserError(
-                        ExitCode.FAILED,
-                        "keys can be revoked from protocol version " + needed + " on; see calx protocol");
-            }
+            requireRevocation(operator);
             return operator.venue()
                     .keys()
                     .find(id)
                     .orElseThrow(() ->
                             new UserError(ExitCode.NOT_FOUND, "there is no key " + id + ", or it is already revoked"));
+        }
+    }
+
+    private static void requireRevocation(OperatorClient operator) {
+        int needed = ProtocolVersion.OPEN_VENUE.number();
+        if (operator.venue().venue().protocolVersion() < needed) {
+            throw new UserError(
+                    ExitCode.FAILED, "keys can be revoked from protocol version " + needed + " on; see calx protocol");
         }
     }
 
@@ -235,7 +239,8 @@ final class KeyCommand {
 
     @Command(
             name = "revoke",
-            description = "Revoke an API key permanently. Its tokens and connections end at every gateway.")
+            description =
+                    "Revoke an API key permanently, with the keys that it created. Their tokens and connections end at every gateway.")
     int revoke(
             @Mixin OperatorOptions venue,
             @Mixin KeyId id,
@@ -246,14 +251,31 @@ final class KeyCommand {
             long pending = operator.venue().payments().waiting().stream()
                     .filter(withdrawal -> withdrawal.accountId() == key.accountId())
                     .count();
+            List<String> descendants = operator.venue().keys().descendants(key).stream()
+                    .map(ApiKey::keyId)
+                    .toList();
             revoke(operator, key, cancel);
             String text = "key " + key.keyId() + " of account " + key.accountId() + " is revoked"
+                    + (descendants.isEmpty()
+                            ? ""
+                            : ", and so are the keys that it created: " + String.join(", ", descendants))
                     + (cancel ? "; its orders and " + pending + " pending withdrawals are cancelled" : "");
-            return new Reply(text, Map.of("revoked", key.keyId()));
+            return new Reply(text, Map.of("revoked", key.keyId(), "descendants", descendants));
         });
     }
 
-    private static void revoke(OperatorClient operator, ApiKey key, boolean cancel) {
+    @Command(
+            name = "revoke-all",
+            description = "Revoke all keys and sessions of an account, of a creator or of the venue.")
+    int revokeAll(@Mixin OperatorOptions venue, @ArgGroup(multiplicity = "1") KeySelection selection) {
+        return venue.run(operator -> {
+            requireRevocation(operator);
+            List<String> revoked = selection.revoke(operator);
+            return new Reply("keys and sessions revoked: " + revoked.size(), Map.of("revoked", revoked));
+        });
+    }
+
+    static void revoke(OperatorClient operator, ApiKey key, boolean cancel) {
         operator.send("key " + key.keyId(), operator.client().revokeApiKey(key.accountId(), cancel, key.keyId()));
         operator.finish();
     }
@@ -313,7 +335,8 @@ final class KeyCommand {
                 + (terms.kind() == KeyKind.ED25519 ? "  ed25519" : "")
                 + (terms.personId() == 0 ? "" : "  session of user " + terms.personId())
                 + (terms.expiresMs() == 0 ? "" : "  until " + Instant.ofEpochMilli(terms.expiresMs()))
-                + (terms.allowedIps().isEmpty() ? "" : "  from " + terms.allowedIps());
+                + (terms.allowedIps().isEmpty() ? "" : "  from " + terms.allowedIps())
+                + (terms.createdBy().isEmpty() ? "" : "  created by " + terms.createdBy());
     }
 
     private static Map<String, Object> fields(ApiKey key, KeyTerms terms) {
@@ -328,6 +351,7 @@ final class KeyCommand {
                         ? null
                         : Instant.ofEpochMilli(terms.expiresMs()).toString());
         fields.put("allowed_ips", terms.allowList());
+        fields.put("created_by", terms.createdBy().isEmpty() ? null : terms.createdBy());
         return fields;
     }
 

@@ -40,6 +40,11 @@ public final class RestoreCommand implements Callable<Integer> {
                 + BackupCommand.summary(restored.manifest()));
         System.out.println("its log ends with event " + restored.lastEvent() + "; start it with: calx up "
                 + VenueFolder.quoted(folder));
+        System.err.printf("""
+                calx: keys, users and bank accounts that were removed since the backup are back, and freezes since then are lifted.
+                  To repeat those commands before customers can connect: calx up --no-gateway %1$s
+                  If you do not know which keys were revoked: calx operate key revoke-all --everyone --dir %1$s
+                """, VenueFolder.quoted(folder));
         return ExitCode.OK;
     }
 }

@@ -22,6 +22,7 @@ import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueSender;
 import org.calx.venue.VenueUpdate;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code calx up}. */
@@ -32,6 +33,11 @@ public final class UpCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FOLDER", description = "The folder that calx init has created.")
     private Path path;
 
+    @Option(
+            names = "--no-gateway",
+            description = "Start no gateway, so that only operators reach the venue, as after a restore.")
+    private boolean noGateway;
+
     @Override
     public Integer call() {
         VenueFolder folder = VenueFolder.of(path);
@@ -41,10 +47,13 @@ public final class UpCommand implements Callable<Integer> {
         try (venue) {
             boolean isUp = venue.startNodes()
                     && venue.superviseDuring(() -> open(folder, definition))
-                    && venue.startAll()
+                    && (noGateway ? venue.startWithoutGateways() : venue.startAll())
                     && venue.superviseDuring(() -> check(folder, definition));
             if (isUp) {
                 venue.urls().forEach(url -> System.out.println("listening " + url));
+                if (noGateway) {
+                    System.out.println("running without a gateway; stop it and run calx up again to let customers in");
+                }
                 venue.supervise();
             }
             return ExitCode.OK;

@@ -317,8 +317,13 @@ final class DayToRecord implements CommandLog {
         done(first, c -> c.expireInstrument(1, DAY));
         both(c -> c.setPrivileges(77, PrivilegeSet.of(List.of(Privilege.METER_DELIVERY))));
         done(first, c -> c.createApiKey(1, ApiKey.READ, KeyKind.HMAC, PublicKey.NONE, 1, 0, "limited", "192.0.2.0/24"));
+        done(first, c -> c.createApiKey(1, ApiKey.MANAGE, KeyKind.HMAC, PublicKey.NONE, 0, 0, "parent", ""));
+        done(
+                first,
+                c -> c.createChildApiKey(
+                        1, ApiKey.READ, KeyKind.HMAC, PublicKey.NONE, 0, false, "child", "", "parent"));
         done(first, c -> c.setAccountStatus(1, AccountStatus.FROZEN));
-        done(first, c -> c.revokeApiKey(1, true, "limited"));
+        done(first, c -> c.revokeApiKey(1, true, "parent"));
         done(first, c -> c.setAccountStatus(1, AccountStatus.ACTIVE));
         both(c -> c.withdraw(1, Currency.USD, 1_000_000_000L));
         done(first, c -> c.withdraw(2, Currency.USD, 1_000_000_000L));

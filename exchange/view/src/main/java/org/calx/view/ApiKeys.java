@@ -1,5 +1,6 @@
 package org.calx.view;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,10 @@ public final class ApiKeys {
     boolean apply(ExchangeEvent event, long sequence, long timestampNs) {
         switch (event) {
             case ExchangeEvent.ApiKeyTermsSet e ->
-                terms.put(e.keyId(), new KeyTerms(e.kind(), e.verifier(), e.expiresMs(), e.personId(), e.allowedIps()));
+                terms.put(
+                        e.keyId(),
+                        new KeyTerms(
+                                e.kind(), e.verifier(), e.expiresMs(), e.personId(), e.allowedIps(), e.createdBy()));
             case ExchangeEvent.ApiKeyRegistered(var key)
             when key.isRevoked() -> {
                 byId.remove(key.keyId());
@@ -52,6 +56,28 @@ public final class ApiKeys {
                 .filter(key -> key.accountId() == accountId)
                 .sorted(Comparator.comparing(ApiKey::keyId))
                 .toList();
+    }
+
+    /** The keys of the same account that this one has created, directly or through others. Its revocation ends them too. */
+    public List<ApiKey> descendants(ApiKey key) {
+        List<ApiKey> others = new ArrayList<>(of(key.accountId()));
+        others.remove(key);
+        List<ApiKey> family = new ArrayList<>(List.of(key));
+        for (int next = 0; next < family.size(); next++) {
+            String parent = family.get(next).keyId();
+            List<ApiKey> children =
+                    others.stream().filter(other -> isCreatedBy(other, parent)).toList();
+            others.removeAll(children);
+            family.addAll(children);
+        }
+        return family.subList(1, family.size());
+    }
+
+    /** Whether the key is not revoked and has this {@link KeyTerms#createdBy}. */
+    public boolean isCreatedBy(ApiKey key, String creator) {
+        return terms(key.keyId())
+                .filter(known -> known.createdBy().equals(creator))
+                .isPresent();
     }
 
     /** The terms of a key; empty once it is revoked. */

@@ -16,8 +16,8 @@ final class IdentityService implements Service {
     /** @param clock wall time, for codes, sessions and waiting periods; they protect people, so a venue's faster clock must not shorten them */
     IdentityService(ServiceRuntime runtime, ServiceApi api, Settings settings, InstantSource clock) {
         context = new Context(runtime, settings, clock);
-        sessions = new Sessions(context);
         Users users = new Users(context);
+        sessions = new Sessions(context, users);
         UserAdmin admin = new UserAdmin(context, users, sessions);
         BankAccounts bankAccounts = new BankAccounts(context, users);
         new SignIns(context, users, sessions).declare(api);

@@ -34,6 +34,10 @@ import com.nimbusds.openid.connect.sdk.validators.IDTokenValidator;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Base64;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.calx.service.method.ApiException;
 
 /**
@@ -44,12 +48,12 @@ final class Oidc {
     private static final System.Logger LOG = System.getLogger(Oidc.class.getName());
     private static final String FLOW = "oidc flow";
     private static final long FLOW_MS = 600_000;
-    private static final int TIMEOUT_MS = 10_000;
     private static final int MAX_KEY_SET_BYTES = 1 << 20;
 
     private final Context context;
     private final Settings.Provider provider;
     private final ClientID client;
+    private final int timeoutMs;
     private volatile Discovered discovered;
 
     private record Discovered(OIDCProviderMetadata metadata, IDTokenValidator validator) {}
@@ -58,6 +62,18 @@ final class Oidc {
         this.context = context;
         this.provider = provider;
         client = new ClientID(provider.clientId());
+        timeoutMs = (int) provider.timeout().toMillis();
+    }
+
+    /** A step can take three requests, each with its own timeouts. One deadline for all lets the reason reach the user before the gateway gives up. */
+    private <T> T withDeadline(Supplier<T> step) {
+        try {
+            return CompletableFuture.supplyAsync(step, Thread::startVirtualThread)
+                    .orTimeout(timeoutMs, TimeUnit.MILLISECONDS)
+                    .join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : failed(e);
+        }
     }
 
     SignIns.Redirect start() {
@@ -66,7 +82,7 @@ final class Oidc {
         CodeVerifier verifier = new CodeVerifier();
         URI url = new AuthenticationRequest.Builder(
                         ResponseType.CODE, new Scope("openid"), client, provider.redirectUri())
-                .endpointURI(discover().metadata().getAuthorizationEndpointURI())
+                .endpointURI(withDeadline(this::discover).metadata().getAuthorizationEndpointURI())
                 .state(state)
                 .nonce(nonce)
                 .codeChallenge(verifier, CodeChallengeMethod.S256)
@@ -85,6 +101,10 @@ final class Oidc {
         if (!flow[0].equals(state) || context.nowMs() > Long.parseLong(flow[3]) || code.isBlank()) {
             throw Errors.PROVIDER_FAILED.because("this sign-in was started elsewhere or has expired; start again");
         }
+        return withDeadline(() -> redeem(flow, code));
+    }
+
+    private String redeem(String[] flow, String code) {
         try {
             TokenResponse response = OIDCTokenResponseParser.parse(
                     tokenRequest(code, new CodeVerifier(flow[2])).send());
@@ -122,8 +142,8 @@ final class Oidc {
                 : new TokenRequest.Builder(
                         endpoint, new ClientSecretBasic(client, new Secret(provider.clientSecret())), grant);
         HTTPRequest request = builder.build().toHTTPRequest();
-        request.setConnectTimeout(TIMEOUT_MS);
-        request.setReadTimeout(TIMEOUT_MS);
+        request.setConnectTimeout(timeoutMs);
+        request.setReadTimeout(timeoutMs);
         return request;
     }
 
@@ -132,10 +152,10 @@ final class Oidc {
         if (discovered == null) {
             try {
                 OIDCProviderMetadata metadata =
-                        OIDCProviderMetadata.resolve(new Issuer(provider.issuer()), TIMEOUT_MS, TIMEOUT_MS);
+                        OIDCProviderMetadata.resolve(new Issuer(provider.issuer()), timeoutMs, timeoutMs);
                 JWKSource<SecurityContext> keys = JWKSourceBuilder.create(
                                 metadata.getJWKSetURI().toURL(),
-                                new DefaultResourceRetriever(TIMEOUT_MS, TIMEOUT_MS, MAX_KEY_SET_BYTES))
+                                new DefaultResourceRetriever(timeoutMs, timeoutMs, MAX_KEY_SET_BYTES))
                         .refreshAheadCache(false)
                         .build();
                 // Asymmetric algorithms only: neither "none" nor a MAC proves who issued a token.

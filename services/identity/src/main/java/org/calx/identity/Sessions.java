@@ -23,6 +23,7 @@ final class Sessions {
     private static final String EXAMPLE_ID = "ps-3f9a0c5e7b1d24680ace1357";
 
     private final Context context;
+    private final Users users;
 
     record Credentials(
             @Field("Sign in with it at `public/auth`. A gateway may need some milliseconds to learn of it.")
@@ -59,8 +60,9 @@ final class Sessions {
     record UserId(
             @Field(value = "The user's number.", min = 1) int userId) {}
 
-    Sessions(Context context) {
+    Sessions(Context context, Users users) {
         this.context = context;
+        this.users = users;
     }
 
     void declare(ServiceApi api) {
@@ -81,9 +83,10 @@ final class Sessions {
                                 "Lists a user's sessions, newest first.")
                         .params(UserId.class)
                         .returnsList(Session.class)
+                        .errors(Errors.NOT_FOUND)
                         .example(new UserId(1), example),
-                Context.forOperators(
-                        (_, user) -> context.runtime.transact(transaction -> of(transaction, user.userId()))));
+                Context.forOperators((_, user) ->
+                        context.runtime.transact(transaction -> of(transaction, existing(transaction, user)))));
         api.method(
                 MethodSpec.command(
                                 "private/identity.end_session",
@@ -99,9 +102,16 @@ final class Sessions {
                                 Access.OPERATOR,
                                 "Ends all of a user's sessions at every gateway.")
                         .params(UserId.class)
+                        .errors(Errors.NOT_FOUND)
                         .example(new UserId(1), "ok"),
-                Context.forOperators(
-                        (_, user) -> context.runtime.transact(transaction -> endAll(transaction, user.userId()))));
+                Context.forOperators((_, user) ->
+                        context.runtime.transact(transaction -> endAll(transaction, existing(transaction, user)))));
+    }
+
+    private int existing(Transaction transaction, UserId user) {
+        return users.byId(transaction, user.userId())
+                .orElseThrow(() -> Errors.NOT_FOUND.because("there is no user " + user.userId()))
+                .id();
     }
 
     private List<Session> of(Transaction transaction, int userId) {

@@ -36,8 +36,8 @@ record Settings(
     private static final Duration MIN = Duration.ofMinutes(1);
     private static final Duration MAX = Duration.ofDays(30);
 
-    /** An OpenID Connect provider. @param clientSecret empty for a public client @param redirectUri the address of the venue's page */
-    record Provider(URI issuer, String clientId, String clientSecret, URI redirectUri) {}
+    /** An OpenID Connect provider. @param clientSecret empty for a public client @param redirectUri the address of the venue's page @param timeout for all requests of one step together */
+    record Provider(URI issuer, String clientId, String clientSecret, URI redirectUri, Duration timeout) {}
 
     static Settings read(ConfigFile config) {
         return new Settings(
@@ -54,12 +54,13 @@ record Settings(
     }
 
     private static Provider provider(ConfigFile config) {
-        config.refuseUnknown("oidc", Set.of("issuer", "client-id", "client-secret", "redirect-uri"));
+        config.refuseUnknown("oidc", Set.of("issuer", "client-id", "client-secret", "redirect-uri", "timeout"));
         return new Provider(
                 url(config, "oidc.issuer"),
                 config.text("oidc.client-id"),
                 config.text("oidc.client-secret", ""),
-                url(config, "oidc.redirect-uri"));
+                url(config, "oidc.redirect-uri"),
+                config.duration("oidc.timeout", Duration.ofMillis(100), MIN, Duration.ofSeconds(4)));
     }
 
     private static URI url(ConfigFile config, String key) {

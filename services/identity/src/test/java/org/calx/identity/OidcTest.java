@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.Proxy;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,7 +47,7 @@ class OidcTest {
         provider.issueToken();
         venue = new IdentityVenue(
                 folder,
-                "oidc { issuer = \"%s\", client-id = calx, client-secret = secret, redirect-uri = \"https://venue.example/\" }"
+                "oidc { issuer = \"%s\", client-id = calx, client-secret = secret, timeout = 60s, redirect-uri = \"https://venue.example/\" }"
                         .formatted(provider.issuerUrl("default")));
         client = venue.client();
     }
@@ -90,6 +91,17 @@ class OidcTest {
                 .isEqualTo("sign_in_failed");
         assertThat(error(client.call(FINISH, json(authorize("subject-2", Map.of()) + ",'token':'%s'", token))))
                 .isEqualTo("invitation_invalid");
+    }
+
+    @Test
+    void aSilentProviderFailsTheSignInWithItsOwnError(@TempDir Path other) throws IOException {
+        String settings =
+                "oidc { issuer = \"http://127.0.0.1:%d\", client-id = calx, timeout = 100ms, redirect-uri = \"https://venue.example/\" }";
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                IdentityVenue waiting = new IdentityVenue(other, settings.formatted(silent.getLocalPort()))) {
+            assertThat(error(waiting.client().call("public/identity.start_oidc", "{}")))
+                    .isEqualTo("oidc_failed");
+        }
     }
 
     @Test

@@ -47,6 +47,15 @@ class PeopleTest {
     }
 
     @Test
+    void theSessionsOfAnUnknownUserAreNotFound() {
+        TestClient staff = venue.client().signIn("staff", "staff");
+        assertThat(error(staff.call("private/identity.end_user_sessions", json("'user_id':99"))))
+                .isEqualTo("identity_not_found");
+        assertThat(error(staff.call("private/identity.get_user_sessions", json("'user_id':99"))))
+                .isEqualTo("identity_not_found");
+    }
+
+    @Test
     void anInvitationWorksOnceAndASignInNeedsBothFactors() {
         String token =
                 venue.invite("Zoë@example.com", "trader", ACCOUNT).get("token").asString();

@@ -111,6 +111,14 @@ public final class RunningVenue implements AutoCloseable {
         return isReady;
     }
 
+    /** As {@link #startAll}, without the gateways and the market maker that needs one. */
+    public boolean startWithoutGateways() {
+        boolean isReady = start(
+                process -> process.kind() != Deployment.Admin.GATEWAY && process.kind() != Deployment.Admin.MAKER);
+        isStarting = false;
+        return isReady;
+    }
+
     private boolean start(Predicate<VenueProcess> wanted) {
         selection = wanted;
         long slowNs = System.nanoTime() + SLOW_START.toNanos();

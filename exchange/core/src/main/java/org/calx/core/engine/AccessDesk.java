@@ -165,6 +165,31 @@ final class AccessDesk {
         return RejectReason.NONE;
     }
 
+    /** The log orders this against the parent's revocation, so a key that was requested just before it cannot outlive it. */
+    RejectReason createChildKey(ApiKey key, KeyTerms terms, String parentId, boolean replacesParent, long nowNs) {
+        ApiKey parent = venue.apiKeys.find(parentId);
+        if (parent == null
+                || parent.isRevoked()
+                || venue.apiKeys.terms(parentId).isExpired(nowNs / NANOS_PER_MS)) {
+            return RejectReason.UNKNOWN_API_KEY;
+        }
+        boolean mayCreate = parent.accountId() == key.accountId()
+                ? (parent.scopes() & ApiKey.MANAGE) != 0
+                : (parent.scopes() & ApiKey.OPERATOR) != 0 && !replacesParent;
+        if (!mayCreate) {
+            return RejectReason.NOT_AUTHORISED;
+        }
+        KeyTerms parentTerms = venue.apiKeys.terms(parentId);
+        String creator = parentTerms.kind() == KeyKind.SESSION
+                ? KeyTerms.user(parentTerms.personId())
+                : replacesParent ? parentTerms.createdBy() : parentId;
+        RejectReason reason = createKey(key, terms.withCreator(creator), false, nowNs);
+        if (reason == RejectReason.NONE && replacesParent) {
+            venue.apiKeys.withDescendants(parent).forEach(this::revoke);
+        }
+        return reason;
+    }
+
     private static boolean isValid(KeyTerms terms) {
         if (terms.kind() == null || terms.expiresMs() < 0 || terms.personId() < 0) {
             return false;
@@ -186,7 +211,7 @@ final class AccessDesk {
         if (key == null || key.isRevoked() || key.accountId() != accountId) {
             return RejectReason.UNKNOWN_API_KEY;
         }
-        revoke(key);
+        venue.apiKeys.withDescendants(key).forEach(this::revoke);
         if (cancel && !isStaff) {
             venue.clearing.payments().cancelAll(accountId);
             liveness.cancelAll(accountId, nowNs);
@@ -221,7 +246,8 @@ final class AccessDesk {
                     terms.expiresMs(),
                     terms.personId(),
                     key.keyId(),
-                    terms.allowedIps());
+                    terms.allowedIps(),
+                    terms.createdBy());
         }
         events.apiKeyRegistered(key);
         return terms == null ? 1 : 2;

@@ -150,7 +150,28 @@ public final class AccountDesk {
         }
     }
 
-    /** Revokes an API key or ends a session, and optionally cancels the account's orders and pending withdrawals. */
+    /** Creates an API key on behalf of another key or a session. */
+    public void createChildApiKey(
+            CommandHeader header,
+            int accountId,
+            int scopes,
+            KeyKind kind,
+            PublicKey verifier,
+            long expiresMs,
+            boolean replacesParent,
+            String keyId,
+            String allowedIps,
+            String parentKeyId) {
+        if (envelope.beginProtection(header, accountId, Privilege.REGISTER_API_KEY)) {
+            KeyTerms terms = new KeyTerms(kind, verifier, expiresMs, 0, allowedIps);
+            end.finish(
+                    access.createChildKey(
+                            new ApiKey(keyId, accountId, scopes), terms, parentKeyId, replacesParent, envelope.nowNs()),
+                    0);
+        }
+    }
+
+    /** Revokes an API key with its descendants or ends a session, and optionally cancels the account's orders and pending withdrawals. */
     public void revokeApiKey(CommandHeader header, int accountId, boolean cancel, String keyId) {
         if (envelope.beginProtection(header, accountId, Privilege.REGISTER_API_KEY)) {
             end.finish(access.revokeKey(accountId, keyId, cancel, envelope.isOfVenue(), envelope.nowNs()), 0);

@@ -1,5 +1,6 @@
 package org.calx.core.engine;
 
+import java.util.List;
 import org.calx.core.event.ExchangeEvents;
 import org.calx.model.ApiKey;
 import org.calx.model.Fixing;
@@ -92,8 +93,15 @@ final class Definitions {
     RejectReason registerApiKey(ApiKey key) {
         RejectReason reason = venue.apiKeys.checkRegister(key, venue.accounts, venue.protocol.version());
         if (reason == RejectReason.NONE) {
-            venue.apiKeys.register(key);
-            events.apiKeyRegistered(key);
+            List<ApiKey> changed = key.isRevoked()
+                    ? venue.apiKeys.withDescendants(key).stream()
+                            .map(ApiKey::revoked)
+                            .toList()
+                    : List.of(key);
+            for (ApiKey each : changed) {
+                venue.apiKeys.register(each);
+                events.apiKeyRegistered(each);
+            }
         }
         return reason;
     }

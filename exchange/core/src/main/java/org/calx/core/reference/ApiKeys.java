@@ -118,6 +118,27 @@ public final class ApiKeys {
                 .toList();
     }
 
+    /** The terms of a key that has a row. */
+    public KeyTerms terms(String keyId) {
+        return termsByRow.getOrDefault(rowsById.get(keyId), KeyTerms.NONE);
+    }
+
+    /** A key and the keys of its account that descend from it, parents first. A staff key's children belong to customers, and are left out. */
+    public List<ApiKey> withDescendants(ApiKey key) {
+        List<ApiKey> others = new ArrayList<>(of(key.accountId()));
+        others.removeIf(other -> other.keyId().equals(key.keyId()));
+        List<ApiKey> family = new ArrayList<>(List.of(key));
+        for (int next = 0; next < family.size(); next++) {
+            String parent = family.get(next).keyId();
+            List<ApiKey> children = others.stream()
+                    .filter(other -> terms(other.keyId()).createdBy().equals(parent))
+                    .toList();
+            others.removeAll(children);
+            family.addAll(children);
+        }
+        return family;
+    }
+
     /** How many keys were added by {@code RegisterApiKey}, revoked ones included. */
     public int registered() {
         return keys.size() - termsByRow.size();
@@ -177,6 +198,7 @@ public final class ApiKeys {
             writer.writeLong(terms.expiresMs());
             writer.writeInt(terms.personId());
             writer.writeText(terms.allowedIps());
+            writer.writeText(terms.createdBy());
         });
     }
 
@@ -188,7 +210,10 @@ public final class ApiKeys {
             KeyKind kind = KeyKind.of(reader.readInt());
             PublicKey verifier =
                     new PublicKey(reader.readLong(), reader.readLong(), reader.readLong(), reader.readLong());
-            termsByRow.put(row, new KeyTerms(kind, verifier, reader.readLong(), reader.readInt(), reader.readText()));
+            termsByRow.put(
+                    row,
+                    new KeyTerms(
+                            kind, verifier, reader.readLong(), reader.readInt(), reader.readText(), reader.readText()));
         }
     }
 }

@@ -25,7 +25,7 @@ final class KeyApi {
             MethodSpec.command(
                             "private/reset_api_key",
                             Access.MANAGE,
-                            "Rotates an API key: revokes it and returns a new one with the same terms.")
+                            "Rotates an API key: revokes it, with the keys that descend from it, and returns a new one with the same terms.")
                     .params(Rotation.class)
                     .returns(ApiKeyInfo.class)
                     .errors(Errors.NOT_FOUND),
@@ -33,7 +33,7 @@ final class KeyApi {
                             "private/remove_api_key",
                             Access.SIGNED_IN,
                             RateClass.CANCEL,
-                            "Revokes an API key at every gateway. A customer's key may revoke itself; revoking another needs `account:read_write`.")
+                            "Revokes an API key, and the keys that descend from it, at every gateway. A customer's key may revoke itself; revoking another needs `account:read_write`.")
                     .params(Revocation.class)
                     .errors(Errors.NOT_FOUND),
             MethodSpec.query(
@@ -103,6 +103,10 @@ final class KeyApi {
 
             @Field(value = "When it stops working; absent for never.", unit = Units.TIMESTAMP)
             Optional<Long> expiresAt,
+
+            @Field(
+                    "In lists: the `client_id` of the key that created it, or `user:N` for a person. Absent if an operator did.")
+            Optional<String> createdBy,
 
             @Field("Addresses and ranges that may use it; empty for any.")
             List<String> ipWhitelist) {}

@@ -22,8 +22,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Customers' own API keys. A key that a key creates is never stronger than its creator: not in scopes, lifetime or addresses. A person's
- * session bounds only the scopes.
+ * Customers' own API keys. A key that a key creates is never stronger than its creator: not in scopes, lifetime or addresses. It is revoked
+ * with its creator. A person's session bounds only the scopes, and its keys outlive it.
  */
 final class KeyMethods {
     private static final String SCOPE = "max_scope";
@@ -53,15 +53,16 @@ final class KeyMethods {
                 .bind("private/calx.revoke_account_key", this::removeAsOperator);
     }
 
-    /** For whom a key is created, and the most that it may have. */
-    private record Issuer(int accountId, int scopes, KeyTerms bounds) {}
+    /** For whom a key is created, and the most that it may have. @param keyId the caller's; empty for an operator's signing key */
+    private record Issuer(int accountId, int scopes, KeyTerms bounds, String keyId) {}
 
     private Issuer owner(Call call) {
         KeyTerms own = checks.requireLive(call.identity().keyId());
         return new Issuer(
                 call.identity().accountId(),
                 call.identity().scopes(),
-                own.kind() == KeyKind.SESSION ? KeyTerms.NONE : own);
+                own.kind() == KeyKind.SESSION ? KeyTerms.NONE : own,
+                call.identity().keyId());
     }
 
     private static Issuer customer(Call call) {
@@ -70,7 +71,11 @@ final class KeyMethods {
         if (accountId < 1 || accountId > Integer.MAX_VALUE) {
             throw RpcException.invalid("account_id", "must be an account's number");
         }
-        return new Issuer((int) accountId, ApiKey.CUSTOMER_SCOPES, KeyTerms.NONE);
+        return new Issuer(
+                (int) accountId,
+                ApiKey.CUSTOMER_SCOPES,
+                KeyTerms.NONE,
+                call.session().operator() == null ? call.identity().keyId() : "");
     }
 
     /** Service and emergency keys may read at the operators' methods, but not hand out keys. */
@@ -97,7 +102,10 @@ final class KeyMethods {
             throw RpcException.invalid(EXPIRES, "must be in the future, in milliseconds since 1970-01-01");
         }
         return issue(
-                issuer, scopes, terms(params, expiresMs, params.has(IPS) ? allowList(params) : bounds.allowedIps()));
+                issuer,
+                scopes,
+                terms(params, expiresMs, params.has(IPS) ? allowList(params) : bounds.allowedIps()),
+                false);
     }
 
     /** The new key comes first, so that a rejection leaves the old one working. */
@@ -110,8 +118,15 @@ final class KeyMethods {
         if (terms.kind() == KeyKind.ED25519 && !call.params().has(PUBLIC_KEY)) {
             throw RpcException.invalid(PUBLIC_KEY, "is required to rotate an Ed25519 key");
         }
-        return issue(owner(call), old.scopes(), terms(call.params(), terms.expiresMs(), terms.allowedIps()))
-                .thenCompose(created -> revoke(old, false).thenApply(_ -> created));
+        Issuer issuer = owner(call);
+        if (context.mirror().keys().descendants(old).stream()
+                .anyMatch(key -> key.keyId().equals(issuer.keyId()))) {
+            throw RpcException.ofParam(ErrorCode.FORBIDDEN, "id", "created the calling key, which would end with it");
+        }
+        boolean isOwn = old.keyId().equals(issuer.keyId());
+        CompletionStage<ObjectNode> issued =
+                issue(issuer, old.scopes(), terms(call.params(), terms.expiresMs(), terms.allowedIps()), isOwn);
+        return isOwn ? issued : issued.thenCompose(created -> revoke(old, false).thenApply(_ -> created));
     }
 
     private CompletionStage<JsonNode> remove(Call call) {
@@ -139,7 +154,7 @@ final class KeyMethods {
         return CompletableFuture.completedStage(list);
     }
 
-    private CompletionStage<ObjectNode> issue(Issuer issuer, int scopes, KeyTerms terms) {
+    private CompletionStage<ObjectNode> issue(Issuer issuer, int scopes, KeyTerms terms, boolean replacesIssuer) {
         requireWithin(issuer, scopes, terms);
         ApiKey key = new ApiKey(DerivedKeys.newId(), issuer.accountId(), scopes);
         ObjectNode answer = shape(key, terms);
@@ -152,16 +167,28 @@ final class KeyMethods {
                                     PUBLIC_KEY,
                                     "is required, as this gateway has no master key")));
         }
-        return send(() -> context.client()
-                        .createApiKey(
-                                key.accountId(),
-                                scopes,
-                                terms.kind(),
-                                terms.verifier(),
-                                terms.expiresMs(),
-                                0,
-                                key.keyId(),
-                                terms.allowedIps()))
+        return send(() -> issuer.keyId().isEmpty()
+                        ? context.client()
+                                .createApiKey(
+                                        key.accountId(),
+                                        scopes,
+                                        terms.kind(),
+                                        terms.verifier(),
+                                        terms.expiresMs(),
+                                        0,
+                                        key.keyId(),
+                                        terms.allowedIps())
+                        : context.client()
+                                .createChildApiKey(
+                                        key.accountId(),
+                                        scopes,
+                                        terms.kind(),
+                                        terms.verifier(),
+                                        terms.expiresMs(),
+                                        replacesIssuer,
+                                        key.keyId(),
+                                        terms.allowedIps(),
+                                        issuer.keyId()))
                 .thenApply(_ -> answer);
     }
 
@@ -236,6 +263,9 @@ final class KeyMethods {
         }
         if (terms.expiresMs() != 0) {
             json.put(EXPIRES, terms.expiresMs());
+        }
+        if (!terms.createdBy().isEmpty()) {
+            json.put("created_by", terms.createdBy());
         }
         ArrayNode ips = json.putArray(IPS);
         terms.allowList().forEach(ips::add);

@@ -155,6 +155,28 @@ class KeyMethodsTest {
     }
 
     @Test
+    void revokingALeakedKeyEndsTheKeysThatItCreated() {
+        start("");
+        String manage = json("'max_scope':'account:read_write'");
+        JsonNode leaked = admin.result(CREATE, manage);
+        TestClient child = client(client(leaked).result(CREATE, manage));
+        TestClient grandchild = client(child.result(CREATE, manage));
+        assertThat(grandchild
+                        .error("private/reset_api_key", id(leaked))
+                        .get("message")
+                        .asString())
+                .isEqualTo("forbidden");
+        assertThat(admin.result("private/list_api_keys", "{}").findValuesAsString("created_by"))
+                .hasSize(3)
+                .contains("admin", leaked.get("id").asString());
+
+        admin.result("private/remove_api_key", id(leaked));
+        assertThat(List.of(child.closeCode(), grandchild.closeCode())).containsOnly(1_000);
+        assertThat(admin.result("private/list_api_keys", "{}").findValues("created_by"))
+                .isEmpty();
+    }
+
+    @Test
     void aKeyThatRotatesOrRevokesItselfGetsTheAnswerBeforeItsConnectionEnds() {
         start("");
         JsonNode key = admin.result(CREATE, json("'max_scope':'account:read_write'"));

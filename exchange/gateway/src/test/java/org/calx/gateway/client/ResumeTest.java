@@ -36,6 +36,13 @@ class ResumeTest {
     }
 
     @Test
+    void aRevocationEndsTheKeysConnectionsAtEveryGateway() {
+        venue.done(venue.operator.revokeApiKey(GatewayVenue.TRADER_ACCOUNT, false, GatewayVenue.KEY));
+        assertThat(before.closeCode()).isEqualTo(1_000);
+        assertThat(after.closeCode()).isEqualTo(1_000);
+    }
+
+    @Test
     void anotherGatewayTellsWhatChangedSinceAnEventAndNothingElse() {
         long seen = before.result("private/buy", RESTING)
                 .at("/order/event_sequence")

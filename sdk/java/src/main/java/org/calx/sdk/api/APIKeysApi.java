@@ -18,12 +18,12 @@ public final class APIKeysApi {
         return Request.of("private/list_api_keys", new TypeReference<List<ApiKeyInfo>>() {});
     }
 
-    /** Rotates an API key: revokes it and returns a new one with the same terms. Optional: public_key. */
+    /** Rotates an API key: revokes it, with the keys that descend from it, and returns a new one with the same terms. Optional: public_key. */
     public static Request<ApiKeyInfo> resetApiKey(String id) {
         return Request.of("private/reset_api_key", ApiKeyInfo.class).with("id", id);
     }
 
-    /** Revokes an API key at every gateway. Optional: cancel. */
+    /** Revokes an API key, and the keys that descend from it, at every gateway. Optional: cancel. */
     public static Request<String> removeApiKey(String id) {
         return Request.of("private/remove_api_key", String.class).with("id", id);
     }

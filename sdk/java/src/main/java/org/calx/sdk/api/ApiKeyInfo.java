@@ -11,4 +11,5 @@ public record ApiKeyInfo(
         String maxScope,
         boolean enabled,
         Long expiresAt,
+        String createdBy,
         List<String> ipWhitelist) {}

@@ -212,6 +212,59 @@ class AccessTest {
         assertThat(createKey(TRADER, ApiKey.OPERATOR, "a", 0)).isEqualTo(RejectReason.INVALID_PARAMETER);
     }
 
+    private RejectReason createChild(String id, String parent, boolean replacesParent) {
+        return result(
+                gateway,
+                gateway.createChildApiKey(
+                        TRADER, ApiKey.MANAGE, KeyKind.HMAC, PublicKey.NONE, 0, replacesParent, id, "", parent));
+    }
+
+    private List<String> keyIds() {
+        return venue.image().keys().of(TRADER).stream().map(ApiKey::keyId).toList();
+    }
+
+    @Test
+    void noChainOfKeysOutlivesTheKeyThatBeganIt() {
+        createKey(TRADER, ApiKey.MANAGE, "unrelated", 0);
+        List<String> before = keyIds();
+        createKey(TRADER, ApiKey.MANAGE, "leaked", 0);
+        assertThat(List.of(
+                        createChild("a", "leaked", false),
+                        createChild("b", "a", false),
+                        createChild("a2", "a", true),
+                        createChild("c", "a2", false)))
+                .containsOnly(RejectReason.NONE);
+        assertThat(keyIds()).contains("a2", "c").doesNotContain("a", "b");
+
+        assertThat(result(gateway, gateway.revokeApiKey(TRADER, false, "leaked")))
+                .isEqualTo(RejectReason.NONE);
+        assertThat(createChild("late", "leaked", false)).isEqualTo(RejectReason.UNKNOWN_API_KEY);
+        assertThat(keyIds()).isEqualTo(before);
+
+        createChild("d", "unrelated", false);
+        venue.done(operator.registerApiKey(new ApiKey("unrelated", TRADER, 0)));
+        assertThat(keyIds()).doesNotContain("d");
+    }
+
+    @Test
+    void keysOfAPersonOrOfStaffNameTheirCreatorAndOutliveIt() {
+        venue.done(operator.createApiKey(
+                TRADER, ApiKey.MANAGE, KeyKind.SESSION, PublicKey.NONE, Long.MAX_VALUE, 7, "session", ""));
+        venue.done(operator.createApiKey(
+                ApiKey.STAFF_ACCOUNT, ApiKey.OPERATOR, KeyKind.HMAC, PublicKey.NONE, 0, 0, "staff", ""));
+        createKey(SmallVenue.MAKER_ACCOUNT, ApiKey.MANAGE, "stranger", 0);
+        createChild("own", "session", false);
+        createChild("issued", "staff", false);
+        assertThat(List.of(createChild("x", "stranger", false), createChild("x", "staff", true)))
+                .containsOnly(RejectReason.NOT_AUTHORISED);
+        venue.done(operator.revokeApiKey(TRADER, false, "session"));
+        venue.done(operator.revokeApiKey(ApiKey.STAFF_ACCOUNT, false, "staff"));
+
+        VenueMirror image = venue.image();
+        assertThat(image.keys().terms("own").orElseThrow().createdBy()).isEqualTo("user:7");
+        assertThat(image.keys().terms("issued").orElseThrow().createdBy()).isEqualTo("staff");
+    }
+
     @Test
     void revokedAndExpiredKeysGiveTheirPlacesBack() {
         for (int i = 0; i < 200; i++) {

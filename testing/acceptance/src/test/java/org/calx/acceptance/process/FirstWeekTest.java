@@ -111,8 +111,16 @@ class FirstWeekTest {
         start();
         assertThat(history(alice)).isEqualTo(history);
 
+        JsonNode spare = JsonMapper.shared().readTree(succeed(line("key create")));
         backUpAndRestore();
+        up = Launcher.start(arguments(line("--no-gateway")));
+        up.awaitLine("running without a gateway");
+        assertThat(FreePorts.areFree(URI.create(url).getPort(), 1)).isTrue();
+        succeed(line("key revoke")
+                .replace("CLIENT_ID --cancel", spare.get("client_id").asString()));
+        stop();
         start();
+        assertThat(client(spare).call("private/get_open_orders").has("error")).isTrue();
         assertThat(history(alice)).isEqualTo(history);
         assertThat(thief.call("private/get_open_orders").has("error")).isTrue();
         trade(alice, bob, 4);
