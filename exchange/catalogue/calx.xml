@@ -1058,6 +1058,9 @@
         <field name="decisionMaker" id="30" type="int32" sinceVersion="12" calx:protocol="OPEN_VENUE" description="The member's short code for who decided on it, 0 for none."/>
         <field name="algorithm" id="31" type="int32" sinceVersion="12" calx:protocol="OPEN_VENUE" description="The member's short code for the algorithm that sent it, 0 for none."/>
         <field name="origin" id="32" type="int64" sinceVersion="12" calx:protocol="OPEN_VENUE" description="The protocol and the key by which it came, as OrderOrigin packs them; 0 for none."/>
+        <field name="sentNs" id="33" type="int64" sinceVersion="12" calx:protocol="OPEN_VENUE" description="When the client says that it sent the order, nanoseconds since 1970-01-01; 0 if unknown."/>
+        <field name="receivedNs" id="34" type="int64" sinceVersion="12" calx:protocol="OPEN_VENUE" description="When the gateway received it, by its own clock; 0 if unknown."/>
+        <field name="nonExecutingBroker" id="35" type="int32" sinceVersion="12" calx:protocol="OPEN_VENUE" description="The member's short code for the broker that passed it on, 0 for none."/>
     </sbe:message>
     <sbe:message name="SetMarketGuards" id="77" sinceVersion="10" description="Sets all of a product's price controls." calx:operator="true" calx:protocol="SPREADS_AND_PROTECTIONS">
         <field name="envelope" id="1" type="commandEnvelope"/>
@@ -1747,6 +1750,9 @@
         <field name="origin" id="6" type="int64"/>
         <field name="sessionNumber" id="7" type="int64"/>
         <field name="minimumLots" id="8" type="int64"/>
+        <field name="sentNs" id="9" type="int64"/>
+        <field name="receivedNs" id="10" type="int64"/>
+        <field name="nonExecutingBroker" id="11" type="int32"/>
     </sbe:message>
     <sbe:message name="OrderRejected" id="381" sinceVersion="12" description="The terms of a rejected order that has a decision maker, an algorithm or an origin. The command's result follows.">
         <field name="envelope" id="1" type="eventEnvelope"/>
@@ -1762,6 +1768,9 @@
         <field name="decisionMaker" id="11" type="int32"/>
         <field name="algorithm" id="12" type="int32"/>
         <field name="origin" id="13" type="int64"/>
+        <field name="sentNs" id="14" type="int64"/>
+        <field name="receivedNs" id="15" type="int64"/>
+        <field name="nonExecutingBroker" id="16" type="int32"/>
     </sbe:message>
     <sbe:message name="OrderInstructed" id="183" sinceVersion="10" description="The preceding order's additional instructions.">
         <field name="envelope" id="1" type="eventEnvelope"/>

@@ -102,7 +102,8 @@ public final class AuditCommand {
                                     ? AuditLog.get(t, leaf)
                                     : AuditLog.find(t, AuditLog.Key.TRADE, trade).stream()
                                             .findFirst())
-                            .flatMap(logged -> AuditLog.latest(t)
+                            .flatMap(logged -> Published.cosigned(t, logged.leaf())
+                                    .or(() -> AuditLog.latest(t))
                                     .filter(head -> head.size() > logged.leaf())
                                     .map(head -> AuditLog.receipt(t, logged, head))))
                     .orElseThrow(() -> new UserError(ExitCode.NOT_FOUND, "no checkpoint covers such an entry"))
@@ -212,7 +213,7 @@ public final class AuditCommand {
                 .serve(new InetSocketAddress(host, port))
                 .getAddress()
                 .getPort();
-        System.out.println(own + " http://" + host + ":" + bound);
+        System.out.println(own + " http://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + bound);
         Thread.currentThread().join();
     }
 

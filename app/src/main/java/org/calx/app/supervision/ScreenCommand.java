@@ -2,13 +2,12 @@ package org.calx.app.supervision;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.calx.app.CsvTable;
 import org.calx.app.ExitCode;
-import org.calx.supervision.screening.NameMatch;
+import org.calx.supervision.screening.NamePairs;
 import org.calx.supervision.screening.SanctionsLists;
 import org.calx.supervision.screening.Screener;
 import picocli.CommandLine.Command;
@@ -29,32 +28,20 @@ public final class ScreenCommand {
                             description = "CSV with the columns name1 and name2.")
                     Path file,
             @Option(names = "--json", description = "Print JSON instead of CSV with reasons.") boolean json) {
-        CsvTable pairs = CsvTable.read(file);
-        pairs.requireColumns(List.of("name1", "name2"));
-        List<NameMatch> matches = new ArrayList<>();
-        for (int row = 0; row < pairs.size(); row++) {
-            try {
-                matches.add(NameMatch.of(pairs.text(row, "name1"), pairs.text(row, "name2")));
-            } catch (IllegalArgumentException e) {
-                throw pairs.refuseRow(row, e.getMessage());
-            }
-        }
+        List<NamePairs.Scored> pairs = NamePairs.score(CsvTable.read(file));
         if (json) {
-            Output.json(matches.stream()
-                    .map(match -> new Score(match.score(), match.match()))
+            Output.json(pairs.stream()
+                    .map(pair -> new Score(pair.match().score(), pair.match().match()))
                     .toList());
             return;
         }
         Output.row("name1", "name2", "score", "match", "reasons");
-        for (int row = 0; row < pairs.size(); row++) {
-            NameMatch match = matches.get(row);
-            Output.row(
-                    pairs.text(row, "name1"),
-                    pairs.text(row, "name2"),
-                    match.score(),
-                    match.match(),
-                    String.join("; ", match.reasons()));
-        }
+        pairs.forEach(pair -> Output.row(
+                pair.first(),
+                pair.second(),
+                pair.match().score(),
+                pair.match().match(),
+                String.join("; ", pair.match().reasons())));
     }
 
     @Command(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.calx.api.client.OrderOrigin;
 import org.calx.api.client.OrderRequest;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.fix.message.FixVersion;
@@ -105,6 +106,18 @@ class FixOrderEntryTest {
         assertThat(venue.events(ExchangeEvent.OrdersLinked.class))
                 .extracting(ExchangeEvent.OrdersLinked::linkedOrderId)
                 .contains(Long.valueOf(linked));
+    }
+
+    @Test
+    void anOrderCarriesItsOriginTimesAndShortCodes() {
+        trader.order("a", "54=1|38=1|40=2|44=2.4|453=3|448=7|447=D|452=11|448=Jane Doe|447=D|452=12|448=9|447=D|452=26")
+                .expect("150=0");
+        ExchangeEvent.OrderAttributed order =
+                venue.events(ExchangeEvent.OrderAttributed.class).getLast();
+        assertThat(order.origin()).isEqualTo(OrderOrigin.FIX.of(SmallVenue.KEY));
+        assertThat(List.of(order.decisionMaker(), order.algorithm(), order.nonExecutingBroker()))
+                .containsExactly(7, 0, 9);
+        assertThat(List.of(order.sentNs(), order.receivedNs())).allMatch(timeNs -> timeNs > 0);
     }
 
     @Test

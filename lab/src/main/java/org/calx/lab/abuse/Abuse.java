@@ -210,7 +210,6 @@ public enum Abuse {
     private static void pool(Floor f) {
         int accounts = f.random.nextInt(2, 5);
         int total = f.random.nextInt(5_000, 8_000);
-        f.cross(A, Floor.TAKER, Side.BUY, 1);
         for (int i = 0; i < accounts; i++) {
             f.report(new Facts.GroupSet(A + i, A));
             f.block(A + i, Floor.TAKER + i, Side.BUY, f.fairTicks, total / accounts, () -> {});

@@ -105,7 +105,7 @@ public final class OrderEntry {
     /** Price in ticks of a trade at which what it fills is to end a loss, {@link #NO_TRIGGER} for none. */
     public long lossTicks = NO_TRIGGER;
 
-    /** The member's short code for who decided on it, 0 for none. The core passes this and the next two on, and does not keep them. */
+    /** The member's short code for who decided on it, 0 for none. The core passes this and the next five on, and does not keep them. */
     public int decisionMaker;
 
     /** The member's short code for its algorithm, 0 for none. */
@@ -113,6 +113,15 @@ public final class OrderEntry {
 
     /** The protocol and key by which it came, 0 for none. */
     public long origin;
+
+    /** When the client says that it sent it, in nanoseconds since 1970; 0 if unknown. */
+    public long sentNs;
+
+    /** When the gateway received it, in nanoseconds since 1970; 0 if unknown. */
+    public long receivedNs;
+
+    /** The member's short code for the broker that passed it on, 0 for none. */
+    public int nonExecutingBroker;
 
     /** The entry that the exchange makes it for, 0 for none. */
     long entryOrderId;
@@ -151,6 +160,9 @@ public final class OrderEntry {
         decisionMaker = 0;
         algorithm = 0;
         origin = 0;
+        sentNs = 0;
+        receivedNs = 0;
+        nonExecutingBroker = 0;
         entryOrderId = 0;
         isQuote = false;
     }

@@ -99,7 +99,10 @@ public final class OrderIntake {
                     order.algorithm,
                     order.origin,
                     order.sessionNumber,
-                    order.minimumLots);
+                    order.minimumLots,
+                    order.sentNs,
+                    order.receivedNs,
+                    order.nonExecutingBroker);
         }
         boolean mayRest = order.type == OrderType.LIMIT && order.timeInForce.mayRest();
         if (!hasRareTerms && !crosses && mayRest && !checks.isCall(order.instrumentId)) {
@@ -124,7 +127,10 @@ public final class OrderIntake {
                 reason,
                 order.decisionMaker,
                 order.algorithm,
-                order.origin);
+                order.origin,
+                order.sentNs,
+                order.receivedNs,
+                order.nonExecutingBroker);
     }
 
     private void tellRefusal(OrderEntry order, RejectReason reason, long nowNs) {

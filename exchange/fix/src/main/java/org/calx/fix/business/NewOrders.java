@@ -7,12 +7,16 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.function.Consumer;
 import org.calx.api.client.ExchangeCommands;
+import org.calx.api.client.OrderOrigin;
 import org.calx.api.client.OrderRequest;
+import org.calx.api.client.OrderTerms;
 import org.calx.fix.message.Fields;
+import org.calx.fix.message.Inbound;
 import org.calx.fix.message.Rejection;
 import org.calx.fix.message.Reply;
 import org.calx.fix.message.Tag;
 import org.calx.fix.store.Row;
+import org.calx.model.ProtocolVersion;
 import org.calx.model.RejectReason;
 import org.calx.view.InstrumentView;
 
@@ -20,6 +24,11 @@ import org.calx.view.InstrumentView;
 final class NewOrders implements Handler {
     private static final int CLIENT_ORDER_ID_BYTES = 12;
     private static final int DATE_LENGTH = "yyyyMMdd".length();
+    /** Order origination trader, executing trader and correspondent broker, which FIX 4.4 and 5.0 both have. */
+    private static final String DECISION_MAKER_ROLE = "11";
+
+    private static final String EXECUTOR_ROLE = "12";
+    private static final String BROKER_ROLE = "26";
 
     private final Desk desk;
     private final MessageDigest sha256;
@@ -58,10 +67,35 @@ final class NewOrders implements Handler {
                 clOrdId,
                 request.message().guardNumber(),
                 body.whole(Tag.LINKED_ORDER_ID, 0),
-                reader.terms()
+                attributed(request, reader.terms())
                         .withQuoteGroup(
                                 body.has(Tag.MMP_GROUP) ? desk.quoteGroup(request, body.text(Tag.MMP_GROUP)) : 0));
         return commands -> commands.submitOrder(order);
+    }
+
+    /** Who is behind the order, for order records. An older venue would reject these terms. */
+    private OrderTerms attributed(Request request, OrderTerms terms) {
+        if (desk.mirror().venue().protocolVersion() < ProtocolVersion.OPEN_VENUE.number()) {
+            return terms;
+        }
+        Inbound message = request.message();
+        return terms.withOrigin(OrderOrigin.FIX.of(message.keyId()))
+                .withSentNs(new Fields(message.getHeader()).timestampNs(Tag.SENDING_TIME))
+                .withReceivedNs(message.receivedNs())
+                .withDecisionMaker(shortCode(request, DECISION_MAKER_ROLE))
+                .withAlgorithm(shortCode(request, EXECUTOR_ROLE))
+                .withNonExecutingBroker(shortCode(request, BROKER_ROLE));
+    }
+
+    /** 0 unless the party is a number. Clients send names here too, and those must stay out of the log. */
+    private static int shortCode(Request request, String role) {
+        return request.body().group(Tag.NO_PARTY_IDS).stream()
+                .filter(party -> party.text(Tag.PARTY_ROLE, "").equals(role))
+                .map(party -> party.text(Tag.PARTY_ID, ""))
+                .filter(id -> id.matches("\\d{1,9}"))
+                .mapToInt(Integer::parseInt)
+                .findFirst()
+                .orElse(0);
     }
 
     /** The exchange enters an order with this id only once, even if the client repeats it at another gateway. */

@@ -12,6 +12,8 @@ public final class Inbound extends Message {
     private final String text;
     private transient Rejection rejection;
     private long guardNumber;
+    private String keyId = "";
+    private long receivedNs;
 
     /**
      * Parses a message. Errors in its fields are left for the session to reject.
@@ -68,6 +70,21 @@ public final class Inbound extends Message {
 
     public void setGuardNumber(long guardNumber) {
         this.guardNumber = guardNumber;
+    }
+
+    /** The id of the API key that its connection logged on with. */
+    public String keyId() {
+        return keyId;
+    }
+
+    /** When it was read, in nanoseconds since 1970. */
+    public long receivedNs() {
+        return receivedNs;
+    }
+
+    public void setArrival(String keyId, long receivedNs) {
+        this.keyId = keyId;
+        this.receivedNs = receivedNs;
     }
 
     public void setRejection(Rejection rejection) {

@@ -105,6 +105,8 @@ public final class Tag {
     public static final int TOT_NO_RELATED_SYM = 393;
     public static final int CXL_REJ_RESPONSE_TO = 434;
     public static final int MULTI_LEG_REPORTING_TYPE = 442;
+    public static final int PARTY_ID = 448;
+    public static final int PARTY_ROLE = 452;
     public static final int NO_PARTY_IDS = 453;
     public static final int PRODUCT = 460;
     public static final int CFI_CODE = 461;

@@ -15,11 +15,13 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.concurrent.SystemEpochNanoClock;
 import org.calx.fix.message.Frames;
 import org.calx.fix.message.Inbound;
 import org.calx.fix.message.Rejection;
 import org.calx.fix.message.RequestType;
 import org.calx.fix.message.Tag;
+import org.calx.gateway.auth.Identity;
 import org.calx.gateway.channel.Frame;
 import org.calx.gateway.channel.Subscriber;
 import org.calx.gateway.rpc.RpcException;
@@ -160,6 +162,8 @@ final class Connection implements Subscriber, Runnable {
     }
 
     private void admit(Inbound message) {
+        Identity identity = caller.identity();
+        message.setArrival(identity == null ? "" : identity.keyId(), SystemEpochNanoClock.INSTANCE.nanoTime());
         message.setGuardNumber(caller.guards().number(session.accountId()));
         RequestType type = RequestType.of(message.type());
         boolean isSubscription = type == RequestType.SECURITY_STATUS

@@ -3,6 +3,7 @@ package org.calx.gateway.rpc;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.agrona.concurrent.SystemEpochNanoClock;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.OrderOrigin;
 import org.calx.api.client.OrderRequest;
@@ -114,7 +115,8 @@ final class TradingMethods {
         boolean isRecorded = context.mirror().venue().protocolVersion() >= ProtocolVersion.OPEN_VENUE.number();
         return terms.withDecisionMaker(shortCode(call.params(), "decision_maker"))
                 .withAlgorithm(shortCode(call.params(), "algorithm"))
-                .withOrigin(isRecorded ? OrderOrigin.JSON_RPC.of(call.identity().keyId()) : 0);
+                .withOrigin(isRecorded ? OrderOrigin.JSON_RPC.of(call.identity().keyId()) : 0)
+                .withReceivedNs(isRecorded ? SystemEpochNanoClock.INSTANCE.nanoTime() : 0);
     }
 
     private static int shortCode(Params params, String name) {

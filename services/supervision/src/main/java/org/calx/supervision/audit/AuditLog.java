@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.calx.api.event.ExchangeEvent;
 import org.calx.service.store.Transaction;
 
 /** The audit log in SQL. Appending needs the instance that holds the tree's frontier; reading needs only a transaction. */
@@ -38,6 +39,12 @@ public final class AuditLog {
             "sixth",
             "seventh",
             "eighth");
+
+    private static final Map<String, Long> PERSONAL_COUNTS = Stream.of(ExchangeEvent.class.getDeclaredClasses())
+            .filter(Class::isRecord)
+            .collect(Collectors.toMap(Class::getSimpleName, kind -> Stream.of(kind.getRecordComponents())
+                    .filter(field -> PERSONAL.contains(field.getName()))
+                    .count()));
 
     /** What entries can be found by. */
     public enum Key {
@@ -137,6 +144,16 @@ public final class AuditLog {
                 row -> Checkpoint.parse(row.getString(1)));
     }
 
+    /** The stored checkpoint of this size. */
+    public static Checkpoint checkpointAt(Transaction transaction, long size) {
+        return transaction
+                .first(
+                        "SELECT note FROM audit_checkpoint WHERE size = ?",
+                        row -> Checkpoint.parse(row.getString(1)),
+                        size)
+                .orElseThrow();
+    }
+
     /** The entries with this key, oldest first. */
     public static List<Logged> find(Transaction transaction, Key key, long id) {
         return transaction.query(
@@ -186,6 +203,11 @@ public final class AuditLog {
         transaction.update("DELETE FROM audit_key WHERE kind = ? AND id = ?", Key.PERSON.name(), accountId);
         transaction.update("INSERT INTO audit_erased VALUES (?) ON CONFLICT DO NOTHING", accountId);
         return entries.size();
+    }
+
+    /** The max number of fields that erasure takes from an entry of this kind. Supervision's own have one, their text. */
+    static long personalFields(String kind) {
+        return PERSONAL_COUNTS.getOrDefault(kind, 1L);
     }
 
     /** The stored hashes. */

@@ -1,5 +1,6 @@
 package org.calx.supervision.audit;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,7 @@ public final class LogCheck implements MerkleTree.Hashes {
     private static final int PAGE = 2_000;
 
     private final NoteKey key;
-    private final NavigableMap<Long, Checkpoint> kept = new TreeMap<>();
+    private final NavigableMap<Long, List<Checkpoint>> kept = new TreeMap<>();
     private final MerkleTree tree = new MerkleTree(this, 0);
     private Transaction transaction;
     private Checkpoint nextStored;
@@ -36,7 +37,9 @@ public final class LogCheck implements MerkleTree.Hashes {
     /** @param kept checkpoints held outside the store, without which a log that was cut short at a checkpoint looks whole */
     public static Optional<Damage> run(Store store, NoteKey key, List<Checkpoint> kept) {
         LogCheck check = new LogCheck(key);
-        kept.forEach(checkpoint -> check.kept.put(checkpoint.size(), checkpoint));
+        kept.forEach(checkpoint -> check.kept
+                .computeIfAbsent(checkpoint.size(), size -> new ArrayList<>())
+                .add(checkpoint));
         long signed = Math.max(
                 store.transact(AuditLog::latest).map(Checkpoint::size).orElse(0L),
                 kept.isEmpty() ? 0 : check.kept.lastKey());
@@ -74,9 +77,7 @@ public final class LogCheck implements MerkleTree.Hashes {
             compare(nextStored);
             nextStored = storedAfter(tree.size());
         }
-        if (kept.containsKey(tree.size())) {
-            compare(kept.get(tree.size()));
-        }
+        kept.getOrDefault(tree.size(), List.of()).forEach(this::compare);
     }
 
     private void checkContent(AuditLog.Logged logged) {
@@ -90,6 +91,8 @@ public final class LogCheck implements MerkleTree.Hashes {
             found(leaf, leaf, "event " + sequence + " stands where event " + (lastSequence + 1) + " belongs");
         } else if (logged.entry().withheld() > 0 && !isErased(fields)) {
             found(leaf, leaf, "fields were removed from an entry that was not erased");
+        } else if (logged.entry().withheld() > AuditLog.personalFields(logged.kind())) {
+            found(leaf, leaf, "more than personal fields were removed from the entry");
         }
         lastSequence = sequence == 0 ? lastSequence : sequence;
     }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 
@@ -92,7 +93,7 @@ public final class Witness {
             return new Answer(409, known + "\n");
         }
         if (known == 0
-                ? !proof.isEmpty()
+                ? !proof.isEmpty() || next.size() == 0 && !Arrays.equals(next.root(), Sha256.of())
                 : !MerkleProofs.extendsTree(known, next.size(), last.root(), next.root(), proof)) {
             return new Answer(422, "the checkpoint does not extend the last one\n");
         }

@@ -95,7 +95,9 @@ public record Application(
                                 name,
                                 year(birthDate),
                                 country,
-                                Stream.concat(identifier.stream(), lei.stream()).toList())),
+                                Stream.of(identifier.stream(), lei.stream(), bankAccounts.stream())
+                                        .flatMap(numbers -> numbers)
+                                        .toList())),
                         owners.stream()
                                 .map(owner -> new Screener.Party(
                                         owner.name,

@@ -212,6 +212,7 @@ public final class OrderRecorder implements Consumer<Replay.Step> {
                         : book.price(book.best(Side.SELL)).toPlainString());
         put(event, Dimension.MARK, money(book.markMicros));
         put(event, Dimension.POSITION, book.position(accountId));
+        put(event, Dimension.EQUITY, money(market.equityMicros(accountId, book.product.currency())));
         put(
                 event,
                 Dimension.MARGIN,

@@ -38,6 +38,8 @@ final class OrderTermsRecord {
             Dimension.DECISION_MAKER,
             "algorithm",
             Dimension.ALGORITHM,
+            "nonExecutingBroker",
+            Dimension.NON_EXECUTING_BROKER,
             "minimumLots",
             Dimension.MINIMUM,
             "sessionNumber",
@@ -67,6 +69,7 @@ final class OrderTermsRecord {
                     OrderOrigin.protocol(step.number("origin")).map(Enum::name).orElse(null));
             terms.put(Dimension.KEY, OrderOrigin.keyToken(step.number("origin")));
         }
+        times(terms, step.number("sentNs"), step.number("receivedNs"));
         String kind = step.logged().kind();
         if ("OrderAccepted".equals(kind) || "OrderRejected".equals(kind) || "OrderAmended".equals(kind)) {
             terms.put(
@@ -88,6 +91,16 @@ final class OrderTermsRecord {
                         ShortText.text(step.number(LABEL_PARTS.get(i)), step.number(LABEL_PARTS.get(i + 1))),
                         String::concat);
             }
+        }
+    }
+
+    private static void times(Map<Dimension, String> terms, long sentNs, long receivedNs) {
+        if (receivedNs != 0) {
+            terms.put(Dimension.RECEIVED, OrderRecorder.time(receivedNs));
+        }
+        if (sentNs != 0) {
+            terms.put(Dimension.SENT, OrderRecorder.time(sentNs));
+            terms.put(Dimension.CLOCK_OFFSET, receivedNs == 0 ? null : Long.toString(receivedNs - sentNs));
         }
     }
 

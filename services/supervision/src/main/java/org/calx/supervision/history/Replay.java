@@ -19,6 +19,7 @@ import org.calx.api.event.ExchangeEvent.BlockProposed;
 import org.calx.api.event.ExchangeEvent.BlockTraded;
 import org.calx.api.event.ExchangeEvent.BlockWithdrawn;
 import org.calx.api.event.ExchangeEvent.HedgerSet;
+import org.calx.api.event.ExchangeEvent.ImageBalance;
 import org.calx.api.event.ExchangeEvent.ImageBegin;
 import org.calx.api.event.ExchangeEvent.ImageEnd;
 import org.calx.api.event.ExchangeEvent.ImageOrder;
@@ -37,6 +38,7 @@ import org.calx.api.event.ExchangeEvent.OrderShown;
 import org.calx.api.event.ExchangeEvent.OrderWaiting;
 import org.calx.api.event.ExchangeEvent.PositionChanged;
 import org.calx.api.event.ExchangeEvent.PositionMoved;
+import org.calx.api.event.ExchangeEvent.Posted;
 import org.calx.api.event.ExchangeEvent.ProductDefined;
 import org.calx.api.event.ExchangeEvent.ProductParametersSet;
 import org.calx.api.event.ExchangeEvent.ProtocolVersionSet;
@@ -46,6 +48,7 @@ import org.calx.api.event.ExchangeEvent.SpreadOrderFilled;
 import org.calx.api.event.ExchangeEvent.Trade;
 import org.calx.api.event.ExchangeEvent.TradeAdjusted;
 import org.calx.api.event.ExchangeEvent.TradeBusted;
+import org.calx.api.event.ExchangeEvent.ValuationSet;
 import org.calx.api.event.ExchangeEvent.VenueClockSet;
 import org.calx.service.method.ApiJson;
 import org.calx.service.store.Store;
@@ -86,6 +89,9 @@ public final class Replay {
                     PositionChanged.class,
                     PositionMoved.class,
                     MarkSet.class,
+                    ValuationSet.class,
+                    Posted.class,
+                    ImageBalance.class,
                     ProductDefined.class,
                     ProductParametersSet.class,
                     InstrumentListed.class,

@@ -4,11 +4,17 @@ import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.calx.api.event.ExchangeEvent.InstrumentListed;
+import org.calx.api.event.ExchangeEvent.MarkSet;
+import org.calx.api.event.ExchangeEvent.PositionChanged;
+import org.calx.api.event.ExchangeEvent.ValuationSet;
 import org.calx.model.InstrumentSpec;
 import org.calx.model.ProductSpec;
 import org.calx.model.Side;
@@ -25,7 +31,10 @@ public final class Book {
 
     public long openInterestLots;
 
-    final Map<Integer, Long> positions = new TreeMap<>();
+    long valuationMicros;
+
+    private final Map<Integer, Long> positions = new TreeMap<>();
+    private final Map<Integer, Long> openValuesMicros = new TreeMap<>();
     private final Map<Integer, Long> groupPositions = new TreeMap<>();
     private final NavigableMap<Long, Set<Order>> bids = new TreeMap<>(Comparator.reverseOrder());
     private final NavigableMap<Long, Set<Order>> asks = new TreeMap<>();
@@ -33,7 +42,7 @@ public final class Book {
     Book(InstrumentSpec spec, ProductSpec product) {
         this.spec = spec;
         this.product = product;
-        markMicros = spec.referencePriceMicros();
+        mark(spec.referencePriceMicros());
     }
 
     /** The instrument's id. */
@@ -98,7 +107,37 @@ public final class Book {
         return ticks * lots * spec.unitsPerLot() * product.tickMicros() / 1e6;
     }
 
-    void hold(int accountId, int groupId, long lots) {
+    void mark(long micros) {
+        markMicros = micros;
+        valuationMicros = micros;
+    }
+
+    /** 0 for an option, whose premium has been paid in cash. */
+    long unrealisedMicros(int accountId) {
+        return spec.kind().isPremiumStyle()
+                ? 0
+                : position(accountId) * spec.unitsPerLot() * valuationMicros
+                        - openValuesMicros.getOrDefault(accountId, 0L);
+    }
+
+    /** Adds the events that restore it. A closed position keeps its value until the next settlement. */
+    void carry(List<Record> events) {
+        events.add(new InstrumentListed(spec));
+        events.add(new MarkSet(id(), markMicros));
+        events.add(new ValuationSet(id(), valuationMicros));
+        openValuesMicros.forEach(
+                (account, micros) -> events.add(new PositionChanged(account, id(), position(account), micros)));
+        Stream.of(bids, asks)
+                .flatMap(side -> side.values().stream())
+                .flatMap(Set::stream)
+                .forEach(order -> events.add(Carried.of(order)));
+    }
+
+    void hold(PositionChanged e, int groupId) {
+        int accountId = e.accountId();
+        long lots = e.positionLots();
+        openValuesMicros.compute(
+                accountId, (id, old) -> lots == 0 && e.openValueMicros() == 0 ? null : e.openValueMicros());
         long before = position(accountId);
         positions.compute(accountId, (id, old) -> lots == 0 ? null : lots);
         openInterestLots += Math.max(0, lots) - Math.max(0, before);

@@ -9,13 +9,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.calx.api.event.ExchangeEvent.AccountAssigned;
 import org.calx.api.event.ExchangeEvent.BlockTraded;
 import org.calx.api.event.ExchangeEvent.HedgerSet;
+import org.calx.api.event.ExchangeEvent.ImageBalance;
 import org.calx.api.event.ExchangeEvent.ImageBegin;
 import org.calx.api.event.ExchangeEvent.ImageEnd;
 import org.calx.api.event.ExchangeEvent.ImageOrder;
@@ -32,13 +31,16 @@ import org.calx.api.event.ExchangeEvent.OrderRested;
 import org.calx.api.event.ExchangeEvent.OrderShown;
 import org.calx.api.event.ExchangeEvent.OrderWaiting;
 import org.calx.api.event.ExchangeEvent.PositionChanged;
+import org.calx.api.event.ExchangeEvent.Posted;
 import org.calx.api.event.ExchangeEvent.ProductDefined;
 import org.calx.api.event.ExchangeEvent.ProductParametersSet;
 import org.calx.api.event.ExchangeEvent.ProtocolVersionSet;
 import org.calx.api.event.ExchangeEvent.RequirementChanged;
 import org.calx.api.event.ExchangeEvent.SpreadOrderFilled;
 import org.calx.api.event.ExchangeEvent.Trade;
+import org.calx.api.event.ExchangeEvent.ValuationSet;
 import org.calx.api.event.ExchangeEvent.VenueClockSet;
+import org.calx.model.Currency;
 import org.calx.model.InstrumentSpec;
 import org.calx.model.MarketPhase;
 import org.calx.model.Side;
@@ -51,6 +53,7 @@ public final class Market {
     /** The latest event that set each thing, oldest first. */
     private final Map<Key, Record> standing = new LinkedHashMap<>();
 
+    private final Cash cash = new Cash();
     private final Conduct conduct;
     private long nowNs;
     private int day;
@@ -76,6 +79,20 @@ public final class Market {
     /** Whether the current event repeats state in an image, rather than changing it. */
     public boolean isInImage() {
         return inImage;
+    }
+
+    /** Whether the current event is part of {@link #carry}, which has no time. */
+    public boolean isCarrying() {
+        return nowNs == 0;
+    }
+
+    /** An account's cash and unrealised P&amp;L, as the exchange counts them. */
+    public long equityMicros(int accountId, Currency currency) {
+        return cash.balanceMicros(accountId, currency)
+                + books.values().stream()
+                        .filter(book -> book.product.currency() == currency)
+                        .mapToLong(book -> book.unrealisedMicros(accountId))
+                        .sum();
     }
 
     /** The venue time at this log time. */
@@ -138,15 +155,8 @@ public final class Market {
     /** Events that bring an empty market to this state, without the day's trading. */
     public List<Record> carry() {
         List<Record> events = new ArrayList<>(standing.values());
-        for (Book book : books.values()) {
-            events.add(new InstrumentListed(book.spec));
-            events.add(new MarkSet(book.id(), book.markMicros));
-            book.positions.forEach((account, lots) -> events.add(new PositionChanged(account, book.id(), lots, 0)));
-            Stream.of(Side.values())
-                    .flatMap(side -> book.levels(side).values().stream())
-                    .flatMap(Set::stream)
-                    .forEach(order -> events.add(Carried.of(order)));
-        }
+        events.addAll(cash.carry());
+        books.values().forEach(book -> book.carry(events));
         orders.values().stream()
                 .filter(order -> !order.resting)
                 .sorted(Comparator.comparingLong(order -> order.id))
@@ -186,11 +196,11 @@ public final class Market {
                 with(orders.get(e.orderId()), order -> fill(order, e.quantityLots(), e.remainingLots()));
             case OrderQualified e -> with(orders.get(e.orderId()), order -> order.displayLots = e.displayLots());
             case OrderShown e -> with(orders.get(e.orderId()), order -> show(order, e.shownLots()));
-            case PositionChanged e ->
-                with(
-                        books.get(e.instrumentId()),
-                        book -> book.hold(e.accountId(), group(e.accountId()), e.positionLots()));
-            case MarkSet e -> with(books.get(e.instrumentId()), book -> book.markMicros = e.markMicros());
+            case PositionChanged e -> with(books.get(e.instrumentId()), book -> book.hold(e, group(e.accountId())));
+            case MarkSet e -> with(books.get(e.instrumentId()), book -> book.mark(e.markMicros()));
+            case ValuationSet e -> with(books.get(e.instrumentId()), book -> book.valuationMicros = e.priceMicros());
+            case Posted e -> cash.post(e);
+            case ImageBalance e -> cash.set(e.accountId(), e.currency(), e.balanceMicros());
             case Carried e -> open(e);
             case ImageOrder e -> open(Carried.of(e));
             case OrderWaiting e -> open(Carried.of(e));

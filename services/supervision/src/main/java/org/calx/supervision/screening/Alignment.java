@@ -15,6 +15,7 @@ import org.calx.supervision.screening.Name.Word;
  */
 final class Alignment {
     private static final int MAX_JOINED = 4;
+    private static final int MIN_ABBREVIATED = 8;
     private static final double SOUND_COST = 0.25;
     private static final double SHORT_FORM_COST = 0.75;
     private static final double NO_PAIR = 99;
@@ -24,6 +25,7 @@ final class Alignment {
 
     private final Name a;
     private final Name b;
+    private final boolean company;
     private final boolean byConsonants;
     private final BitSet usedA = new BitSet();
     private final BitSet usedB = new BitSet();
@@ -32,7 +34,8 @@ final class Alignment {
     private int pairedLetters;
     private int fullPairs;
 
-    private Alignment(Name a, Name b) {
+    private Alignment(Name a, Name b, boolean company) {
+        this.company = company;
         this.a = a;
         this.b = b;
         byConsonants = a.script() != b.script()
@@ -55,10 +58,10 @@ final class Alignment {
                     homophones ? 0.8 : 1,
                     List.of(homophones ? "other characters with the same reading" : "the same name: " + a.joined()));
         }
-        return new Alignment(a, b).align(company || a.company() || b.company());
+        return new Alignment(a, b, company || a.company() || b.company()).align();
     }
 
-    private NameMatch align(boolean company) {
+    private NameMatch align() {
         for (Pair pair : candidates()) {
             if (usedA.get(pair.a, pair.aEnd).isEmpty()
                     && usedB.get(pair.b, pair.bEnd).isEmpty()) {
@@ -175,12 +178,30 @@ final class Alignment {
         if (byConsonants && !x.skeleton().isEmpty() && sameConsonants(x, y)) {
             return 2 * SOUND_COST;
         }
+        if (company && (abbreviates(x.text(), y.text()) || abbreviates(y.text(), x.text()))) {
+            return SHORT_FORM_COST;
+        }
         if (longer - shorter > 3) {
             return NO_PAIR;
         }
         double edits =
                 Math.min(Spelling.edits(x.text(), y.text()), SOUND_COST + Spelling.soundEdits(x.folded(), y.folded()));
         return edits <= 3 && edits < longer * 0.7 ? edits : NO_PAIR;
+    }
+
+    /** As payment messages shorten long words to fit a field: TECH, COMM, SRVCS. */
+    private static boolean abbreviates(String brief, String word) {
+        if (brief.length() < 3 || word.length() < Math.max(MIN_ABBREVIATED, brief.length() + 3)) {
+            return false;
+        }
+        int found = 0;
+        for (int i = 0; i < word.length() && found < brief.length(); i++) {
+            found += word.charAt(i) == brief.charAt(found) ? 1 : 0;
+        }
+        return brief.length() > 3 && word.startsWith(brief)
+                || found == brief.length()
+                        && brief.charAt(0) == word.charAt(0)
+                        && brief.chars().skip(1).noneMatch(letter -> "aeiou".indexOf(letter) >= 0);
     }
 
     /** Arabic script joins the article to its noun. */

@@ -24,7 +24,7 @@ record Name(String written, Character.UnicodeScript script, List<Word> words, bo
                     + "|\\b(gu ?fen )?you ?xian (ze ?ren )?gong ?si\\b|\\bgong ?si\\b|\\bnaamloze vennootschap|\\bbesloten vennootschap"
                     + "|\\bsocieta per azioni|\\bkabushiki kaisha|\\bnational association");
     private static final Set<String> FORMS =
-            setOf("ltd limited llc llp lp inc incorporated corp corporation co company plc"
+            setOf("ltd limited llc llp lp inc incorporated corp corporation co comp company plc"
                     + " ag aktiengesellschaft gmbh kg sa sas sarl srl spa sl bv nv se ab oy oyj asa jsc ojsc cjsc pjsc oao ooo zao pao"
                     + " pte pty sdn bhd fze fzco fzc ltda kk cv tov");
     private static final Set<String> COMPANY_WORDS = setOf(

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -20,8 +21,9 @@ final class OfacCsv {
     private static final Pattern WEAK_ALIAS = Pattern.compile("[afn]\\.k\\.a\\. '(.+?)'(?=;|\\.?$)");
     private static final Pattern BIRTH = Pattern.compile("DOB ([^;]+)");
     private static final Pattern COUNTRY = Pattern.compile("(?:nationality|citizen) ([^;.]+)");
-    private static final Pattern DOCUMENT =
-            Pattern.compile("(?:Passport|No\\.|Number|ID|IMO|SWIFT/BIC) ([A-Z0-9][A-Z0-9./-]{4,})");
+    private static final Pattern DOCUMENT = Pattern.compile(
+            "(?:Passport|No\\.|(?<!Phone )Number|ID|IMO|MMSI|SSN|LEI|SWIFT/BIC|#|(?:[A-Z]\\.){3,}|Address - \\w+)"
+                    + " ((?:[A-Z]{1,3} )?[\\w/-]{2,}(?:[. ][\\w/-]*\\d[\\w/-]*)*)");
 
     private final Map<String, String[]> rows = new LinkedHashMap<>();
     private final Map<String, List<String>> aliases = new HashMap<>();
@@ -29,6 +31,10 @@ final class OfacCsv {
 
     /** Takes the entries, aliases, addresses or comments, which it tells apart by their width. */
     void add(String file, String text) {
+        if (text.replace("\u001a", "").isBlank()
+                && !file.toLowerCase(Locale.ROOT).matches("(?s).*comments[^/]*")) {
+            throw new UserError(ExitCode.USAGE, file + " is empty; download it again");
+        }
         int number = 0;
         for (String line : text.replace("\u001a", "").split("\\R")) {
             number++;
@@ -54,7 +60,17 @@ final class OfacCsv {
         }
     }
 
+    /** The files have no count and no end tag, so an alias without its entry is the only sign that one was cut short. */
     List<ListEntry> entries() {
+        aliases.keySet().stream()
+                .filter(id -> !rows.containsKey(id))
+                .findFirst()
+                .ifPresent(id -> {
+                    throw new UserError(
+                            ExitCode.USAGE,
+                            "OFAC's aliases name entry " + id
+                                    + ", which no file has: sdn.csv is missing, cut short or of another date");
+                });
         return rows.values().stream()
                 .map(row -> {
                     String remarks = row[11] + comments.getOrDefault(row[0], "");

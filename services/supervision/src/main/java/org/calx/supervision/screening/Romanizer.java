@@ -19,6 +19,9 @@ final class Romanizer {
 
     private static final Map<Integer, String> KOREAN_SURNAMES =
             table("김kim 이lee 리ri 박pak 최choe 정jong 강kang 조jo 윤yun 장jang 임lim 문mun 권kwon 오oh 노roh 고ko 백paek");
+    private static final String LOOKALIKES = "АВЕКМНОРСТУХІЈЅаеорсухіјѕΑΒΕΖΗΙΚΜΝΟΡΤΥΧον";
+    private static final String LOOK_LIKE = "ABEKMHOPCTYXIJSaeopcyxijsABEZHIKMNOPTYXov";
+    private static final Pattern WORD = Pattern.compile("[\\p{IsLatin}\\p{IsCyrillic}\\p{IsGreek}]+");
     private static final Pattern MARKS = Pattern.compile("\\p{M}+");
 
     private Romanizer() {}
@@ -48,7 +51,9 @@ final class Romanizer {
     }
 
     static String latin(String name) {
-        String text = Normalizer.normalize(name, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
+        String text = WORD.matcher(Normalizer.normalize(name, Normalizer.Form.NFKC))
+                .replaceAll(word -> unmixed(word.group()))
+                .toLowerCase(Locale.ROOT);
         text = switch (script(text)) {
             case HAN -> pinyin(simplified(text));
             case HANGUL -> korean(text);
@@ -62,6 +67,19 @@ final class Romanizer {
                     text.replace('・', ' ').replace("ش", "sh").replace("خ", "kh").replace("چ", "ch"));
         }
         return MARKS.matcher(Normalizer.normalize(text, Normalizer.Form.NFKD)).replaceAll("");
+    }
+
+    /** A word that mixes Latin letters with their Cyrillic or Greek lookalikes, written in the script that it appears to have. */
+    private static String unmixed(String word) {
+        if (word.chars().allMatch(c -> c < 0x250) || word.chars().noneMatch(c -> c < 0x250)) {
+            return word;
+        }
+        boolean looksLatin = word.chars().allMatch(c -> c < 0x250 || LOOKALIKES.indexOf(c) >= 0);
+        String from = looksLatin ? LOOKALIKES : LOOK_LIKE;
+        String to = looksLatin ? LOOK_LIKE : LOOKALIKES;
+        StringBuilder out = new StringBuilder();
+        word.chars().forEach(c -> out.append(from.indexOf(c) < 0 ? (char) c : to.charAt(from.indexOf(c))));
+        return out.toString();
     }
 
     private static String pinyin(String text) {

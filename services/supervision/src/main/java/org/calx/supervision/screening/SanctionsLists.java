@@ -3,9 +3,11 @@ package org.calx.supervision.screening;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
@@ -15,6 +17,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
 import javax.xml.stream.XMLStreamException;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
@@ -37,6 +40,9 @@ public record SanctionsLists(List<ListEntry> entries, String sha256) {
         OfacCsv csv = new OfacCsv();
         MessageDigest digest = Sha256.digest();
         for (Path file : files(paths)) {
+            if (!Files.isRegularFile(file)) {
+                throw new UserError(ExitCode.NOT_FOUND, "there is no file " + file);
+            }
             try (InputStream bytes = new DigestInputStream(Files.newInputStream(file), digest)) {
                 bytes.transferTo(OutputStream.nullOutputStream());
             }
@@ -49,6 +55,8 @@ public record SanctionsLists(List<ListEntry> entries, String sha256) {
                 } else {
                     csv.add(file.toString(), TextFile.open(file.toString(), in).readAllAsString());
                 }
+            } catch (EOFException | ZipException e) {
+                throw new UserError(ExitCode.USAGE, file + " is not a whole gzip file: " + e.getMessage(), e);
             } catch (XMLStreamException e) {
                 throw new UserError(
                         ExitCode.USAGE,
@@ -65,8 +73,10 @@ public record SanctionsLists(List<ListEntry> entries, String sha256) {
         List<Path> files = new ArrayList<>();
         for (Path path : paths) {
             if (Files.isDirectory(path)) {
-                try (Stream<Path> found = Files.walk(path)) {
-                    found.filter(file -> file.toString().matches("(?i).*\\.(xml|csv)(\\.gz)?"))
+                try (Stream<Path> found = Files.walk(path, FileVisitOption.FOLLOW_LINKS)) {
+                    found.filter(file -> file.toString().matches("(?is).*\\.(xml|csv)(\\.gz)?"))
+                            // Hidden files are unfinished downloads, or a mounted volume's copies.
+                            .filter(file -> !("/" + path.relativize(file)).contains("/."))
                             .sorted()
                             .forEach(files::add);
                 }
@@ -78,8 +88,11 @@ public record SanctionsLists(List<ListEntry> entries, String sha256) {
     }
 
     private static InputStream open(Path file) throws IOException {
-        InputStream in = Files.newInputStream(file);
-        return new BufferedInputStream(file.toString().endsWith(".gz") ? new GZIPInputStream(in) : in);
+        InputStream in = new BufferedInputStream(Files.newInputStream(file));
+        in.mark(2);
+        boolean gzipped = (in.read() | in.read() << 8) == GZIPInputStream.GZIP_MAGIC;
+        in.reset();
+        return gzipped ? new BufferedInputStream(new GZIPInputStream(in)) : in;
     }
 
     private static List<ListEntry> nonEmpty(List<ListEntry> entries, Object source) {

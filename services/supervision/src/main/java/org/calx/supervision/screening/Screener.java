@@ -11,13 +11,17 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Screens parties against lists. An index of letter triples finds candidates, whose words are then aligned. Thread-safe. */
 public final class Screener {
     private static final int CANDIDATES = 120;
-    private static final int MIN_IDENTIFIER_LENGTH = 5;
+    /** A number with five characters or more, or a BIC, which may have no digit. */
+    private static final Pattern IDENTIFIER = Pattern.compile("(?=.*\\d).{5,}|[A-Z]{8}([A-Z]{3})?");
+
+    private static final Pattern LABEL = Pattern.compile("\\bIMO\\b|\\b\\p{L}?\\p{Ll}+\\b\\.?|[(),;]");
 
     /**
      * Who is screened.
@@ -52,7 +56,7 @@ public final class Screener {
                         .add(names.size()));
                 names.add(new Listed(entry, name, !entry.names().contains(written), keys.size()));
             });
-            identifiers(entry.identifiers()).forEach(id -> byIdentifier
+            withParts(entry.identifiers()).forEach(id -> byIdentifier
                     .computeIfAbsent(id, absent -> new ArrayList<>())
                     .add(entry));
         }
@@ -94,8 +98,9 @@ public final class Screener {
             reasons.add(
                     (born ? "the year of birth agrees with " : "the year of birth differs from ") + entry.birthYears());
         }
-        boolean country =
-                entry.countries().stream().anyMatch(c -> countryName(c).equalsIgnoreCase(countryName(party.country())));
+        String own = Countries.code(party.country());
+        boolean country = !own.isEmpty()
+                && entry.countries().stream().map(Countries::code).anyMatch(own::equals);
         if (country) {
             score += 0.03;
             reasons.add("the same country");
@@ -149,11 +154,18 @@ public final class Screener {
 
     private static Stream<String> identifiers(List<String> written) {
         return written.stream()
-                .map(id -> id.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", ""))
-                .filter(id -> id.length() >= MIN_IDENTIFIER_LENGTH);
+                .map(id -> id.toUpperCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]", ""))
+                .filter(IDENTIFIER.asMatchPredicate());
     }
 
-    private static String countryName(String country) {
-        return country.length() == 2 ? Locale.of("", country).getDisplayCountry(Locale.ENGLISH) : country;
+    /** Lists put words around numbers, as in "IMO 9187629" or "Libyan Passport No. 96/184442", and several in one field. */
+    private static Stream<String> withParts(List<String> written) {
+        return identifiers(Stream.concat(
+                                written.stream(),
+                                written.stream()
+                                        .filter(id -> LABEL.matcher(id).find())
+                                        .flatMap(id -> Stream.of(LABEL.split(id))))
+                        .toList())
+                .distinct();
     }
 }

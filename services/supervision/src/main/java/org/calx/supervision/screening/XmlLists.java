@@ -17,8 +17,20 @@ import javax.xml.stream.XMLStreamException;
 /** Reads the XML lists of OFAC (plain and advanced), the UN Security Council and the EU. */
 final class XmlLists {
     private static final Set<String> RECORDS = Set.of(
-            "sdnEntry", "INDIVIDUAL", "ENTITY", "sanctionEntity", "DistinctParty", "IDRegDocument", "SanctionsEntry");
+            "sdnEntry",
+            "INDIVIDUAL",
+            "ENTITY",
+            "sanctionEntity",
+            "FeatureType",
+            "Location",
+            "DistinctParty",
+            "IDRegDocument",
+            "SanctionsEntry");
     private static final Pattern YEAR = Pattern.compile("\\b(19|20)\\d\\d\\b");
+    /** OFAC's plain XML keeps all sorts of facts among the identity documents. */
+    private static final Pattern NO_IDENTIFIER = Pattern.compile(
+            "(?i)gender|website|email|phone|nationality|executive order|sanctions|prohibited|date|type|information");
+
     private static final String INDIVIDUAL_SUBTYPE = "4";
     private static final String BIRTH_DATE_FEATURE = "8";
     private static final String PROGRAM_MEASURE = "1";
@@ -28,6 +40,9 @@ final class XmlLists {
     private final Map<String, List<String>> documents = new HashMap<>();
 
     private final Map<String, List<String>> programs = new HashMap<>();
+
+    private final Map<String, String> featureTypes = new HashMap<>();
+    private final Map<String, String> places = new HashMap<>();
 
     static List<ListEntry> read(InputStream in) throws XMLStreamException {
         XmlLists lists = new XmlLists();
@@ -40,6 +55,9 @@ final class XmlLists {
             case "sdnEntry" -> entries.add(ofac(e));
             case "sanctionEntity" -> entries.add(eu(e));
             case "DistinctParty" -> e.all("Profile").forEach(profile -> entries.add(ofacAdvanced(e, profile)));
+            case "FeatureType" -> featureTypes.put(e.attribute("ID"), e.text());
+            case "Location" ->
+                places.put(e.attribute("ID"), e.texts("Value").findFirst().orElse(""));
             case "IDRegDocument" -> of(documents, e.attribute("IdentityID")).addAll(list(e.texts("IDRegistrationNo")));
             case "SanctionsEntry" ->
                 of(programs, e.attribute("ProfileID"))
@@ -62,7 +80,9 @@ final class XmlLists {
                 list(aliases.apply(true)),
                 years(e.texts("dateOfBirth")),
                 list(Stream.concat(e.all("nationality"), e.all("citizenship")).map(c -> c.text("country"))),
-                list(e.texts("idNumber").filter(number -> number.length() <= 64)),
+                list(e.all("id")
+                        .filter(id -> !NO_IDENTIFIER.matcher(id.text("idType")).find())
+                        .map(id -> id.text("idNumber"))),
                 list(e.texts("program")));
     }
 
@@ -81,9 +101,20 @@ final class XmlLists {
                 years(e.all("Feature")
                         .filter(f -> f.attribute("FeatureTypeID").equals(BIRTH_DATE_FEATURE))
                         .map(f -> f.texts("Year").collect(Collectors.joining(" ")))),
-                List.of(),
-                list(e.all("Identity").flatMap(identity -> of(documents, identity.attribute("ID")).stream())),
+                list(features(e, "(Nationality|Citizenship) Country")
+                        .flatMap(feature -> feature.all("VersionLocation"))
+                        .map(place -> places.getOrDefault(place.attribute("LocationID"), ""))),
+                list(Stream.concat(
+                        e.all("Identity").flatMap(identity -> of(documents, identity.attribute("ID")).stream()),
+                        features(e, "SWIFT/BIC|Digital Currency Address.*")
+                                .flatMap(feature -> feature.texts("VersionDetail")))),
                 of(programs, e.attribute("ID")));
+    }
+
+    private Stream<Element> features(Element profile, String typePattern) {
+        return profile.all("Feature").filter(feature -> featureTypes
+                .getOrDefault(feature.attribute("FeatureTypeID"), "")
+                .matches(typePattern));
     }
 
     private static ListEntry un(Element e) {

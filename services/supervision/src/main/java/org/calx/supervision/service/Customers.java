@@ -21,6 +21,7 @@ import org.calx.supervision.screening.Screener;
 /** Onboarding, sanctions screening and erasure. Only states and opaque ids reach the audit log. */
 final class Customers {
     private static final String SOURCE = "onboarding";
+    private static final String ERASED_REVISION = "erased revision ";
     private static final int RESCREENED_AT_ONCE = 20;
 
     enum State {
@@ -79,9 +80,11 @@ final class Customers {
             throw ApiException.invalid("application", String.join("; ", faults));
         }
         transaction.update(
-                "INSERT INTO customer VALUES (?, 'SUBMITTED', 0, ?, ?, ?, '', '') ON CONFLICT (account) DO UPDATE SET country = excluded.country,"
+                "INSERT INTO customer VALUES (?, 'SUBMITTED', ?, ?, ?, ?, '', '') ON CONFLICT (account) DO UPDATE SET country = excluded.country,"
                         + " controller = excluded.controller, application = excluded.application, screened = ''",
                 accountId,
+                Integer.parseInt(Published.setting(transaction, ERASED_REVISION + accountId)
+                        .orElse("0")),
                 application.country(),
                 application.controller(),
                 ApiJson.MAPPER.writeValueAsString(application));
@@ -233,6 +236,9 @@ final class Customers {
                 > 0) {
             throw Cases.WRONG_STATE.because("the account has an undecided case or an open dispute");
         }
+        // Revisions go on counting, or a vendor's old signature would approve the next application.
+        find(transaction, accountId)
+                .ifPresent(customer -> Published.set(transaction, ERASED_REVISION + accountId, "" + customer.revision));
         Stream.of("customer", "document", "screening_hit", "account_act")
                 .forEach(table -> transaction.update("DELETE FROM " + table + " WHERE account = ?", accountId));
         transaction.update("UPDATE alert SET summary = '' WHERE account = ?", accountId);

@@ -88,18 +88,7 @@ final class Journal {
 
     /** The newest cosigned checkpoint that covers this leaf, or else one that is signed now. */
     Checkpoint covering(Transaction transaction, long leaf) {
-        long cosigned =
-                Long.parseLong(Published.setting(transaction, "cosigned").orElse("0"));
-        return cosigned > leaf ? stored(transaction, cosigned) : checkpoint(transaction);
-    }
-
-    static Checkpoint stored(Transaction transaction, long size) {
-        return transaction
-                .first(
-                        "SELECT note FROM audit_checkpoint WHERE size = ?",
-                        row -> Checkpoint.parse(row.getString(1)),
-                        size)
-                .orElseThrow();
+        return Published.cosigned(transaction, leaf).orElseGet(() -> checkpoint(transaction));
     }
 
     /** The sizes differ after a start, a takeover and a rollback. */

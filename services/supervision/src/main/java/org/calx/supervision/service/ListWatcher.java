@@ -1,6 +1,7 @@
 package org.calx.supervision.service;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,7 +18,7 @@ final class ListWatcher {
 
     private final List<Path> paths;
     private final Executor background;
-    private String seen = "";
+    private String seen;
     private volatile boolean busy;
     private volatile Loaded loaded;
     private volatile String failure = "";
@@ -56,13 +57,16 @@ final class ListWatcher {
             for (Path file : SanctionsLists.files(paths)) {
                 stamp.append(file).append(Files.size(file)).append(Files.getLastModifiedTime(file));
             }
-            if (loaded == null || !seen.contentEquals(stamp)) {
+            // A damaged file is read once, not every second: a whole list takes seconds of CPU.
+            if (seen == null || !seen.contentEquals(stamp)) {
+                seen = stamp.toString();
                 SanctionsLists lists = SanctionsLists.read(paths);
                 loaded = new Loaded(lists.sha256(), lists.entries().size(), new Screener(lists.entries()));
-                seen = stamp.toString();
+                failure = "";
             }
-            failure = "";
         } catch (IOException | RuntimeException e) {
+            // The disk may come back without any change to the files.
+            seen = e instanceof IOException || e instanceof UncheckedIOException ? null : seen;
             String now = "cannot be read: " + e.getMessage();
             if (!now.equals(failure)) {
                 LOG.log(System.Logger.Level.ERROR, "The sanctions lists " + now);

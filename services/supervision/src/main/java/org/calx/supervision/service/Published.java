@@ -13,6 +13,8 @@ import org.calx.service.method.ApiJson;
 import org.calx.service.store.Store;
 import org.calx.service.store.StoreException;
 import org.calx.service.store.Transaction;
+import org.calx.supervision.audit.AuditLog;
+import org.calx.supervision.audit.Checkpoint;
 import org.calx.supervision.audit.NoteKey;
 import org.calx.supervision.customer.Application;
 import org.calx.supervision.history.Parties;
@@ -58,6 +60,14 @@ public record Published(
     /** The key that the store names as its log's. */
     public static NoteKey verifierKey(Transaction transaction) {
         return NoteKey.parse(setting(transaction, "verifier").orElseThrow());
+    }
+
+    /** The newest checkpoint that a witness has cosigned, if it covers this leaf. */
+    public static Optional<Checkpoint> cosigned(Transaction transaction, long leaf) {
+        return setting(transaction, "cosigned")
+                .map(Long::valueOf)
+                .filter(size -> size > leaf)
+                .map(size -> AuditLog.checkpointAt(transaction, size));
     }
 
     /** These identifiers with those of all onboarded customers. */

@@ -20,13 +20,14 @@ import org.calx.supervision.audit.MerkleTree;
 import org.calx.supervision.audit.NoteKey;
 import org.calx.supervision.audit.Witness;
 
-/** Asks each witness to cosign the newest checkpoint, without blocking. A witness that is down delays nothing. */
+/** Asks the witnesses to cosign the newest checkpoint, without blocking. It asks in rounds, so that all sign the same one. */
 final class Witnesses {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private static final class Contact {
         long knownSize;
         long askedSize;
+        long cosignedSize;
         CompletableFuture<HttpResponse<String>> answer;
     }
 
@@ -42,8 +43,11 @@ final class Witnesses {
 
     /** Takes the answers that have come, and asks again. */
     void work(Transaction transaction, Checkpoint newest) {
+        if (contacts.values().stream().anyMatch(contact -> contact.answer != null && !contact.answer.isDone())) {
+            return;
+        }
         contacts.forEach((key, contact) -> {
-            if (contact.answer != null && contact.answer.isDone()) {
+            if (contact.answer != null) {
                 states.put(
                         key.name(),
                         contact.answer.isCompletedExceptionally()
@@ -51,7 +55,7 @@ final class Witnesses {
                                 : take(transaction, key, contact, contact.answer.join()));
                 contact.answer = null;
             }
-            if (contact.answer == null && contact.knownSize < newest.size()) {
+            if (contact.cosignedSize < newest.size()) {
                 http = http == null ? HttpClient.newHttpClient() : http;
                 String body = Witness.request(
                         contact.knownSize,
@@ -70,10 +74,15 @@ final class Witnesses {
 
     private static String take(Transaction transaction, NoteKey key, Contact contact, HttpResponse<String> answer) {
         if (answer.statusCode() == 409) {
-            contact.knownSize = Desk.parseId(answer.body().strip(), 0);
-            return "knows size " + contact.knownSize;
+            long size = Desk.parseId(answer.body().strip(), 0);
+            if (size > contact.askedSize) {
+                return "has cosigned size " + size
+                        + ", which this log has not reached: the store may have lost entries";
+            }
+            contact.knownSize = size;
+            return "knows size " + size;
         }
-        Checkpoint asked = Journal.stored(transaction, contact.askedSize);
+        Checkpoint asked = AuditLog.checkpointAt(transaction, contact.askedSize);
         Optional<String> line = answer.body()
                 .lines()
                 .filter(each -> key.verifies(asked.text(), each))
@@ -82,6 +91,7 @@ final class Witnesses {
             return "no valid cosignature; HTTP " + answer.statusCode();
         }
         contact.knownSize = asked.size();
+        contact.cosignedSize = asked.size();
         if (!asked.isSignedBy(key)) {
             transaction.update(
                     "UPDATE audit_checkpoint SET note = ? WHERE size = ?",

@@ -9,6 +9,7 @@ import org.calx.api.event.ExchangeEvent.ProductParametersSet;
 import org.calx.model.Side;
 import org.calx.supervision.market.Book;
 import org.calx.supervision.market.Conduct;
+import org.calx.supervision.market.Facts;
 import org.calx.supervision.market.Order;
 
 /** Large positions, pooled by control group, and fat fingers. */
@@ -76,8 +77,16 @@ final class Sizes implements Conduct {
             int groupId = watch.market.group(e.accountId());
             long before = book.groupPosition(groupId);
             long lots = Math.abs(before + e.positionLots() - book.position(e.accountId()));
-            if (lots > Math.abs(before) && book.volumeLots > 0 && !watch.market.isHedger(e.accountId(), book)) {
+            if (lots > Math.abs(before) && !watch.market.isCarrying() && !watch.market.isHedger(e.accountId(), book)) {
                 grown(groupId, book, lots);
+            }
+        } else if (event instanceof Facts.GroupSet e && watch.market.group(e.accountId()) != e.groupId()) {
+            for (Book book : watch.market.books()) {
+                long before = book.groupPosition(e.groupId());
+                long lots = Math.abs(before + book.position(e.accountId()));
+                if (lots > Math.abs(before) && !watch.market.isHedger(e.accountId(), book)) {
+                    grown(e.groupId(), book, lots);
+                }
             }
         }
     }

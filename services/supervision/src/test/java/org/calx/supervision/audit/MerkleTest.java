@@ -120,6 +120,11 @@ class MerkleTest {
     void aWitnessCosignsOneHistoryOnly() throws IOException {
         NoteKey own = NoteKey.generate("example.org/witness", NoteKey.WITNESS);
         Supplier<Witness> restarted = () -> new Witness(own, NoteKey.parse(key.toString()), folder.resolve("last"));
+        assertThat(restarted
+                        .get()
+                        .addCheckpoint(Witness.request(0, List.of(), Checkpoint.sign(key, 0, new byte[32])), 1)
+                        .status())
+                .isEqualTo(422);
         grow(5);
         Checkpoint first = Checkpoint.sign(key, 5, tree.root());
         Witness.Answer answer = restarted.get().addCheckpoint(Witness.request(0, List.of(), first), 1_800_000_000);

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.calx.app.CsvTable;
 import org.calx.app.UserError;
 import org.calx.supervision.SharedData;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ScreeningTest {
     @TempDir
@@ -43,6 +45,13 @@ class ScreeningTest {
         صدام حسين|Bashar al-Assad|false
         김정은|Kim Jong Un|true
         ...|Kim Jong Un|false
+        LUKOIL OIL COMP|Lukoil Oil Company|true
+        GUANGZHOU HAIGE COMM GRP|Guangzhou Haige Communications Group Co., Ltd.|true
+        CNOOC ENERGY TECH & SRVCS LTD|CNOOC Energy Technology & Services Limited|true
+        BELLETECH CORP|11420 CORP.|false
+        Emma Daniels|EMMA LLC|false
+        \u0420\u0423ONGYANG \u0412\u0410NK|Pyongyang Bank|true
+        \u0421epгeй Шoйгy|Sergei Shoigu|true
         """)
     void namesMatchAcrossScripts(String first, String second, boolean same) {
         assertThat(NameMatch.of(first, second).match())
@@ -132,5 +141,63 @@ class ScreeningTest {
         for (int i = 0; i < 500; i++) {
             assertThat(NameMatch.of(text.get(), text.get()).score()).isBetween(0.0, 1.0);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        ofac_csv|FVS-870610-LX3
+        ofac_csv|8000143498
+        ofac_csv|RABA660223HTSNNL09
+        ofac_csv|1PfwHNxUnkpfkK9MKjMqzR3Xq3KCtq9u17
+        ofac_csv|210302198701102136
+        ofac_consolidated.xml.gz|VTBRRUMM
+        ofac_cons_advanced.xml.gz|VTBRRUMM
+        un_consolidated.xml|96/184442
+        un_consolidated.xml|OB0243318
+        """)
+    void findsIdentifiersHoweverTheListWritesThem(String file, String id) throws IOException {
+        Screener screener = new Screener(SanctionsLists.read(List.of(SharedData.path("sanctions_lists/" + file)))
+                .entries());
+        assertThat(screener.screen(new Screener.Party("", 0, "", List.of(id)))).isNotEmpty();
+        assertThat(screener.screen(new Screener.Party("", 0, "", List.of("Russia", "Subject to Directive 1"))))
+                .isEmpty();
+    }
+
+    @Test
+    void countriesAreKnownByTheListsNamesForThem() {
+        assertThat(Stream.of(
+                                "Iran (Islamic Republic of)",
+                                "Russian Federation",
+                                "Korea, North",
+                                "Burma",
+                                "Côte d'Ivoire",
+                                "syr",
+                                "de")
+                        .map(Countries::code))
+                .containsExactly("IR", "RU", "KP", "MM", "CI", "SY", "DE");
+    }
+
+    @Test
+    void aCsvListThatLostEntriesIsRejectedEvenBesideAGoodList() throws IOException {
+        Path lists = Files.createDirectory(folder.resolve("lists"));
+        List<Path> linked = List.of(Files.createSymbolicLink(folder.resolve("current"), lists));
+        Files.writeString(
+                lists.resolve("a.xml"), "<sdnList><sdnEntry><uid>1</uid><lastName>A</lastName></sdnEntry></sdnList>");
+        Files.writeString(lists.resolve(".download.xml"), "<sdnL");
+        assertThat(SanctionsLists.read(linked).entries()).hasSize(1);
+        Files.writeString(lists.resolve("sdn.csv"), "");
+        assertThatThrownBy(() -> SanctionsLists.read(linked)).hasMessageContaining("sdn.csv is empty");
+        Files.writeString(lists.resolve("sdn.csv"), "7,\"B\"" + ",-0- ".repeat(10));
+        Files.writeString(lists.resolve("alt.csv"), "8,1,\"aka\",\"C\",-0- ");
+        assertThatThrownBy(() -> SanctionsLists.read(linked)).hasMessageContaining("entry 8");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "name1,name2\n", "Name 2,Name 1\n"})
+    void pairsAreReadWithOrWithoutTheirHeader(String header) throws IOException {
+        Path file = Files.writeString(folder.resolve("pairs.csv"), header + "Wang Yi,王毅\n\"Doe, Jane\",\n");
+        assertThat(NamePairs.score(CsvTable.read(file)))
+                .extracting(pair -> pair.match().match())
+                .containsExactly(true, false);
     }
 }

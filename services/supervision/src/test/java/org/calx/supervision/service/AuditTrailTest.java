@@ -146,4 +146,45 @@ class AuditTrailTest {
                 .contains("name=trader")
                 .doesNotContain("Quixote", "C01X00T47");
     }
+
+    @Test
+    void anErasureCannotHideMoreThanPersonalFields() throws IOException {
+        try (SupervisedVenue venue = new SupervisedVenue(folder, "")) {
+            long order = venue.order(ACCOUNT, Side.BUY, 240, 1).reference();
+            venue.call(ALICE, "erase_customer", "account_id", ACCOUNT);
+            AuditLog.Logged accepted = venue.store
+                    .transact(t -> AuditLog.find(t, AuditLog.Key.ORDER, order))
+                    .getFirst();
+            Entry hidden = accepted.entry().disclosing(name -> !name.matches("label.*|priceTicks"));
+            venue.store.transact(
+                    t -> t.update("UPDATE audit_entry SET body = ? WHERE leaf = ?", hidden.bytes(), accepted.leaf()));
+            assertThat(LogCheck.run(venue.store, venue.store.transact(Published::verifierKey), List.of()))
+                    .map(LogCheck.Damage::firstEntry)
+                    .contains(accepted.leaf());
+        }
+    }
+
+    @Test
+    void aWitnessThatKnowsALongerLogIsReportedAndAskedAgain() throws IOException {
+        NoteKey log = NoteKey.inFile(folder.resolve("audit.key"), "calx/audit", NoteKey.LOG);
+        NoteKey witness = NoteKey.generate("witness", NoteKey.WITNESS);
+        Checkpoint longer = Checkpoint.sign(log, 1_000_000, new byte[32]);
+        Path last = Files.writeString(folder.resolve("last"), longer.toString());
+        HttpServer server =
+                new Witness(witness, log, last).serve(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        try (SupervisedVenue venue = new SupervisedVenue(
+                folder,
+                "audit-key = audit.key, witnesses = [\"" + witness + " http://127.0.0.1:"
+                        + server.getAddress().getPort() + "\"]")) {
+            Supplier<String> state = () -> {
+                venue.work();
+                return venue.service.status(0).get("witnesses").toString();
+            };
+            Poll.until("the report", () -> state.get().contains("has not reached"));
+            Files.delete(last);
+            Poll.until("a cosignature", () -> state.get().contains("=cosigned"));
+        } finally {
+            server.stop(30);
+        }
+    }
 }

@@ -8,6 +8,7 @@ import static org.calx.supervision.service.SupervisedVenue.REGULATOR;
 import static org.calx.supervision.service.SupervisedVenue.TRADER;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 class CasesTest {
@@ -116,6 +119,9 @@ class CasesTest {
                         "\"remaining\":\"3\"",
                         "\"decision_maker\":\"7\"",
                         "\"algorithm\":\"8\"",
+                        "\"non_executing_broker\":\"9\"",
+                        "\"sent\":\"1970-01-01T00:00:00.000001Z\"",
+                        "\"clock_offset\":\"250\"",
                         "\"protocol\":\"FIX\"",
                         "\"business_date\":\"2026-11-27\"",
                         "\"counterparty\":\"11\"");
@@ -166,5 +172,45 @@ class CasesTest {
         venue.bustBuy(1);
         assertThat(venue.call(TRADER, "get_disputes").at("/0/state").asString()).isEqualTo("closed");
         assertThat(venue.call(TRADER, "get_dispute_evidence", "dispute_id", 1)).hasSize(6);
+    }
+
+    @Test
+    void anOrderRecordHasTheEquityThatTheExchangeCounts() {
+        venue.order(ACCOUNT, Side.BUY, 252, 20);
+        venue.bustBuy(2);
+        assertRecordedEquity();
+        venue.nextDay();
+        venue.restart();
+        assertRecordedEquity();
+        venue.done(venue.operator.setMark(1, 2_470_000));
+        venue.order(ACCOUNT, Side.SELL, 249, 10);
+        assertRecordedEquity();
+    }
+
+    private void assertRecordedEquity() {
+        long micros = venue.traderEquityMicros();
+        long order = venue.order(ACCOUNT, Side.BUY, 240, 1).reference();
+        assertThat(new BigDecimal(venue.call(ALICE, "get_order_life", "order_id", order)
+                        .at("/0/record/equity")
+                        .asString()))
+                .isEqualByComparingTo(BigDecimal.valueOf(micros, 6));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"price > 2", "2 < price", "lots > 0.5"})
+    void aRuleComparesWholeNumbersWithDecimals(String rule) {
+        venue.order(ACCOUNT, Side.BUY, 240, 1);
+        assertThat(venue.call(ALICE, "try_rule", "expression", rule, "days", 1)
+                        .get("alerts")
+                        .asInt())
+                .isPositive();
+    }
+
+    @Test
+    void aRuleThatCouldStopTheServiceIsRejected() {
+        for (String rule : List.of("(".repeat(490) + "true" + ")".repeat(490), "symbol.matches('(')")) {
+            assertThatThrownBy(() -> venue.call(ALICE, "set_rule", "name", "x", "expression", rule))
+                    .isInstanceOf(ApiException.class);
+        }
     }
 }

@@ -102,6 +102,9 @@ class CustomersTest {
             venue.call(TRADER, "submit_application", "application", SupervisedVenue.person("Someone Else"));
             assertThatThrownBy(() -> hook.accept(signature)).hasMessageContaining("revision 2");
             assertThat(venue.traderMayTrade()).isFalse();
+            venue.call(ALICE, "erase_customer", "account_id", ACCOUNT);
+            venue.call(TRADER, "submit_application", "application", SupervisedVenue.person("Someone Else"));
+            assertThatThrownBy(() -> hook.accept(signature)).hasMessageContaining("revision 3");
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.calx.api.client.CommandOutcome;
+import org.calx.api.client.EventFeed;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.OrderOrigin;
 import org.calx.api.client.OrderRequest;
@@ -37,6 +38,7 @@ import org.calx.supervision.customer.Application;
 import org.calx.supervision.history.Replay;
 import org.calx.testkit.venue.SmallVenue;
 import org.calx.view.Detail;
+import org.calx.view.VenueMirror;
 import tools.jackson.databind.JsonNode;
 
 /** A small venue with the supervision service beside it, in this thread. */
@@ -129,8 +131,13 @@ final class SupervisedVenue extends SmallVenue {
 
     CommandOutcome order(int account, Side side, long ticks, long lots) {
         OrderRequest order = OrderRequest.limit(account, INSTRUMENT, side, ticks, lots);
-        return send(operator.submitOrder(
-                order.with(order.terms().withDecisionMaker(7).withAlgorithm(8).withOrigin(OrderOrigin.FIX.of(KEY)))));
+        return send(operator.submitOrder(order.with(order.terms()
+                .withDecisionMaker(7)
+                .withAlgorithm(8)
+                .withOrigin(OrderOrigin.FIX.of(KEY))
+                .withSentNs(1_000)
+                .withReceivedNs(1_250)
+                .withNonExecutingBroker(9))));
     }
 
     /** Whether the trader's orders are accepted. */
@@ -180,6 +187,17 @@ final class SupervisedVenue extends SmallVenue {
             gateway.poll();
         }
         return outcome.join();
+    }
+
+    /** As a gateway shows it. */
+    long traderEquityMicros() {
+        VenueMirror mirror = new VenueMirror(Detail.ACCOUNTS);
+        try (EventFeed feed = exchange.feed(0)) {
+            while (feed.poll(mirror, 1_000) > 0) {
+                // Reads all events.
+            }
+        }
+        return mirror.accounts().find(TRADER_ACCOUNT).orElseThrow().equityMicros(Currency.USD);
     }
 
     void nextDay() {

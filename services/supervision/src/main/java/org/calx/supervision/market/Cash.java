@@ -1,0 +1,36 @@
+package org.calx.supervision.market;
+
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.calx.api.event.ExchangeEvent.ImageBalance;
+import org.calx.api.event.ExchangeEvent.Posted;
+import org.calx.model.Currency;
+
+/** Customers' cash balances. */
+final class Cash {
+    private final Map<Currency, Map<Integer, Long>> balances = new EnumMap<>(Currency.class);
+
+    void post(Posted e) {
+        set(e.debitAccountId(), e.currency(), e.debitBalanceMicros());
+        set(e.creditAccountId(), e.currency(), e.creditBalanceMicros());
+    }
+
+    void set(int accountId, Currency currency, long micros) {
+        if (accountId > 0) {
+            balances.computeIfAbsent(currency, absent -> new TreeMap<>()).put(accountId, micros);
+        }
+    }
+
+    long balanceMicros(int accountId, Currency currency) {
+        return balances.getOrDefault(currency, Map.of()).getOrDefault(accountId, 0L);
+    }
+
+    List<ImageBalance> carry() {
+        return balances.keySet().stream()
+                .flatMap(currency -> balances.get(currency).entrySet().stream()
+                        .map(each -> new ImageBalance(each.getKey(), currency, each.getValue())))
+                .toList();
+    }
+}
