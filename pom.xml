@@ -31,7 +31,9 @@
     <module>analytics/risk</module>
     <module>analytics/files</module>
     <module>analytics/fleet</module>
+    <module>trading/connect</module>
     <module>trading/maker</module>
+    <module>trading/convert</module>
     <module>trading/broker</module>
     <module>exchange/gateway</module>
     <module>services/operations</module>
@@ -44,6 +46,7 @@
     <module>services/identity</module>
     <module>testing/testkit-gateway</module>
     <module>exchange/fix</module>
+    <module>trading/protocols</module>
     <module>lab</module>
     <module>app</module>
     <module>testing/acceptance</module>
@@ -118,6 +121,9 @@
       <dependency><groupId>org.calx</groupId><artifactId>finance</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>fleet</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>maker</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.calx</groupId><artifactId>connect</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.calx</groupId><artifactId>convert</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.calx</groupId><artifactId>protocols</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>broker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>fix</artifactId><version>${project.version}</version></dependency>
@@ -181,6 +187,7 @@
           <exclusion><groupId>io.zonky.test.postgres</groupId><artifactId>embedded-postgres-binaries-linux-amd64-alpine</artifactId></exclusion>
         </exclusions>
       </dependency>
+      <dependency><groupId>com.prowidesoftware</groupId><artifactId>pw-swift-core</artifactId><version>SRU2025-10.3.10</version></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${archunit.version}</version></dependency>
     </dependencies>

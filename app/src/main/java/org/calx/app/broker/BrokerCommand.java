@@ -6,5 +6,5 @@ import picocli.CommandLine.Command;
 @Command(
         name = "broker",
         description = "Run a broker that routes clients' orders over several venues.",
-        subcommands = {})
+        subcommands = {ConvertCommand.class})
 public final class BrokerCommand {}

@@ -16,11 +16,11 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
-import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 import org.calx.app.ExitCode;
+import org.calx.app.SafeXml;
 import org.calx.app.UserError;
 
 /**
@@ -59,12 +59,8 @@ public final class CamtReader {
      */
     public static List<BankStatement> read(Path file, BigDecimal opening, BigDecimal closing) {
         CamtReader reader = new CamtReader(file, opening, closing);
-        XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
-        factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
-        factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
-        factory.setProperty(XMLInputFactory.IS_COALESCING, true);
         try (InputStream bytes = new BufferedInputStream(open(file))) {
-            return reader.statements(factory.createXMLStreamReader(reader.decoded(bytes)));
+            return reader.statements(SafeXml.inputFactory().createXMLStreamReader(reader.decoded(bytes)));
         } catch (XMLStreamException e) {
             int line = e.getLocation() == null ? 0 : e.getLocation().getLineNumber();
             boolean isEncoding = e.getNestedException() instanceof CharacterCodingException;

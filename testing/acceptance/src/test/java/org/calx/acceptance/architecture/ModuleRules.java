@@ -42,7 +42,10 @@ final class ModuleRules {
             entry("files", List.of("model", "table", "margin", "api", "view", "service", "pricing", "risk", "index")),
             entry("finance", List.of("table", "service")),
             entry("fleet", List.of("table", "service")),
-            entry("maker", List.of("model", "pricing", "api", "view", "service")),
+            entry("connect", List.of()),
+            entry("convert", List.of("table", "service")),
+            entry("protocols", List.of("model", "service", "connect", "convert", "broker")),
+            entry("maker", List.of("model", "pricing", "api", "view", "service", "connect")),
             entry("broker", List.of("model", "table", "api", "view", "service")),
             entry(
                     "venue",

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.calx.connect.rpc.RpcException;
+import org.calx.connect.rpc.RpcSocket;
 import org.calx.maker.port.RateLimit;
 import org.calx.maker.port.Throttle;
 import tools.jackson.databind.JsonNode;

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.calx.connect.rpc.RpcSocket;
 import org.calx.maker.EmergencyLine;
 import org.calx.maker.Notices;
 import org.calx.maker.VenueRefusal;
@@ -33,7 +34,7 @@ final class DeribitLine implements EmergencyLine {
     DeribitLine(DeribitVenue.Access access, List<String> products) {
         this.access = access;
         listings = new Listings(products);
-        socket = new RpcSocket(access, Tap.NONE, new Notices(), new Opening());
+        socket = new RpcSocket(access.url(), access.secret(), Tap.NONE, new Notices(), new Opening());
     }
 
     @Override

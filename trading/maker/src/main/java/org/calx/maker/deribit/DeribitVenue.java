@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.calx.connect.rpc.RpcException;
+import org.calx.connect.rpc.RpcSocket;
 import org.calx.maker.Decision;
 import org.calx.maker.EmergencyLine;
 import org.calx.maker.Limit;
@@ -109,7 +111,7 @@ public final class DeribitVenue implements Port {
         isLegacy = tap.isLegacy();
         policy = access.policy().under(tap);
         rates = new Rates(policy.rate());
-        socket = new RpcSocket(access, tap, notices, new Messages());
+        socket = new RpcSocket(access.url(), access.secret(), tap, notices, new Messages());
         channels = new Channels(socket, isLegacy);
         orders = new OwnOrders(socket, new Labels(products, startMs, isLegacy), this::listed, rates, notices, tap);
         market = new Market(products, orders, startMs, notices);

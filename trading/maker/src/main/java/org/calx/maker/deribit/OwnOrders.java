@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
+import org.calx.connect.rpc.RpcException;
+import org.calx.connect.rpc.RpcSocket;
 import org.calx.maker.Notices;
 import org.calx.maker.Picture;
 import org.calx.maker.RecentIds;

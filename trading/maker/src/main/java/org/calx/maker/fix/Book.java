@@ -1,6 +1,8 @@
 package org.calx.maker.fix;
 
 import java.math.BigDecimal;
+import org.calx.connect.fix.Fields;
+import org.calx.connect.fix.Tag;
 import org.calx.maker.Picture.Month;
 import org.calx.model.Side;
 

@@ -2,6 +2,10 @@ package org.calx.maker.fix;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.calx.connect.fix.Fields;
+import org.calx.connect.fix.FixSession;
+import org.calx.connect.fix.Outgoing;
+import org.calx.connect.fix.Tag;
 
 /** Cancels all orders: the maker's own one by one, or the whole account's with an OrderMassCancelRequest and, if that is rejected, its own after all. */
 final class Clearing {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.calx.connect.fix.FixEndpoint;
 import org.calx.maker.EmergencyLine;
 import org.calx.maker.port.OrderPolicy;
 import org.calx.maker.port.Playback;
@@ -126,6 +127,24 @@ public record FixDoor(
      * @param dayStart when a day's session begins, UTC, with 1; none if it never does
      */
     public record Sequence(Path folder, boolean resetsAtLogon, Optional<LocalTime> dayStart) {}
+
+    FixEndpoint endpoint() {
+        return new FixEndpoint(
+                toString(),
+                version.beginString(),
+                host,
+                port,
+                tls.isPresent(),
+                tls.flatMap(Tls::authorities),
+                key.sender(),
+                key.target(),
+                key.user(),
+                key.password(),
+                heartbeatSeconds,
+                sequence.folder(),
+                sequence.resetsAtLogon(),
+                sequence.dayStart());
+    }
 
     @Override
     public Port open(List<String> products, Tap tap) {

@@ -2,6 +2,10 @@ package org.calx.maker.fix;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.calx.connect.fix.Fields;
+import org.calx.connect.fix.FixSession;
+import org.calx.connect.fix.MisfitException;
+import org.calx.connect.fix.Tag;
 import org.calx.maker.Decision;
 import org.calx.maker.ListedInstrument;
 import org.calx.maker.ListedMonths;
@@ -46,7 +50,7 @@ public final class FixVenue implements Port {
         long life = tap.keep("life", journal.life());
         Messages messages = new Messages();
         try {
-            session = new FixSession(door, tap, notices, messages);
+            session = new FixSession(door.endpoint(), tap, notices, messages);
         } catch (VenueRefusal e) {
             // One who takes over tries again.
             journal.close();
@@ -166,7 +170,7 @@ public final class FixVenue implements Port {
     @Override
     public void answer(QuoteRequest request) {
         int id = request.instrumentId();
-        session.send(Outgoing.quote(request.id(), byId(id), quoted(id, Side.BUY), quoted(id, Side.SELL))
+        session.send(byId(id).quote(request.id(), quoted(id, Side.BUY), quoted(id, Side.SELL))
                 .set(Tag.QUOTE_ID, inquiry.nextId())
                 .setIfAny(Tag.ACCOUNT, door.key().account()));
     }

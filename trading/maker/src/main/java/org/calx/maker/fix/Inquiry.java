@@ -1,6 +1,10 @@
 package org.calx.maker.fix;
 
 import java.util.Set;
+import org.calx.connect.fix.Fields;
+import org.calx.connect.fix.FixSession;
+import org.calx.connect.fix.Outgoing;
+import org.calx.connect.fix.Tag;
 import org.calx.maker.Notices;
 import org.calx.maker.port.Tap;
 

@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.calx.connect.fix.Fields;
+import org.calx.connect.fix.Tag;
 import org.calx.maker.Picture.Month;
 import org.calx.model.Side;
 

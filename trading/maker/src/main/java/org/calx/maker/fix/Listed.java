@@ -9,7 +9,12 @@ import java.time.format.DateTimeFormatter;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
+import org.calx.connect.fix.Fields;
+import org.calx.connect.fix.MisfitException;
+import org.calx.connect.fix.Outgoing;
+import org.calx.connect.fix.Tag;
 import org.calx.maker.ListedInstrument;
+import org.calx.maker.Picture;
 import org.calx.maker.Picture.Holding;
 import org.calx.model.Side;
 
@@ -252,5 +257,19 @@ final class Listed implements ListedInstrument {
     @Override
     public Holding holding() {
         return new Holding(lots, paidTicks);
+    }
+
+    /** Tells who has asked of two orders in the book. It is indicative: what trades are the orders. */
+    Outgoing quote(String requestId, Picture.Quote bid, Picture.Quote ask) {
+        Outgoing quote = new Outgoing("S")
+                .setIfAny(Tag.QUOTE_REQ_ID, requestId)
+                .set(Tag.QUOTE_TYPE, "0")
+                .set(Tag.BID_PX, price(bid.priceTicks()))
+                .set(Tag.BID_SIZE, bid.lots())
+                .set(Tag.OFFER_PX, price(ask.priceTicks()))
+                .set(Tag.OFFER_SIZE, ask.lots())
+                .setTime();
+        names().forEach(quote::set);
+        return quote;
     }
 }

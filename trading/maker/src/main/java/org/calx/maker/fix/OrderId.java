@@ -2,6 +2,8 @@ package org.calx.maker.fix;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.calx.connect.fix.Fields;
+import org.calx.connect.fix.Tag;
 
 /**
  * A ClOrdID, which no other start of a maker gives again. It tells the order that it is about through all changes.

@@ -6,6 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import org.calx.connect.fix.Fields;
+import org.calx.connect.fix.Tag;
 
 /**
  * The PositionReports that answer one request. An instrument may have several, and may be listed only after them.

@@ -9,6 +9,10 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.calx.connect.fix.Fields;
+import org.calx.connect.fix.FixSession;
+import org.calx.connect.fix.Outgoing;
+import org.calx.connect.fix.Tag;
 import org.calx.maker.Notices;
 import org.calx.maker.VenueRefusal;
 import org.calx.maker.port.Tap;
@@ -97,7 +101,7 @@ final class Questions implements AutoCloseable {
     Questions(FixDoor door, Supplier<String> ids, Consumer<Fields> listener) {
         this.ids = ids;
         this.listener = listener;
-        session = new FixSession(door, Tap.NONE, new Notices(), new Messages());
+        session = new FixSession(door.endpoint(), Tap.NONE, new Notices(), new Messages());
     }
 
     /** @throws VenueRefusal if the venue is not there or does not let it in */

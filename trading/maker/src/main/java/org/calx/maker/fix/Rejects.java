@@ -2,6 +2,8 @@ package org.calx.maker.fix;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import org.calx.connect.fix.Fields;
+import org.calx.connect.fix.Tag;
 import org.calx.maker.Notices;
 
 /** Puts every kind of reject message into a log line, with the venue's own codes and text. */

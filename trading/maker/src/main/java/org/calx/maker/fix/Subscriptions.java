@@ -4,6 +4,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.calx.connect.fix.FixSession;
+import org.calx.connect.fix.Outgoing;
+import org.calx.connect.fix.Tag;
 
 /** The subscriptions of a session to each instrument's market data and trading status. */
 final class Subscriptions {
@@ -48,7 +51,7 @@ final class Subscriptions {
                 .set(Tag.MARKET_DEPTH, "1")
                 .set(Tag.MD_UPDATE_TYPE, "1")
                 .add(Tag.NO_MD_ENTRY_TYPES, Tag.MD_ENTRY_TYPE, entryTypes);
-        session.send(request.add(instrument));
+        session.send(request.addInstrument(instrument.names()));
     }
 
     /** Returns the instrument that was requested with an MDReqID, null for none. */

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import java.math.BigDecimal;
 import java.util.Random;
+import org.calx.connect.fix.Fields;
+import org.calx.connect.fix.MisfitException;
+import org.calx.connect.fix.Tag;
 import org.junit.jupiter.api.Test;
 
 class FieldsTest {

@@ -2,6 +2,7 @@ package org.calx.maker.fix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.calx.connect.fix.FixProtocol;
 import org.junit.jupiter.api.Test;
 
 class FixProtocolTest {

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.calx.connect.fix.Tag;
 import org.calx.maker.Picture;
 import org.calx.maker.Picture.Month;
 import org.calx.maker.VenueRefusal;

@@ -8,6 +8,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
+import org.calx.connect.fix.Fields;
+import org.calx.connect.fix.MisfitException;
 import org.calx.maker.Picture.Month;
 import org.calx.model.Side;
 import org.junit.jupiter.api.Test;

@@ -8,6 +8,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.calx.connect.fix.Fields;
+import org.calx.connect.fix.Tag;
 import org.calx.maker.port.MemoryVenue;
 
 /**

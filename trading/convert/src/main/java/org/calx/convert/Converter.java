@@ -1,0 +1,146 @@
+package org.calx.convert;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Converts text between formats. It is thread-safe. */
+public final class Converter {
+    private static final List<Layout> LAYOUTS = Stream.of(
+                    IsoLayouts.ALL,
+                    MtLayouts.ALL,
+                    FixLayouts.ALL,
+                    Stream.of(Kind.values()).map(JsonSyntax::layout).toList())
+            .flatMap(List::stream)
+            .toList();
+    private static final Map<String, Syntax> FAMILIES = Map.of(
+            "iso20022",
+            IsoSyntax.INSTANCE,
+            "mt",
+            MtSyntax.INSTANCE,
+            "fix",
+            FixSyntax.INSTANCE,
+            "json",
+            JsonSyntax.INSTANCE);
+    /** Leaves that turn a message into the withdrawal or correction of another. Dropping one would reverse the meaning. */
+    private static final Pattern CORRECTION =
+            Pattern.compile("(487|856) [^0].*|20 [12]|.*/RvslInd (true|1)|TradInf/OprTp (CANC|AMND)|3/119 COV");
+
+    private Converter() {}
+
+    /**
+     * One converted message.
+     *
+     * @param from its type in the input, such as {@code mt300}
+     * @param to its type now; null if it is of a type that is not converted
+     * @param text null in the same case
+     * @param losses a sentence for each value that was dropped, cut or rounded
+     */
+    public record Converted(String from, String to, String text, List<String> losses) {}
+
+    /** The names of families and single message types that can be written. */
+    public static List<String> formats() {
+        Stream<String> types =
+                Stream.concat(IsoLayouts.ALL.stream(), MtLayouts.ALL.stream()).map(layout -> layout.type);
+        return Stream.concat(FAMILIES.keySet().stream().sorted(), types.distinct())
+                .toList();
+    }
+
+    /**
+     * Converts each message of a file, whose format is detected.
+     *
+     * @param format one of {@link #formats}
+     * @param overrides values that are added to each message, or replace its own
+     * @param now the creation time of the new messages
+     * @throws ConversionException if a message is invalid or cannot be written, or none can be converted
+     */
+    public static List<Converted> convert(String text, String format, Map<Field, String> overrides, Instant now) {
+        List<Leaf.Message> messages = detect(text).parse(text.strip());
+        List<Converted> all = new ArrayList<>();
+        for (Leaf.Message message : messages) {
+            try {
+                all.add(convert(message, format, overrides, now));
+            } catch (ConversionException e) {
+                throw messages.size() == 1
+                        ? e
+                        : new ConversionException("message " + (all.size() + 1) + ": " + e.getMessage(), e);
+            }
+        }
+        Type.require(!all.isEmpty(), "there is no business message");
+        Type.require(
+                all.stream().anyMatch(each -> each.text() != null),
+                all.getFirst().losses().stream().findFirst().orElse(""));
+        return all;
+    }
+
+    private static Converted convert(Leaf.Message message, String format, Map<Field, String> overrides, Instant now) {
+        Layout layout =
+                LAYOUTS.stream().filter(each -> each.reads(message)).findFirst().orElse(null);
+        if (layout == null) {
+            String known = LAYOUTS.stream()
+                    .filter(each -> each.syntax == message.syntax())
+                    .map(each -> each.type)
+                    .distinct()
+                    .collect(Collectors.joining(", "));
+            String loss = "fix-8".equals(message.type())
+                    ? "an execution report that is not a fill is not converted"
+                    : "a message of type " + Findings.quote(message.type()) + " is not converted; the types are "
+                            + known;
+            return new Converted(message.type(), null, null, List.of(loss));
+        }
+        Findings findings = new Findings();
+        message.leaves().stream()
+                .filter(leaf ->
+                        message.syntax() != MtSyntax.INSTANCE || leaf.path().startsWith("3/"))
+                .filter(leaf ->
+                        CORRECTION.matcher(leaf.path() + " " + leaf.value()).matches())
+                .forEach(leaf ->
+                        findings.errors.add(message.syntax().describe(leaf.path()) + " " + Findings.quote(leaf.value())
+                                + " marks a cancellation, correction or cover payment, which is not converted"));
+        Advice advice = layout.read(message, findings);
+        findings.throwErrors("invalid " + message.type());
+        overrides.forEach(advice::set);
+        return write(message.type(), advice, format, now, findings);
+    }
+
+    /** Writes one message. @throws ConversionException if the format cannot express it */
+    public static Converted write(Advice advice, String format, Instant now) {
+        return write(advice.kind().key(), advice, format, now, new Findings());
+    }
+
+    private static Converted write(String from, Advice advice, String format, Instant now, Findings findings) {
+        Type.require(formats().contains(format), "the format must be one of " + String.join(", ", formats()));
+        Layout layout = LAYOUTS.stream()
+                .filter(each ->
+                        each.kind == advice.kind() && (each.type.equals(format) || each.syntax == FAMILIES.get(format)))
+                .findFirst()
+                .orElseThrow(() -> new ConversionException(format + " cannot carry a " + advice.kind()));
+        if (layout.syntax == IsoSyntax.INSTANCE || layout.syntax == MtSyntax.INSTANCE) {
+            Numbers.checkMinorUnits(advice, findings);
+        }
+        String text = layout.write(advice, now, findings);
+        return new Converted(from, layout.type, text, List.copyOf(findings.losses));
+    }
+
+    private static Syntax detect(String file) {
+        String text = file.replaceFirst("^[\\s$\\x01]++", "");
+        Type.require(!text.isEmpty(), "the file is empty");
+        if (text.startsWith("<")) {
+            return IsoSyntax.INSTANCE;
+        }
+        if (text.matches("(?s)\\{[1-4]:.*")) {
+            return MtSyntax.INSTANCE;
+        }
+        // A FIX log may put a time in brackets before each message.
+        if (text.matches("(?s)(\\{|\\[\\s*+[{\\]]).*")) {
+            return JsonSyntax.INSTANCE;
+        }
+        Type.require(
+                FixSyntax.recognizes(text), "the file is not FIX, ISO 20022 XML, SWIFT MT with its headers, or JSON");
+        return FixSyntax.INSTANCE;
+    }
+}

@@ -1,0 +1,191 @@
+package org.calx.protocols.venue;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.calx.broker.venue.ChildOrder;
+import org.calx.broker.venue.ChildReport;
+import org.calx.broker.venue.VenueFill;
+import org.calx.broker.venue.VenueState;
+import org.calx.connect.rpc.RpcException;
+import org.calx.connect.rpc.RpcSocket;
+import tools.jackson.databind.JsonNode;
+
+/** One reconciliation with a Calx or Deribit venue. All of it runs on the polling thread. */
+final class RpcReconciliation {
+    /** Orders that are looked up at the same time, to stay inside the venue's rate limit. */
+    private static final int LANES = 4;
+
+    private static final int PAGE = 1_000;
+    private static final long CLOCK_SKEW_MS = 60_000;
+    /** Deribit moves trades to its history after a day. */
+    private static final long RECENT_MS = TimeUnit.HOURS.toMillis(23);
+
+    private final RpcSocket socket;
+    private final RpcRows rows;
+    private final OrderNames names;
+    private final boolean isCalx;
+    private final long nowNs;
+    private final long connectedNs;
+    private final Map<Long, JsonNode> open = new TreeMap<>();
+    private final Map<Long, ChildReport> reports = new TreeMap<>();
+    private final List<VenueFill> fills = new ArrayList<>();
+
+    /** @param connectedNs when this connection was opened, so that any earlier one has ended */
+    RpcReconciliation(RpcSocket socket, RpcRows rows, OrderNames names, boolean isCalx, long nowNs, long connectedNs) {
+        this.socket = socket;
+        this.rows = rows;
+        this.names = names;
+        this.isCalx = isCalx;
+        this.nowNs = nowNs;
+        this.connectedNs = connectedNs;
+    }
+
+    /** Fails if the venue cannot account for every order. */
+    CompletableFuture<VenueState> run(List<ChildOrder> orders) {
+        return socket.call("private/get_open_orders", Map.of())
+                .thenCompose(all -> {
+                    all.valueStream()
+                            .filter(order -> rows.childId(order) != 0)
+                            .forEach(order -> open.put(rows.childId(order), order));
+                    Set<Long> asked = orders.stream().map(ChildOrder::id).collect(Collectors.toSet());
+                    Iterator<Supplier<CompletableFuture<Void>>> work = Stream.<Supplier<CompletableFuture<Void>>>concat(
+                                    orders.stream().map(order -> () -> resolve(order)),
+                                    open.keySet().stream()
+                                            .filter(id -> !asked.contains(id))
+                                            .map(id -> () -> addFound(open.get(id))))
+                            .iterator();
+                    return CompletableFuture.allOf(
+                            Stream.generate(() -> drain(work)).limit(LANES).toArray(CompletableFuture[]::new));
+                })
+                .thenCompose(_ -> account())
+                .thenApply(account -> new VenueState(List.copyOf(reports.values()), fills, account));
+    }
+
+    private static CompletableFuture<Void> drain(Iterator<Supplier<CompletableFuture<Void>>> work) {
+        while (work.hasNext()) {
+            CompletableFuture<Void> step = work.next().get();
+            if (!step.isDone() || step.isCompletedExceptionally()) {
+                return step.thenCompose(_ -> drain(work));
+            }
+        }
+        return CompletableFuture.completedFuture(null);
+    }
+
+    private CompletableFuture<Void> resolve(ChildOrder order) {
+        if (!rows.symbols().contains(order.symbol())) {
+            return CompletableFuture.failedFuture(new IllegalStateException(order.symbol() + " is not listed"));
+        }
+        if (open.containsKey(order.id())) {
+            return addFound(open.get(order.id()));
+        }
+        String name = names.of(order.id());
+        CompletableFuture<JsonNode> found = isCalx
+                ? socket.call("private/calx.resolve_order", Map.of("client_order_id", name))
+                        .exceptionallyCompose(error -> RpcException.of(error).isOrderGone()
+                                ? CompletableFuture.completedFuture(null)
+                                : CompletableFuture.failedFuture(error))
+                : socket.call(
+                                "private/get_order_state_by_label",
+                                Map.of("currency", rows.currency(order.symbol()), "label", name))
+                        .thenApply(list -> list.get(0));
+        return found.thenCompose(row -> row == null ? addMissing(order) : addFound(row));
+    }
+
+    private CompletableFuture<Void> addFound(JsonNode order) {
+        ChildReport report = rows.report(order);
+        reports.put(report.childId(), report);
+        if (report.filledLots() == 0) {
+            return CompletableFuture.completedFuture(null);
+        }
+        Map<String, VenueFill> found = new LinkedHashMap<>();
+        Function<Map<String, ?>, CompletableFuture<Void>> ask =
+                params -> socket.call("private/get_user_trades_by_order", params)
+                        .thenAccept(trades ->
+                                collect(trades.has("trades") ? trades.get("trades") : trades, report.childId(), found));
+        String id = order.path("order_id").asString("");
+        return ask.apply(Map.of("order_id", id))
+                .thenCompose(_ -> isCalx || lots(found) >= report.filledLots()
+                        ? CompletableFuture.completedFuture(null)
+                        : ask.apply(Map.of("order_id", id, "historical", true)))
+                .thenRun(() -> {
+                    if (lots(found) < report.filledLots()) {
+                        throw new IllegalStateException(
+                                "the trades of order " + id + " do not add up to its filled amount");
+                    }
+                    fills.addAll(found.values());
+                });
+    }
+
+    /** A venue forgets closed orders sooner than trades, so an order that it does not know may still have traded. */
+    private CompletableFuture<Void> addMissing(ChildOrder order) {
+        if (nowNs - Math.max(order.sentNs(), connectedNs) < OrderNames.IN_FLIGHT_NS) {
+            return CompletableFuture.failedFuture(
+                    new IllegalStateException("order " + names.of(order.id()) + " may still arrive"));
+        }
+        long fromMs = TimeUnit.NANOSECONDS.toMillis(order.sentNs()) - CLOCK_SKEW_MS;
+        boolean isOld = !isCalx && TimeUnit.NANOSECONDS.toMillis(nowNs) - fromMs > RECENT_MS;
+        Map<String, VenueFill> found = new LinkedHashMap<>();
+        return page(order, fromMs, false, found)
+                .thenCompose(_ -> isOld ? page(order, fromMs, true, found) : CompletableFuture.completedFuture(null))
+                .thenRun(() -> {
+                    if (!found.isEmpty()) {
+                        reports.put(order.id(), new ChildReport(order.id(), ChildReport.Status.DONE, lots(found), ""));
+                        fills.addAll(found.values());
+                    }
+                });
+    }
+
+    private CompletableFuture<Void> page(
+            ChildOrder order, long fromMs, boolean isHistory, Map<String, VenueFill> found) {
+        Map<String, Object> params = new HashMap<>(
+                Map.of("instrument_name", order.symbol(), "start_timestamp", fromMs, "count", PAGE, "sorting", "asc"));
+        if (isHistory) {
+            params.put("historical", true);
+        }
+        return socket.call("private/get_user_trades_by_instrument", params).thenCompose(page -> {
+            JsonNode trades = page.path("trades");
+            collect(trades, order.id(), found);
+            if (!page.path("has_more").asBoolean(false)) {
+                return CompletableFuture.completedFuture(null);
+            }
+            long lastMs = trades.path(trades.size() - 1).path("timestamp").asLong(0);
+            if (lastMs <= fromMs) {
+                throw new IllegalStateException("one millisecond has more trades than fit in a response");
+            }
+            return page(order, lastMs, isHistory, found);
+        });
+    }
+
+    private void collect(JsonNode trades, long childId, Map<String, VenueFill> found) {
+        trades.valueStream()
+                .filter(trade -> rows.childId(trade) == childId)
+                .map(rows::fill)
+                .forEach(fill -> found.put(fill.executionId(), fill));
+    }
+
+    private static long lots(Map<String, VenueFill> found) {
+        return found.values().stream().mapToLong(VenueFill::lots).sum();
+    }
+
+    private CompletableFuture<VenueState.Account> account() {
+        if (rows.symbols().isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        Map<String, String> currency =
+                Map.of("currency", rows.currency(rows.symbols().iterator().next()));
+        return socket.call("private/get_positions", currency)
+                .thenCombine(socket.call("private/get_account_summary", currency), rows::account);
+    }
+}

@@ -1,0 +1,355 @@
+package org.calx.protocols.venue;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URI;
+import java.security.GeneralSecurityException;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.calx.broker.venue.ChildOrder;
+import org.calx.broker.venue.ChildReport;
+import org.calx.broker.venue.VenueBook;
+import org.calx.broker.venue.VenueListener;
+import org.calx.broker.venue.VenuePort;
+import org.calx.connect.rpc.RpcException;
+import org.calx.connect.rpc.RpcSocket;
+import org.calx.maker.Notices;
+import org.calx.maker.port.Tap;
+import org.calx.maker.port.Throttle;
+import org.calx.model.Side;
+import org.calx.service.Secrets;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+
+/** A Calx gateway or a Deribit-style venue, over one WebSocket. */
+final class RpcVenue implements VenuePort, RpcSocket.Reader {
+    private static final long BEAT_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long FRESH_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long LOST_AFTER_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long LIST_AGAIN_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long VALID_FOR_MS = 10_000;
+    /** Errors that do not say whether the order was entered: no code, general and internal errors, a timeout, an unknown outcome, a known id. */
+    private static final Set<Integer> UNDECIDED = Set.of(0, -32_603, -32_000, 10_001, 11_094, 13_888, 20_005, 20_021);
+
+    record Settings(String name, boolean isCalx, URI url, String key, String secret, boolean cancelsOnDisconnect) {
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    private final Settings settings;
+    private final OrderNames names;
+    private final Throttle throttle;
+    private final RpcRows rows;
+    private final Notices notices = new Notices();
+    private final RpcSocket socket;
+    private final Map<String, VenueBook> books = new TreeMap<>();
+    private final Set<String> unsubscribed = new TreeSet<>();
+    private Set<String> symbols;
+    private VenueListener listener;
+    private CompletableFuture<?> reconciling = CompletableFuture.completedFuture(null);
+    private boolean isReady;
+    private String fault;
+    private long nowNs;
+    private long connectedNs;
+    private long beatNs;
+    private long listedNs;
+    private long renewNs;
+
+    RpcVenue(Settings settings, OrderNames names, Throttle throttle) {
+        this.settings = settings;
+        this.names = names;
+        this.throttle = throttle;
+        rows = new RpcRows(names);
+        socket = new RpcSocket(settings.url(), settings.secret(), Tap.NONE, notices, this);
+    }
+
+    @Override
+    public Set<Feature> features() {
+        return settings.isCalx()
+                ? Set.of(
+                        Feature.FILL_OR_KILL,
+                        Feature.ICEBERG,
+                        Feature.AT_CLOSE,
+                        Feature.MIN_QUANTITY,
+                        Feature.SELF_MATCH)
+                : Set.of(Feature.FILL_OR_KILL, Feature.ICEBERG);
+    }
+
+    @Override
+    public void start(Set<String> wanted, VenueListener to) {
+        symbols = wanted;
+        listener = to;
+    }
+
+    @Override
+    public void poll(long timeNs) {
+        nowNs = timeNs;
+        try {
+            socket.poll(nowNs);
+        } catch (ArithmeticException | IllegalStateException | JacksonException e) {
+            fault = "a message cannot be read: " + e.getMessage();
+        }
+        if (fault == null && socket.isOpen() && nowNs - socket.heardNs() > LOST_AFTER_NS) {
+            fault = "no message for 10 s";
+        }
+        if (fault != null) {
+            socket.lose(nowNs, fault);
+        } else if (isReady && nowNs - beatNs >= BEAT_NS) {
+            beat();
+        }
+        VenueSettings.log(settings.name(), notices, nowNs);
+    }
+
+    /** A quiet book is current only while the venue still answers. */
+    private void beat() {
+        beatNs = nowNs;
+        long silentNs = nowNs - socket.heardNs();
+        if (silentNs < FRESH_NS) {
+            books.values().forEach(listener::onBook);
+        }
+        if (silentNs >= BEAT_NS) {
+            socket.call("public/test", Map.of());
+        }
+        if (nowNs >= renewNs) {
+            orDisconnect(signIn());
+        }
+        if (nowNs - listedNs >= LIST_AGAIN_NS) {
+            orDisconnect(subscribe());
+        }
+    }
+
+    @Override
+    public void onOpen() {
+        connectedNs = nowNs;
+        unsubscribed.addAll(symbols);
+        String method = "private/" + (settings.cancelsOnDisconnect() ? "enable" : "disable") + "_cancel_on_disconnect";
+        orDisconnect(signIn().thenCompose(_ -> socket.call(method, Map.of("scope", "connection")))
+                .thenCompose(_ -> subscribe())
+                .thenRun(() -> {
+                    isReady = true;
+                    listener.onConnected();
+                }));
+    }
+
+    /** Signs a nonce, so the secret never travels. */
+    private CompletableFuture<?> signIn() {
+        renewNs = Long.MAX_VALUE;
+        long timestampMs = System.currentTimeMillis();
+        String nonce = Secrets.randomHex(8);
+        String signature;
+        try {
+            Mac mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(settings.secret().getBytes(UTF_8), "HmacSHA256"));
+            signature = HexFormat.of().formatHex(mac.doFinal((timestampMs + "\n" + nonce + "\n").getBytes(UTF_8)));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
+        return socket.call(
+                        "public/auth",
+                        Map.of(
+                                "grant_type",
+                                "client_signature",
+                                "client_id",
+                                settings.key(),
+                                "timestamp",
+                                timestampMs,
+                                "nonce",
+                                nonce,
+                                "data",
+                                "",
+                                "signature",
+                                signature))
+                .thenAccept(token -> renewNs = nowNs
+                        + TimeUnit.SECONDS.toNanos(
+                                Math.clamp(token.path("expires_in").asLong(0) / 2, 1, 3_600)));
+    }
+
+    /** One symbol at a time, to stay inside the rate limit. One that is not listed yet does not keep the others from trading. */
+    private CompletableFuture<?> subscribe() {
+        listedNs = nowNs;
+        CompletableFuture<?> done = CompletableFuture.completedFuture(null);
+        for (String symbol : unsubscribed) {
+            done = done.thenCompose(_ -> socket.call("public/get_instrument", Map.of("instrument_name", symbol))
+                    .handle((row, error) -> error == null
+                            ? rows.list(row)
+                            : Optional.of(RpcException.of(error).getMessage()))
+                    .thenCompose(problem -> {
+                        notices.state(
+                                symbol,
+                                problem.map(why -> symbol + " is not traded: " + why)
+                                        .orElse(""));
+                        return problem.isPresent() && socket.isOpen()
+                                ? CompletableFuture.completedFuture(null)
+                                : subscribe(symbol);
+                    }));
+        }
+        return done;
+    }
+
+    private CompletableFuture<Void> subscribe(String symbol) {
+        List<String> channels = Stream.of(
+                        "user.orders.%s.raw",
+                        "user.trades.%s.raw",
+                        "trades.%s.100ms",
+                        "ticker.%s.100ms",
+                        "book.%s.none.10." + (settings.isCalx() ? "raw" : "100ms"))
+                .map(channel -> channel.formatted(symbol))
+                .toList();
+        return socket.call("private/subscribe", Map.of("channels", channels)).thenAccept(accepted -> {
+            if (accepted.size() < channels.size()) {
+                throw new IllegalStateException("of the channels " + channels + " the venue accepts only " + accepted);
+            }
+            unsubscribed.remove(symbol);
+        });
+    }
+
+    private void orDisconnect(CompletableFuture<?> step) {
+        step.whenComplete((_, error) -> {
+            if (error != null && socket.isOpen()) {
+                fault = RpcException.of(error).getMessage();
+            }
+        });
+    }
+
+    @Override
+    public void onLost() {
+        String reason = Objects.requireNonNullElse(fault, "the connection is lost");
+        fault = null;
+        isReady = false;
+        books.clear();
+        listener.onDisconnected(reason);
+    }
+
+    @Override
+    public void onNotice(String method, JsonNode params) {
+        String channel = params.path("channel").asString("");
+        JsonNode data = params.path("data");
+        for (JsonNode row : data.isArray() ? data : List.of(data)) {
+            String symbol = RpcRows.symbol(row);
+            if (!rows.symbols().contains(symbol)) {
+                continue;
+            }
+            if (channel.startsWith("book.")) {
+                books.put(symbol, rows.book(row));
+                listener.onBook(books.get(symbol));
+            } else if (channel.startsWith("trades.")) {
+                listener.onTrade(
+                        symbol,
+                        Micros.of(RpcRows.number(row, "price")),
+                        rows.shownLots(symbol, RpcRows.number(row, "amount")));
+            } else if (channel.startsWith("ticker.") && row.path("mark_price").isNumber()) {
+                listener.onMark(symbol, Micros.of(RpcRows.number(row, "mark_price")));
+            } else if (channel.startsWith("user.trades.") && rows.childId(row) != 0) {
+                listener.onFill(rows.fill(row));
+            } else if (channel.startsWith("user.orders.") && rows.childId(row) != 0) {
+                listener.onReport(rows.report(row));
+            }
+        }
+    }
+
+    @Override
+    public void send(ChildOrder order) {
+        String obstacle = !isReady
+                ? "not connected"
+                : unsubscribed.contains(order.symbol()) || !symbols.contains(order.symbol())
+                        ? "not listed"
+                        : throttle.tryAcquire(nowNs) ? null : "rate limit";
+        if (obstacle != null) {
+            listener.onReport(VenueSettings.notSent(order, obstacle));
+            return;
+        }
+        orDisconnect(socket.call(order.side() == Side.BUY ? "private/buy" : "private/sell", params(order))
+                .handle((result, error) -> {
+                    if (error == null) {
+                        result.path("trades")
+                                .valueStream()
+                                .filter(trade -> rows.childId(trade) != 0)
+                                .forEach(trade -> listener.onFill(rows.fill(trade)));
+                        listener.onReport(rows.report(result.path("order")));
+                    } else {
+                        onError(order, RpcException.of(error));
+                    }
+                    return null;
+                }));
+    }
+
+    private void onError(ChildOrder order, RpcException error) {
+        if (error.isOverRate()) {
+            throttle.penalize(nowNs);
+        }
+        if (!error.isLost() && !UNDECIDED.contains(error.code())) {
+            listener.onReport(new ChildReport(order.id(), ChildReport.Status.REJECTED, 0, error.getMessage()));
+        }
+    }
+
+    private Map<String, Object> params(ChildOrder order) {
+        String name = names.of(order.id());
+        Map<String, Object> params =
+                new HashMap<>(Map.of("instrument_name", order.symbol(), "type", "limit", "label", name));
+        params.put("amount", rows.amount(order.symbol(), order.lots()));
+        params.put("price", Micros.decimal(order.priceMicros()));
+        switch (order.type()) {
+            case LIMIT -> params.put("time_in_force", "good_til_cancelled");
+            case IMMEDIATE_OR_CANCEL -> params.put("time_in_force", "immediate_or_cancel");
+            case FILL_OR_KILL -> params.put("time_in_force", "fill_or_kill");
+            case AT_CLOSE -> params.put("auction", "closing");
+        }
+        if (order.displayLots() > 0) {
+            params.put("display_amount", rows.amount(order.symbol(), order.displayLots()));
+        }
+        if (order.minLots() > 0) {
+            params.put("minimum_amount", order.minLots());
+        }
+        if (settings.isCalx()) {
+            params.put("client_order_id", name);
+        } else if (!rows.isCalx(order.symbol())) {
+            // Deribit has no client order ids, but drops an order that arrives late.
+            params.put("valid_until", TimeUnit.NANOSECONDS.toMillis(order.sentNs()) + VALID_FOR_MS);
+        }
+        return params;
+    }
+
+    @Override
+    public void cancel(ChildOrder order) {
+        if (isReady && throttle.tryAcquireUrgent(nowNs)) {
+            socket.call("private/cancel_by_label", Map.of("label", names.of(order.id())));
+        }
+    }
+
+    @Override
+    public void reconcile(long requestId, List<ChildOrder> orders) {
+        if (isReady && reconciling.isDone()) {
+            reconciling = new RpcReconciliation(socket, rows, names, settings.isCalx(), nowNs, connectedNs)
+                    .run(orders)
+                    .whenComplete((state, error) -> {
+                        if (error == null) {
+                            listener.onReconciled(requestId, state);
+                        } else {
+                            notices.add(
+                                    "reconcile",
+                                    "cannot reconcile yet: "
+                                            + RpcException.of(error).getMessage());
+                        }
+                    });
+        }
+    }
+
+    @Override
+    public void close() {
+        socket.close();
+    }
+}

@@ -1,0 +1,56 @@
+package org.calx.protocols.venue;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Set;
+import org.calx.app.config.ConfigFile;
+import org.calx.broker.venue.VenueFactory;
+import org.calx.broker.venue.VenuePort;
+
+/** The venue types {@code calx} and {@code deribit}. */
+public abstract sealed class RpcVenues implements VenueFactory {
+    /** A Calx gateway. */
+    public static final class Calx extends RpcVenues {
+        @Override
+        public String type() {
+            return "calx";
+        }
+    }
+
+    /** A venue with Deribit's API, version 2. */
+    public static final class Deribit extends RpcVenues {
+        @Override
+        public String type() {
+            return "deribit";
+        }
+    }
+
+    @Override
+    public Set<String> configKeys() {
+        return Set.of("url", "key", "secret", "cancel-on-disconnect", "rate-limit", "burst", OrderNames.KEY);
+    }
+
+    @Override
+    public VenuePort create(ConfigFile config, String section, Path folder) {
+        String url = config.text(section + ".url");
+        if (!url.matches("(http|ws)s?://([\\w.-]+|\\[[0-9a-fA-F:]+])(:\\d{1,5})?(/[\\w/.-]*)?")) {
+            throw config.wrong(section + ".url", "must be like https://HOST:PORT or wss://HOST/ws/api/v2");
+        }
+        URI address = URI.create(url.replaceFirst("^http", "ws"));
+        String secret = config.text(section + ".secret");
+        if (secret.isEmpty()) {
+            throw config.wrong(section + ".secret", "must not be empty");
+        }
+        boolean isCalx = this instanceof Calx;
+        return new RpcVenue(
+                new RpcVenue.Settings(
+                        section,
+                        isCalx,
+                        address.getPath().length() > 1 ? address : address.resolve("/ws/api/v2"),
+                        config.text(section + ".key"),
+                        secret,
+                        config.yes(section + ".cancel-on-disconnect", true)),
+                OrderNames.read(config, section),
+                VenueSettings.throttle(config, section, isCalx ? 200 : 5, isCalx ? 500 : 20));
+    }
+}

@@ -1,0 +1,267 @@
+package org.calx.protocols.venue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.calx.api.client.ExchangeClient;
+import org.calx.app.config.ConfigFile;
+import org.calx.broker.venue.ChildOrder;
+import org.calx.broker.venue.ChildReport;
+import org.calx.broker.venue.ChildReport.Status;
+import org.calx.broker.venue.VenueBook;
+import org.calx.broker.venue.VenueBook.Level;
+import org.calx.broker.venue.VenueFactory;
+import org.calx.broker.venue.VenueFill;
+import org.calx.broker.venue.VenueListener;
+import org.calx.broker.venue.VenuePort;
+import org.calx.broker.venue.VenueState;
+import org.calx.fix.FixAcceptor;
+import org.calx.fix.FixSettings;
+import org.calx.gateway.GatewayConfig;
+import org.calx.gateway.GatewayServer;
+import org.calx.gateway.auth.MemoryKeyStore;
+import org.calx.model.Side;
+import org.calx.testkit.process.Poll;
+import org.calx.testkit.venue.SmallVenue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Each type of port against a real gateway, whose book has 10 to 14 lots at each of 2.51 to 2.55 and 2.49 to 2.45. */
+class VenuePortsTest implements VenueListener {
+    private static final String SYMBOL = SmallVenue.SYMBOL;
+
+    @TempDir
+    Path folder;
+
+    private final Map<Long, ChildReport> reports = new HashMap<>();
+    private final Map<String, VenueFill> fills = new LinkedHashMap<>();
+    private final Map<Long, VenueState> states = new HashMap<>();
+    private Venue venue;
+    private Cable cable;
+    private VenuePort port;
+    private VenueBook book;
+    private long tradedLots;
+    private int connections;
+    private long aheadNs;
+    private long lastRequest;
+
+    private static final class Venue extends SmallVenue {
+        final FixAcceptor acceptor;
+        final GatewayServer gateway;
+        private final ExchangeClient client = exchange.client(GATEWAY, 1);
+
+        Venue(Path folder) {
+            acceptor = FixAcceptor.open(FixSettings.local(0, folder));
+            gateway = GatewayServer.start(
+                    GatewayConfig.local(0, new MemoryKeyStore().put(KEY, SECRET)),
+                    client,
+                    lastEventSequence(),
+                    acceptor);
+            Poll.until("the acceptor is open", acceptor::isOpen);
+        }
+
+        @Override
+        public void close() {
+            gateway.close();
+            client.close();
+            super.close();
+        }
+    }
+
+    private void open(String type) throws IOException {
+        if (venue == null) {
+            venue = new Venue(folder.resolve("gateway"));
+            cable = new Cable(type.startsWith("fix") ? venue.acceptor.address().port() : venue.gateway.port());
+        }
+        String keys = type.startsWith("fix")
+                ? "address = \"127.0.0.1:%d\", sender = B, account = 12, target = CALX, user = %s, password = %s, heartbeat = 60s, version = \""
+                        + (type.contains("50") ? "5.0SP2" : "4.4") + "\", reset-on-logon = " + type.contains("reset")
+                : "url = \"http://127.0.0.1:%d\", key = %s, secret = %s, cancel-on-disconnect = false";
+        Path file = Files.writeString(
+                folder.resolve("v.conf"),
+                "v { " + keys.formatted(cable.port(), SmallVenue.KEY, SmallVenue.SECRET) + " }");
+        VenueFactory factory = ServiceLoader.load(VenueFactory.class).stream()
+                .map(ServiceLoader.Provider::get)
+                .filter(each -> type.startsWith(each.type()))
+                .findFirst()
+                .orElseThrow();
+        port = factory.create(ConfigFile.readWithAnyKeys(file), "v", folder.resolve("port"));
+        port.start(Set.of(SYMBOL, "NOT-LISTED"), this);
+        book = null;
+        int before = connections;
+        until("the port has a book", () -> connections > before && book != null);
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        port.close();
+        cable.close();
+        venue.close();
+    }
+
+    private long nowNs() {
+        return TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) + aheadNs;
+    }
+
+    private void until(String what, BooleanSupplier condition) {
+        Poll.until(what, () -> {
+            port.poll(nowNs());
+            return condition.getAsBoolean();
+        });
+    }
+
+    private ChildOrder buy(long id, long lots, long priceMicros, ChildOrder.Type type) {
+        ChildOrder order = new ChildOrder(id, SYMBOL, Side.BUY, lots, priceMicros, type, 0, 0, "", nowNs());
+        port.send(order);
+        return order;
+    }
+
+    private boolean has(long id, Status status) {
+        return reports.containsKey(id) && reports.get(id).status() == status;
+    }
+
+    private VenueState reconcile(ChildOrder... orders) {
+        states.clear();
+        until("the venue has answered", () -> {
+            if (states.isEmpty()) {
+                port.reconcile(++lastRequest, List.of(orders));
+            }
+            return !states.isEmpty();
+        });
+        return states.values().iterator().next();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"calx", "deribit", "fix44", "fix50"})
+    void tradesCancelsAndReconcilesAfterARestart(String type) throws IOException {
+        open(type);
+        assertThat(book.asks()).startsWith(new Level(2_510_000, 10), new Level(2_520_000, 11));
+        assertThat(book.bids()).startsWith(new Level(2_490_000, 10));
+
+        ChildOrder swept = buy(1, 25, 2_520_000, ChildOrder.Type.IMMEDIATE_OR_CANCEL);
+        ChildOrder resting = buy(2, 5, 2_400_000, ChildOrder.Type.LIMIT);
+        buy(3, 5, 2_400_001, ChildOrder.Type.LIMIT);
+        until(
+                "all three are answered",
+                () -> has(1, Status.DONE) && has(2, Status.WORKING) && has(3, Status.REJECTED) && fills.size() == 2);
+        until(
+                "the market data follows",
+                () -> tradedLots == 21 && book.asks().getFirst().equals(new Level(2_530_000, 12)));
+        assertThat(reports.get(1L).filledLots()).isEqualTo(21);
+        assertThat(fills.values())
+                .extracting(fill -> fill.lots() + "@" + fill.priceMicros() + " fee " + fill.feeMicros())
+                .containsExactlyInAnyOrder("10@2510000 fee 15000000", "11@2520000 fee 16500000");
+        port.cancel(resting);
+        until("it is cancelled", () -> has(2, Status.DONE));
+
+        port.close();
+        open(type);
+        VenueState state = reconcile(swept, resting);
+        assertThat(state.fills()).containsExactlyInAnyOrderElementsOf(fills.values());
+        assertThat(state.orders())
+                .extracting(report -> report.status() + " " + report.filledLots())
+                .containsExactly("DONE 21", "DONE 0");
+        assertThat(state.account().positionLots()).containsEntry(SYMBOL, 21L);
+        assertThat(state.account().availableMicros())
+                .isPositive()
+                .isLessThan(state.account().equityMicros());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"calx", "deribit", "fix44", "fix50-reset"})
+    void aLostAnswerIsNoRejectionAndItsFillsAreFound(String type) throws IOException {
+        open(type);
+        cable.dropsAnswers = true;
+        long before = venue.lastEventSequence();
+        ChildOrder order = buy(7, 20, 2_520_000, ChildOrder.Type.IMMEDIATE_OR_CANCEL);
+        until("the venue has the order", () -> venue.lastEventSequence() > before + 5);
+        cable.cut();
+        until("it is connected again", () -> connections == 2);
+
+        VenueState state = reconcile(order);
+        assertThat(has(7, Status.REJECTED)).isFalse();
+        assertThat(state.orders()).extracting(ChildReport::filledLots).containsExactly(20L);
+        state.fills().forEach(this::onFill);
+        assertThat(fills.values().stream()
+                        .mapToLong(fill -> fill.lots() * fill.priceMicros())
+                        .sum())
+                .isEqualTo(10 * 2_510_000L + 10 * 2_520_000L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"calx", "deribit", "fix44"})
+    void anOrderThatNeverArrivedIsOmittedOnlyOnceItCannotArrive(String type) throws IOException {
+        open(type);
+        cable.dropsRequests = true;
+        ChildOrder order = buy(8, 1, 2_510_000, ChildOrder.Type.LIMIT);
+        until("the order is dropped", () -> cable.droppedReads.get() > 0);
+        cable.cut();
+        until("it is connected again", () -> connections == 2);
+
+        states.clear();
+        until("the venue has answered", () -> {
+            aheadNs += TimeUnit.MILLISECONDS.toNanos(100);
+            port.reconcile(1, List.of(order));
+            return !states.isEmpty();
+        });
+        assertThat(nowNs() - order.sentNs()).isGreaterThanOrEqualTo(OrderNames.IN_FLIGHT_NS);
+        assertThat(states.get(1L).orders()).isEmpty();
+        assertThat(reports).isEmpty();
+    }
+
+    @Override
+    public void onConnected() {
+        connections++;
+    }
+
+    @Override
+    public void onDisconnected(String reason) {
+        book = null;
+    }
+
+    @Override
+    public void onBook(VenueBook levels) {
+        book = levels;
+    }
+
+    @Override
+    public void onGap(String symbol) {}
+
+    @Override
+    public void onTrade(String symbol, long priceMicros, long lots) {
+        tradedLots += lots;
+    }
+
+    @Override
+    public void onMark(String symbol, long priceMicros) {}
+
+    @Override
+    public void onReport(ChildReport report) {
+        reports.merge(report.childId(), report, (old, next) -> old.status() == Status.WORKING ? next : old);
+    }
+
+    @Override
+    public void onFill(VenueFill fill) {
+        fills.put(fill.childId() + " " + fill.executionId(), fill);
+    }
+
+    @Override
+    public void onQuote(long requestId, String quoteId, long priceMicros, long lots) {}
+
+    @Override
+    public void onReconciled(long requestId, VenueState state) {
+        states.put(requestId, state);
+    }
+}
