@@ -40,6 +40,7 @@
     <module>services/records</module>
     <module>services/venue</module>
     <module>services/supervision</module>
+    <module>services/bridge</module>
     <module>services/finance</module>
     <module>services/grid</module>
     <module>services/provider</module>
@@ -132,6 +133,7 @@
       <dependency><groupId>org.calx</groupId><artifactId>venue</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>provider</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>supervision</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.calx</groupId><artifactId>bridge</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>grid</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>identity</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>lab</artifactId><version>${project.version}</version></dependency>

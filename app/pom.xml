@@ -23,6 +23,7 @@
     <dependency><groupId>org.calx</groupId><artifactId>venue</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>provider</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>supervision</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>bridge</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>grid</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>identity</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>lab</artifactId></dependency>

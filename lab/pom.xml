@@ -17,6 +17,7 @@
     <dependency><groupId>org.calx</groupId><artifactId>operations</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>grid</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>supervision</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>bridge</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>sdk</artifactId></dependency>
     <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

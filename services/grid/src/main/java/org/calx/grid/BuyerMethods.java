@@ -57,6 +57,7 @@ import org.calx.grid.api.Running.Submit;
 import org.calx.grid.api.Running.Upload;
 import org.calx.grid.api.Running.Uploaded;
 import org.calx.grid.protocol.Enrolment.GradeClass;
+import org.calx.grid.market.Leases;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
@@ -173,7 +174,7 @@ record BuyerMethods(GridService service, Methods methods) {
                                 LEASE)
                         .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
                 Replace::leaseId,
-                (lease, request) -> service.repairs.replace(lease, request.node()));
+                (lease, request) -> service.repairs.replace(Leases.requireUntransferred(lease), request.node()));
         onLease(
                 command(
                                 "resell",

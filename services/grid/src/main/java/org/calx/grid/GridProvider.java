@@ -64,6 +64,7 @@ public final class GridProvider implements ServiceProvider {
         Methods methods = new Methods(service.grid, api);
         new AgentMethods(service, methods).declare();
         new BuyerMethods(service, methods).declare();
+        new TransferMethods(service, methods).declare();
         new SellerMethods(service, methods).declare();
         return service;
     }

@@ -64,7 +64,7 @@ public final class Jobs {
                     .map(sha256 -> folders.verifiedSize(accountId, sha256))
                     .orElse(0L);
             Lease lease = request.leaseId()
-                    .map(id -> usable(grid.leases.owned(accountId, id)))
+                    .map(id -> usable(leases.held(accountId, id)))
                     .orElseGet(() -> leases.rent(
                             accountId, request.requestId(), request.resources().orElseThrow(), Lease.Origin.JOB));
             job.leaseId = lease.id;

@@ -71,6 +71,20 @@ public final class Leases {
         });
     }
 
+    /** A lease whose machines the account may use. @throws ApiException if it has none of this number */
+    public Lease held(int accountId, long leaseId) {
+        Lease lease = grid.leases.find(leaseId).filter(found -> found.holder() == accountId).orElse(null);
+        return lease != null ? lease : requireUntransferred(grid.leases.owned(accountId, leaseId));
+    }
+
+    /** The lease, if its buyer still holds it. Nobody may shorten or change hours that another account holds. */
+    public static Lease requireUntransferred(Lease lease) {
+        if (lease.holder() != lease.accountId) {
+            throw GridErrors.WRONG_STATE.because("lease " + lease.id + " has been transferred to another account");
+        }
+        return lease;
+    }
+
     /** Keeps the request ids of different methods apart. */
     static String key(Lease.Origin origin, String requestId) {
         return origin + " " + requestId;
@@ -153,7 +167,7 @@ public final class Leases {
     }
 
     private Match extension(Lease lease, Extend request) {
-        requireLive(lease);
+        requireLive(requireUntransferred(lease));
         if (request.endS() <= lease.endS || request.endS() > grid.nowS() + 2 * Want.MAX_AHEAD_S) {
             throw ApiException.invalid(
                     "end_s",
@@ -203,7 +217,7 @@ public final class Leases {
         if (lease.isOver()) {
             return;
         }
-        requireLive(lease);
+        requireLive(requireUntransferred(lease));
         if (lease.origin == Lease.Origin.DELIVERY || lease.origin == Lease.Origin.RESALE) {
             throw GridErrors.WRONG_STATE.because("the hours of a forward, and resold hours, cannot be released");
         }

@@ -33,7 +33,7 @@ public final class Resales {
 
     /** Makes, changes or withdraws the offer. The machines stay the lease's until somebody buys. */
     public void offer(Lease lease, Resell request) {
-        Leases.requireLive(lease);
+        Leases.requireLive(Leases.requireUntransferred(lease));
         if (lease.tier != Tier.STANDARD
                 || lease.origin != Lease.Origin.RENT && lease.origin != Lease.Origin.BID
                 || lease.pendingEndS > 0) {

@@ -91,6 +91,12 @@ public final class Lease extends Document {
     /** The energy for which certificates were retired. */
     public long greenWh;
 
+    /** The last transfer of its use; null if there was none. The buyer still pays. */
+    public Transfer transfer;
+
+    /** The id of the last transfer request of each account that has held it. */
+    public Map<Integer, String> transferRequests = new TreeMap<>();
+
     /** When the service must next look at it. */
     public transient long wakeS;
 
@@ -113,6 +119,14 @@ public final class Lease extends Document {
 
     /** @param buyerLeaseId the lease that is buying it and waits for its money; 0 for none */
     public record Resale(long fromS, long priceMicros, long buyerLeaseId) {}
+
+    /** @param reference the sender's message to the recipient */
+    public record Transfer(int fromAccountId, int toAccountId, String reference) {}
+
+    /** The account that may use its machines. */
+    public int holder() {
+        return transfer == null ? accountId : transfer.toAccountId();
+    }
 
     /** Sets its start and its only price. */
     public void begin(long fromS, long priceMicros) {

@@ -1,0 +1,49 @@
+package org.calx.bridge;
+
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Set;
+import org.calx.app.config.ConfigFile;
+import org.calx.service.Service;
+import org.calx.service.ServiceProvider;
+import org.calx.service.ServiceRuntime;
+import org.calx.service.method.ServiceApi;
+import org.calx.view.Detail;
+
+/** Registers the chain bridge as the service {@code bridge}. */
+public final class BridgeProvider implements ServiceProvider {
+    static final Set<String> KEYS = Set.of("rpc", "rpc-quorum", "rpc-timeout", "chain-id", "portal", "relayer-key", "signer-keys", "max-gas-price",
+            "poll", "stall-after", "order-lifetime", "account", "currency", "min-withdrawal", "account-daily-limit", "destination-wait", "feeds",
+            "gateway", "client-id", "client-secret-file", "leases", "titles", "anchor-interval");
+
+    @Override
+    public String name() {
+        return "bridge";
+    }
+
+    @Override
+    public String summary() {
+        return "connect an EVM chain: index oracle, stablecoin payments, lease and title tokens, atomic swaps";
+    }
+
+    @Override
+    public Detail detail() {
+        return Detail.ACCOUNTS;
+    }
+
+    @Override
+    public Set<String> configKeys() {
+        return KEYS;
+    }
+
+    @Override
+    public List<String> migrations() {
+        return Book.MIGRATIONS;
+    }
+
+    @Override
+    public Service create(ServiceRuntime runtime, ServiceApi api, ConfigFile config) {
+        Settings settings = Settings.of(config);
+        return new Bridge(runtime, api, settings, new Bridge.Wiring(InstantSource.system(), Thread::startVirtualThread, runtime, settings.nodes(), settings.venue()));
+    }
+}

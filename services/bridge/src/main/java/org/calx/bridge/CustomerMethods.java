@@ -1,0 +1,212 @@
+package org.calx.bridge;
+
+import static org.calx.bridge.Methods.ADDRESS;
+import static org.calx.bridge.Methods.NOT_ALLOWED;
+import static org.calx.bridge.Methods.NOT_FOUND;
+import static org.calx.bridge.Methods.NOW_S;
+import static org.calx.bridge.Methods.WRONG_STATE;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.calx.bridge.Methods.Head;
+import org.calx.bridge.api.Shapes.Claim;
+import org.calx.bridge.api.Shapes.Destination;
+import org.calx.bridge.api.Shapes.DestinationName;
+import org.calx.bridge.api.Shapes.Health;
+import org.calx.bridge.api.Shapes.Kind;
+import org.calx.bridge.api.Shapes.Lock;
+import org.calx.bridge.api.Shapes.PendingDeposit;
+import org.calx.bridge.api.Shapes.State;
+import org.calx.bridge.api.Shapes.TransferFilter;
+import org.calx.bridge.api.Shapes.TransferView;
+import org.calx.bridge.api.Shapes.Withdraw;
+import org.calx.bridge.chain.Abi;
+import org.calx.bridge.chain.Message;
+import org.calx.grid.state.Amounts;
+import org.calx.model.AccountStatus;
+import org.calx.service.Secrets;
+import org.calx.service.method.Access;
+import org.calx.service.method.ApiException;
+import org.calx.service.method.Caller;
+import org.calx.service.method.NoParams;
+import org.web3j.crypto.Hash;
+import org.web3j.utils.Numeric;
+
+/** The methods of an account: destinations, withdrawals and locks. */
+record CustomerMethods(Bridge bridge, Methods methods) {
+    private static final int MAX_DESTINATIONS = 32;
+    private static final int MAX_OPEN = 16;
+    private static final long DAY_S = 86_400;
+    private static final long MAX_LOCK_S = 30 * DAY_S;
+    private static final String HEX = "0x" + "11".repeat(32);
+
+    void declare() {
+        Destination destination = new Destination(ADDRESS, NOW_S);
+        methods.command(new Head("add_destination", Access.WITHDRAW, "Allows withdrawals to an address, or locks for an account, after a waiting time.", NOT_ALLOWED),
+                new DestinationName(ADDRESS), destination, this::addDestination);
+        methods.command(new Head("remove_destination", Access.WITHDRAW, "Removes a destination at once."), new DestinationName(ADDRESS), "ok",
+                (book, caller, request) -> {
+                    book.sql().update("DELETE FROM destination WHERE account = ? AND destination = ?", caller.accountId(), name(request));
+                    return "ok";
+                });
+        methods.list(new Head("get_destinations", Access.READ, "Lists the account's destinations."), new NoParams(), destination,
+                (book, caller, _) -> destinations(book, caller));
+        transfers();
+    }
+
+    private void transfers() {
+        Transfer example = new Transfer(Kind.WITHDRAWAL, State.HOLDING, 1);
+        example.micros = 10_000_000;
+        methods.command(new Head("withdraw", Access.WITHDRAW, "Holds cash, which needs an allowance, and pays it out in the stablecoin.", NOT_ALLOWED, WRONG_STATE),
+                new Withdraw("w-1", ADDRESS, BigDecimal.TEN), example.view(),
+                (book, caller, request) -> once(book, caller, Kind.WITHDRAWAL, request.requestId(), t -> withdraw(book, t, request)));
+        methods.list(new Head("get_transfers", Access.READ, "Lists the account's transfers, and locks from and for it, newest first."),
+                new TransferFilter(Optional.empty(), 100), example.view(),
+                (book, caller, filter) -> book.select("(account = ? OR to_account = ?) AND id < ? ORDER BY id DESC LIMIT ?", caller.accountId(),
+                        caller.accountId(), filter.below().orElse(Long.MAX_VALUE), filter.count()).stream().map(Transfer::view).toList());
+        methods.list(new Head("get_pending_deposits", Access.READ, "Lists deposits in blocks that are not final. They may still disappear."),
+                new NoParams(), new PendingDeposit(ADDRESS, BigDecimal.TEN, 100), this::pending);
+        example.kind = Kind.LOCK;
+        methods.command(new Head("lock", Access.WITHDRAW, "Holds cash for another account until a secret is shown or the time is up. It needs an allowance.", NOT_ALLOWED),
+                new Lock("l-1", 12, BigDecimal.TEN, HEX, NOW_S), example.view(),
+                (book, caller, request) -> once(book, caller, Kind.LOCK, request.requestId(), t -> lock(book, t, request)));
+        methods.command(new Head("claim", Access.TRADE, "Pays a lock to its recipient, and shows the secret to its sender.", NOT_FOUND, WRONG_STATE),
+                new Claim(7, HEX), example.view(), this::claim);
+    }
+
+    private List<PendingDeposit> pending(Book book, Caller caller, NoParams none) {
+        long booked = book.cursor().number();
+        return bridge.sight().stream().flatMap(sight -> sight.pending().stream())
+                .filter(m -> m.kind() == Message.Kind.DEPOSITED && m.accountId() == caller.accountId() && m.number() > booked)
+                .map(m -> new PendingDeposit(m.sender(), Amounts.decimal(m.micros()), m.block())).toList();
+    }
+
+    private Destination addDestination(Book book, Caller caller, DestinationName request) {
+        String name = name(request);
+        book.sql().update("INSERT INTO destination VALUES (?, ?, ?) ON CONFLICT DO NOTHING", caller.accountId(), name,
+                book.nowS() + bridge.settings.destinationWaitS());
+        List<Destination> all = destinations(book, caller);
+        if (all.size() > MAX_DESTINATIONS) {
+            throw NOT_ALLOWED.because("an account has at most " + MAX_DESTINATIONS + " destinations");
+        }
+        return all.stream().filter(each -> each.destination().equals(name)).findFirst().orElseThrow();
+    }
+
+    private static List<Destination> destinations(Book book, Caller caller) {
+        return book.sql().query("SELECT destination, usable_s FROM destination WHERE account = ? ORDER BY usable_s, destination",
+                row -> new Destination(row.getString(1), row.getLong(2)), caller.accountId());
+    }
+
+    private String name(DestinationName request) {
+        return request.destination().matches("[1-9]\\d{0,8}") ? request.destination() : address("destination", request.destination());
+    }
+
+    private String address(String param, String text) {
+        try {
+            String address = Abi.address(text);
+            if (address.equals(bridge.settings.portal().address())
+                    || bridge.sight().filter(sight -> address.equals(sight.contracts().stablecoin())).isPresent()) {
+                throw new IllegalArgumentException("is a contract of the bridge, where the money would be lost");
+            }
+            return address;
+        } catch (IllegalArgumentException e) {
+            throw ApiException.invalid(param, e.getMessage());
+        }
+    }
+
+    /** Starts a transfer, unless the request is a repeat. */
+    private TransferView once(Book book, Caller caller, Kind kind, String requestId, UnaryOperator<Transfer> start) {
+        String key = kind + " " + caller.accountId() + " " + HexFormat.of().formatHex(Secrets.sha256(requestId));
+        return book.select("request_key = ?", key).stream().findFirst().orElseGet(() -> {
+            if (bridge.cash.status(caller.accountId()) != AccountStatus.ACTIVE) {
+                throw NOT_ALLOWED.because("no money leaves a restricted account");
+            }
+            if (book.open(kind).stream().filter(t -> t.accountId == caller.accountId()).count() >= MAX_OPEN) {
+                throw NOT_ALLOWED.because("an account has at most " + MAX_OPEN + " open transfers of a kind");
+            }
+            Transfer t = new Transfer(kind, State.HOLDING, caller.accountId());
+            t.requestKey = key;
+            return start.apply(t);
+        }).view();
+    }
+
+    private static void requireDestination(Book book, Transfer t, String name) {
+        long usableS = book.sql().number("SELECT usable_s FROM destination WHERE account = ? AND destination = ?", t.accountId, name);
+        if (usableS == 0 || usableS > book.nowS()) {
+            throw NOT_ALLOWED.because(name + (usableS == 0 ? " is no destination of the account; call add_destination" : " can be used from " + Instant.ofEpochSecond(usableS)));
+        }
+    }
+
+    private Transfer withdraw(Book book, Transfer t, Withdraw request) {
+        Settings settings = bridge.settings;
+        String address = address("address", request.address());
+        long micros = Amounts.micros("amount", request.amount());
+        if (micros < settings.minWithdrawalMicros()) {
+            throw ApiException.invalid("amount", "must be at least " + Amounts.decimal(settings.minWithdrawalMicros()));
+        }
+        requireDestination(book, t, address);
+        if (bridge.health(book) != Health.RUNNING) {
+            throw WRONG_STATE.because("the bridge is " + bridge.health(book).name().toLowerCase(Locale.ROOT));
+        }
+        if (micros > book.availableMicros()) {
+            throw NOT_ALLOWED.because("the vault can pay at most " + Amounts.decimal(book.availableMicros()));
+        }
+        List<Transfer> recent = book.select("kind = 'WITHDRAWAL' AND created_s > ? AND state NOT IN ('REJECTED', 'RETURNED')", book.nowS() - DAY_S)
+                .stream().filter(other -> !other.large).toList();
+        long ownMicros = recent.stream().filter(other -> other.accountId == t.accountId).mapToLong(other -> other.micros).sum();
+        long allMicros = recent.stream().mapToLong(other -> other.micros).sum();
+        boolean isOwnAccount = t.accountId == settings.accountId();
+        t.large = isOwnAccount || ownMicros + micros > settings.accountLimitMicros()
+                || allMicros + micros > bridge.sight().orElseThrow().rules().dailyLimitMicros();
+        bridge.orders.payment(book, t, address, micros);
+        return isOwnAccount ? book.move(t, State.SENDING, null) : bridge.cash.start(book, t, State.HOLDING);
+    }
+
+    private Transfer lock(Book book, Transfer t, Lock request) {
+        t.micros = Amounts.micros("amount", request.amount());
+        t.hashlock = bytes32("hashlock", request.hashlock());
+        t.toAccountId = request.toAccount();
+        t.expiresS = request.expiresS();
+        if (t.micros == 0) {
+            throw ApiException.invalid("amount", "must be above 0");
+        }
+        if (t.expiresS <= book.nowS() || t.expiresS > book.nowS() + MAX_LOCK_S) {
+            throw ApiException.invalid("expires_s", "must be within the next 30 days");
+        }
+        if (t.toAccountId == t.accountId || bridge.cash.status(t.toAccountId) == AccountStatus.CLOSED) {
+            throw ApiException.invalid("to_account", "must be another open account");
+        }
+        requireDestination(book, t, Integer.toString(t.toAccountId));
+        return bridge.cash.start(book, book.add(t), State.HOLDING);
+    }
+
+    /** Works also while the bridge is halted, since the other leg of a swap does not stop. */
+    private TransferView claim(Book book, Caller caller, Claim request) {
+        Transfer t = book.find(request.transferId()).filter(found -> found.kind == Kind.LOCK && found.toAccountId == caller.accountId())
+                .orElseThrow(() -> NOT_FOUND.because("there is no lock " + request.transferId() + " for this account"));
+        String secret = bytes32("secret", request.secret());
+        if (!Numeric.toHexString(Hash.sha256(Numeric.hexStringToByteArray(secret))).equals(t.hashlock)) {
+            throw ApiException.invalid("secret", "does not hash to the lock's hashlock");
+        }
+        if (t.secret != null) {
+            return t.view();
+        }
+        if (t.state != State.LOCKED || book.nowS() >= t.expiresS) {
+            throw WRONG_STATE.because("lock " + t.id + (t.state == State.HOLDING ? " is not funded yet" : " has expired or was never funded"));
+        }
+        t.secret = secret;
+        return bridge.cash.start(book, t, State.PAYING).view();
+    }
+
+    private static String bytes32(String param, String text) {
+        if (!text.matches("0x[0-9a-fA-F]{64}")) {
+            throw ApiException.invalid(param, "must be 0x and 64 hex digits");
+        }
+        return text.toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,198 @@
+package org.calx.bridge;
+
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.calx.bridge.api.Shapes.Contracts;
+import org.calx.bridge.api.Shapes.State;
+import org.calx.bridge.chain.Abi;
+import org.calx.bridge.chain.ChainException;
+import org.calx.bridge.chain.Inbox;
+import org.calx.bridge.chain.Message;
+import org.calx.bridge.chain.Nodes;
+import org.calx.bridge.chain.Portal.Block;
+import org.calx.bridge.chain.Portal;
+import org.calx.bridge.chain.Relayer;
+import org.calx.bridge.chain.Rules;
+import org.calx.grid.client.Rpc;
+import org.calx.grid.client.RpcException;
+import org.calx.grid.state.Amounts;
+import org.calx.model.AccountStatus;
+import org.web3j.abi.datatypes.Utf8String;
+import tools.jackson.databind.JsonNode;
+
+/** One round of work with the chain and the other services. It blocks, and may be cut off anywhere: the next one starts from the store. */
+final class Round {
+    private final Settings settings;
+    private final Nodes nodes;
+    private final Books books;
+    private final Orders orders;
+    private final Portal portal;
+    private final List<String> problems = new ArrayList<>();
+
+    /**
+     * What a round has seen.
+     *
+     * @param pending messages of blocks that are not final, which may yet disappear
+     */
+    record Sight(Block finalised, Rules rules, Contracts contracts, boolean paused, long vaultMicros, List<Message> pending) {}
+
+    Round(Settings settings, Nodes nodes, Books books, Orders orders) {
+        this.settings = settings;
+        this.nodes = nodes;
+        this.books = books;
+        this.orders = orders;
+        portal = settings.portal();
+    }
+
+    /** What has failed without ending the round. */
+    List<String> problems() {
+        return problems;
+    }
+
+    /** Books what is final. @param known from an earlier round, or null @return empty if the bridge is halted */
+    Optional<Sight> read(Sight known) {
+        if (isHalted()) {
+            return Optional.empty();
+        }
+        long chainId = nodes.agreed("the chain's id", node -> node.quantity("eth_chainId"));
+        if (chainId != portal.chainId()) {
+            throw new ChainException("the nodes serve chain " + chainId + ", not " + portal.chainId(), true);
+        }
+        Block finalised = block(nodes.reached("a finalised block", node -> Block.read(node, "finalized").number()));
+        Inbox inbox = new Inbox(nodes, portal, finalised.number());
+        Optional<String> contradiction = contradiction(books.get(Book::cursor), finalised, inbox);
+        if (contradiction.isPresent()) {
+            books.run(book -> book.halt(contradiction.get()));
+            return Optional.empty();
+        }
+        if (!drain(inbox, finalised)) {
+            return Optional.empty();
+        }
+        long vaultMicros = word(finalised.number(), "reserveMicros()").min(BigInteger.valueOf(Long.MAX_VALUE)).longValue();
+        Book.Cursor cursor = books.get(book -> {
+            orders.expire(book, finalised.timeS());
+            if (vaultMicros < book.cursor().reserveMicros()) {
+                book.halt("the vault holds " + Amounts.decimal(vaultMicros) + " and should hold " + Amounts.decimal(book.cursor().reserveMicros()));
+            }
+            return book.cursor();
+        });
+        return isHalted() ? Optional.empty() : Optional.of(look(finalised, cursor, vaultMicros, known));
+    }
+
+    private Optional<String> contradiction(Book.Cursor cursor, Block finalised, Inbox inbox) {
+        if (cursor.portal() != null && !cursor.portal().equals(portal)) {
+            return Optional.of("the store belongs to portal " + cursor.portal().address() + " on chain " + cursor.portal().chainId());
+        }
+        Block last = cursor.block();
+        if (last != null) {
+            String hash = block(last.number()).hash();
+            if (!hash.equals(last.hash())) {
+                return Optional.of("finalised block " + last.number() + " has changed from " + last.hash() + " to " + hash);
+            }
+            if (finalised.number() < last.number()) {
+                throw new ChainException("the nodes are behind finalised block " + last.number(), true);
+            }
+        }
+        return inbox.digest(cursor.number()).equals(cursor.digest())
+                ? Optional.empty()
+                : Optional.of("the " + cursor.number() + " booked messages are not those on the chain");
+    }
+
+    /** @return whether all messages are booked */
+    private boolean drain(Inbox inbox, Block finalised) {
+        Book.Cursor cursor = books.get(book -> {
+            Book.Cursor old = book.cursor();
+            book.setCursor(new Book.Cursor(portal, finalised, old.number(), old.digest(), old.reserveMicros()));
+            return old;
+        });
+        while (!isHalted()) {
+            List<Message> page = inbox.after(cursor.number(), cursor.digest());
+            if (page.isEmpty()) {
+                return true;
+            }
+            cursor = books.get(book -> {
+                if (book.halted().isEmpty()) {
+                    orders.book(book, page);
+                }
+                return book.cursor();
+            });
+        }
+        return false;
+    }
+
+    private Sight look(Block finalised, Book.Cursor cursor, long vaultMicros, Sight known) {
+        long head = nodes.reached("the newest block", node -> node.quantity("eth_blockNumber"));
+        Rules rules = nodes.agreed("the rules", node -> portal.rules(node, Abi.hex(head)));
+        boolean paused = word(head, "paused()").signum() != 0;
+        Map<String, String> feeds = new TreeMap<>(known == null ? Map.of() : known.contracts().feeds());
+        for (String name : settings.feeds()) {
+            feeds.computeIfAbsent(name, _ -> Optional.of(Abi.address(word(finalised.number(), "feeds(string)", new Utf8String(name))))
+                    .filter(address -> !Abi.ZERO.equals(address)).orElse(null));
+        }
+        Contracts old = known == null ? new Contracts(address(head, "token()"), address(head, "leases()"), address(head, "titles()"), feeds) : known.contracts();
+        List<Message> pending = List.of();
+        try {
+            pending = new Inbox(nodes, portal, head).after(cursor.number(), cursor.digest());
+        } catch (ChainException e) {
+            // The head may change while it is read, and pending messages are only shown.
+        }
+        return new Sight(finalised, rules, new Contracts(old.stablecoin(), old.leases(), old.titles(), feeds), paused, vaultMicros, pending);
+    }
+
+    /** Orders what is due: rounds, mints and anchors. A service that is down holds up only its own part. @param venue null for none */
+    void order(Rpc venue) {
+        books.run(orders::publishFixings);
+        for (Registry registry : settings.registries()) {
+            attempt(registry.name().toLowerCase(Locale.ROOT), new Custody(registry, venue, books, orders)::reconcile);
+        }
+        if (settings.anchorIntervalS() > 0 && books.get(book -> book.nowS() >= book.fact("anchored at", Long.class).orElse(0L) + settings.anchorIntervalS())) {
+            attempt("anchors", () -> {
+                String checkpoint = venue.call("public/supervision.get_checkpoint", Map.of(), JsonNode.class).path("checkpoint").asString("");
+                books.run(book -> orders.anchor(book, checkpoint));
+            });
+        }
+    }
+
+    /** Sends the orders that have enough signatures, except those of accounts that were restricted meanwhile. */
+    void relay(Relayer relayer, Sight sight, long nowS) {
+        List<Transfer> sending = books.get(book -> book.halted().isPresent() ? List.of() : book.in(State.SENDING).stream()
+                .filter(t -> t.accountId == 0 || orders.cash().status(t.accountId) == AccountStatus.ACTIVE).toList());
+        Set<Long> mined = sight.pending().stream().filter(message -> message.kind() == Message.Kind.EXECUTED).map(Message::subject).collect(Collectors.toSet());
+        List<Relayer.Ready> ready = sending.stream()
+                .filter(t -> !sight.paused() && !mined.contains(t.id) && settings.missingSignatures(t, sight.rules()) == 0)
+                .map(t -> new Relayer.Ready(t.id, () -> t.order.call(settings.signatures(t, sight.rules()))))
+                .toList();
+        relayer.relay(nodes, ready, nowS);
+    }
+
+    private void attempt(String what, Runnable work) {
+        try {
+            work.run();
+        } catch (RpcException e) {
+            problems.add(what + ": " + e.getMessage());
+        }
+    }
+
+    private boolean isHalted() {
+        return books.get(Book::halted).isPresent();
+    }
+
+    private Block block(long number) {
+        return nodes.agreed("block " + number, node -> Block.read(node, Abi.hex(number)));
+    }
+
+    private BigInteger word(long block, String signature, Object... arguments) {
+        return nodes.agreed(signature, node -> portal.word(node, Abi.hex(block), signature, arguments));
+    }
+
+    private String address(long block, String signature) {
+        return Abi.address(word(block, signature));
+    }
+}

@@ -1,0 +1,74 @@
+package org.calx.bridge;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.calx.bridge.api.Shapes.Kind;
+import org.calx.bridge.api.Shapes.State;
+import org.calx.bridge.api.Shapes.TransferView;
+import org.calx.bridge.chain.Order;
+import org.calx.grid.state.Amounts;
+
+/** One thing on its way between the venue and the chain, or one lock. It is stored as JSON of its public fields. */
+final class Transfer {
+    public long id;
+    public Kind kind;
+    public State state;
+    public long createdS;
+
+    /** The customer; 0 for the bridge's own orders. */
+    public int accountId;
+
+    /** Who gets a lock's cash or a redeemed asset. */
+    public int toAccountId;
+
+    /** Unique among all transfers; null if there is none. */
+    public String requestKey;
+
+    public long micros;
+    public String address;
+
+    /** The lease or title. */
+    public long assetId;
+
+    /** What the chain is asked to do; null if nothing. */
+    public Order order;
+
+    /** Whether the order needs the large quorum. */
+    public boolean large;
+
+    /** Signatures from outside, by signer. */
+    public Map<String, String> signatures = new TreeMap<>();
+
+    public String hashlock;
+    public String secret;
+
+    /** When a lock is refunded, or a lease ends; 0 for never. */
+    public long expiresS;
+
+    /** When a rejected command is sent again; 0 if none waits. */
+    public long retryS;
+
+    /** Why it waits or has failed. */
+    public String note;
+
+    Transfer() {}
+
+    Transfer(Kind kind, State state, int accountId) {
+        this.kind = kind;
+        this.state = state;
+        this.accountId = accountId;
+    }
+
+    /** When time alone moves it on; 0 for never. */
+    long dueS() {
+        return kind == Kind.LOCK && state == State.LOCKED ? expiresS : retryS;
+    }
+
+    TransferView view() {
+        boolean isAsset = kind == Kind.LEASE || kind == Kind.TITLE;
+        return new TransferView(id, kind, state, createdS, Optional.of(micros).filter(_ -> !isAsset).map(Amounts::decimal),
+                Optional.ofNullable(address), Optional.of(assetId).filter(_ -> isAsset), Optional.of(toAccountId).filter(to -> to > 0), large,
+                Optional.ofNullable(hashlock), Optional.ofNullable(secret), Optional.of(expiresS).filter(s -> s > 0), Optional.ofNullable(note));
+    }
+}

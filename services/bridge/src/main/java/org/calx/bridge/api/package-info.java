@@ -1,0 +1,2 @@
+/** The parameters and results of the bridge's methods. */
+package org.calx.bridge.api;

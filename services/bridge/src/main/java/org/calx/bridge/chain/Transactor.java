@@ -1,0 +1,73 @@
+package org.calx.bridge.chain;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.locks.LockSupport;
+import org.web3j.crypto.Hash;
+import org.web3j.utils.Numeric;
+import tools.jackson.databind.JsonNode;
+
+/** Sends single transactions and waits for them, for deployments and for people. */
+public record Transactor(Node node, Wallet wallet) {
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration PAUSE = Duration.ofMillis(20);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(2);
+
+    /** Calls a contract. @param arguments as for {@link Abi#encode} @throws ChainException if it reverts or is not mined */
+    public JsonNode send(String contract, String signature, Object... arguments) {
+        return transact(contract, Abi.call(signature, arguments));
+    }
+
+    /** Deploys one of the shipped contracts. @return its address */
+    public String deploy(String name, Object... arguments) {
+        return Abi.address(transact("", resource(name + ".bin").strip() + Abi.encode(arguments)).path("contractAddress").asString(""));
+    }
+
+    /** Deploys a portal, which creates its lease and title tokens. */
+    public Portal deployPortal(String stablecoin, Rules rules) {
+        return new Portal(node.quantity("eth_chainId"), deploy("Portal", stablecoin, rules.encoded()));
+    }
+
+    /** A file of the compiled contracts, such as {@code Portal.abi.json}. */
+    public static String resource(String file) {
+        try (InputStream in = Transactor.class.getResourceAsStream("/org/calx/bridge/contracts/" + file)) {
+            return new String(Objects.requireNonNull(in, file).readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Sends call data. @param to empty to create a contract @return the receipt */
+    public JsonNode transact(String to, String data) {
+        Map<String, String> call = new HashMap<>(Map.of("from", wallet.address(), "data", Numeric.prependHexPrefix(data)));
+        if (!to.isEmpty()) {
+            call.put("to", to);
+        }
+        long gas = node.quantity("eth_estimateGas", call);
+        String signed = wallet.transaction(node.quantity("eth_chainId"), node.quantity("eth_getTransactionCount", wallet.address(), "pending"),
+                2 * node.quantity("eth_gasPrice"), gas + gas / 4, to, data);
+        node.call("eth_sendRawTransaction", signed);
+        return receipt(Hash.sha3(signed));
+    }
+
+    private JsonNode receipt(String hash) {
+        long endNs = System.nanoTime() + PATIENCE.toNanos();
+        for (int attempt = 0; System.nanoTime() - endNs < 0 && !Thread.currentThread().isInterrupted(); attempt++) {
+            JsonNode receipt = node.call("eth_getTransactionReceipt", hash);
+            if (!receipt.isNull()) {
+                if (Abi.quantity(receipt.path("status")) != 1) {
+                    throw new ChainException("transaction " + hash + " has reverted", true);
+                }
+                return receipt;
+            }
+            LockSupport.parkNanos(Math.min(attempt * PAUSE.toNanos(), MAX_PAUSE.toNanos()));
+        }
+        throw new ChainException("transaction " + hash + " is not mined yet", false);
+    }
+}

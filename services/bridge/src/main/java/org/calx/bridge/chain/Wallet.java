@@ -1,0 +1,97 @@
+package org.calx.bridge.chain;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HexFormat;
+import java.util.Optional;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.service.Secrets;
+import org.web3j.crypto.Credentials;
+import org.web3j.crypto.Keys;
+import org.web3j.crypto.RawTransaction;
+import org.web3j.crypto.Sign;
+import org.web3j.crypto.TransactionEncoder;
+import org.web3j.utils.Numeric;
+
+/** A secp256k1 key, which signs orders or pays for transactions. */
+public final class Wallet {
+    private static final int KEY_BYTES = 32;
+    private static final int V_OFFSET = 27;
+
+    private final Credentials credentials;
+
+    /** @param privateKey 64 hex digits */
+    public Wallet(String privateKey) {
+        credentials = Credentials.create(privateKey);
+    }
+
+    /** Reads a file of 64 hex digits. @throws UserError if it is missing or holds something else */
+    public static Wallet read(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            String text = new String(in.readNBytes(256), StandardCharsets.UTF_8).replace("\uFEFF", "").strip();
+            if (!text.matches("(0x)?[0-9a-fA-F]{64}") || Numeric.toBigInt(text).mod(Sign.CURVE_PARAMS.getN()).signum() == 0) {
+                throw new UserError(ExitCode.USAGE, file + " must hold a private key as 64 hex digits, in UTF-8");
+            }
+            return new Wallet(text);
+        } catch (IOException e) {
+            throw new UserError(ExitCode.NOT_FOUND, "the key " + file + " cannot be read", e);
+        }
+    }
+
+    /** Reads a key file, after creating it for its owner alone if there is none. */
+    public static Wallet open(Path file) {
+        try {
+            if (!Files.exists(file)) {
+                Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+                Files.writeString(file, Secrets.randomHex(KEY_BYTES) + "\n", StandardOpenOption.SYNC);
+            }
+        } catch (IOException e) {
+            throw new UserError(ExitCode.FAILED, "the key " + file + " cannot be created", e);
+        }
+        return read(file);
+    }
+
+    /** In lower case. */
+    public String address() {
+        return credentials.getAddress();
+    }
+
+    /** Signs a digest. @return r, s and v in hex */
+    public String sign(String digest) {
+        Sign.SignatureData signed = Sign.signMessage(Numeric.hexStringToByteArray(digest), credentials.getEcKeyPair(), false);
+        return Numeric.toHexString(signed.getR()) + HexFormat.of().formatHex(signed.getS()) + HexFormat.of().formatHex(signed.getV());
+    }
+
+    /** Who made a signature; empty if the contracts would reject its form. */
+    public static Optional<String> signer(String digest, String signature) {
+        if (!signature.matches("0x[0-9a-fA-F]{128}1[bcBC]")) {
+            return Optional.empty();
+        }
+        BigInteger r = new BigInteger(signature.substring(2, 66), 16);
+        BigInteger s = new BigInteger(signature.substring(66, 130), 16);
+        var parsed = new org.web3j.crypto.ECDSASignature(r, s);
+        if (r.signum() == 0 || s.signum() == 0 || r.compareTo(Sign.CURVE_PARAMS.getN()) >= 0 || !parsed.isCanonical()) {
+            return Optional.empty();
+        }
+        try {
+            int recovery = Integer.parseInt(signature.substring(130), 16) - V_OFFSET;
+            return Optional.ofNullable(Sign.recoverFromSignature(recovery, parsed, Numeric.hexStringToByteArray(digest)))
+                    .map(key -> "0x" + Keys.getAddress(key));
+        } catch (IllegalArgumentException | IndexOutOfBoundsException notOnTheCurve) {
+            return Optional.empty();
+        }
+    }
+
+    /** A signed transaction that is valid on one chain. @param to empty to create a contract */
+    public String transaction(long chainId, long nonce, long gasPriceWei, long gas, String to, String data) {
+        RawTransaction raw = RawTransaction.createTransaction(BigInteger.valueOf(nonce), BigInteger.valueOf(gasPriceWei), BigInteger.valueOf(gas), to, data);
+        return Numeric.toHexString(TransactionEncoder.signMessage(raw, chainId, credentials));
+    }
+}

@@ -1,0 +1,375 @@
+package org.calx.bridge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.calx.api.client.CommandOutcome;
+import org.calx.api.client.EventFeed;
+import org.calx.api.client.ExchangeClient;
+import org.calx.api.event.ExchangeEvent;
+import org.calx.app.config.ConfigFile;
+import org.calx.bridge.Bridge;
+import org.calx.bridge.BridgeProvider;
+import org.calx.bridge.Settings;
+import org.calx.bridge.chain.Abi;
+import org.calx.bridge.chain.Node;
+import org.calx.bridge.chain.Portal;
+import org.calx.bridge.chain.Rules;
+import org.calx.bridge.chain.Transactor;
+import org.calx.bridge.chain.Wallet;
+import org.calx.bridge.tool.Anvil;
+import org.calx.bridge.tool.Cosigner;
+import org.calx.grid.GridProvider;
+import org.calx.grid.protocol.Enrolment.Price;
+import org.calx.grid.client.AgentClient;
+import org.calx.grid.client.Rpc;
+import org.calx.grid.client.RpcException;
+import org.calx.grid.client.SimulatedCluster;
+import org.calx.grid.protocol.Enrolment.GradeClass;
+import org.calx.model.PrivilegeSet;
+import org.calx.model.SenderRole;
+import org.calx.service.Connection;
+import org.calx.service.Service;
+import org.calx.service.ServiceProvider;
+import org.calx.service.ServiceRuntime;
+import org.calx.service.Standby;
+import org.calx.service.method.ApiException;
+import org.calx.service.method.Caller;
+import org.calx.service.method.MethodDeclaration;
+import org.calx.service.method.ServiceApi;
+import org.calx.service.method.Validator;
+import org.calx.service.store.Store;
+import org.calx.testkit.venue.ClockedVenue;
+import org.calx.view.Detail;
+import org.calx.view.VenueMirror;
+import org.web3j.crypto.Hash;
+import tools.jackson.databind.JsonNode;
+
+/** An exchange, the grid and the bridge on one thread and a virtual clock, with a real anvil. Every result is checked against its declaration. */
+final class BridgedVenue implements AutoCloseable {
+    static final int ALICE = 1;
+    static final int BOB = 2;
+    static final int SELLER = 3;
+    static final int TREASURY = 4;
+    static final int SENDER = 76;
+    static final long DOLLAR = 1_000_000;
+    static final long FUNDS = 100_000;
+    static final Path CACHE = Path.of("target/anvil");
+    static final Instant START = Instant.parse("2027-01-15T12:00:00Z");
+
+    /** The bridge has the first two. Rounds need three, and large payments four. */
+    static final List<Wallet> SIGNERS = IntStream.range(0, 4).mapToObj(n -> wallet("signer " + n)).toList();
+
+    private static final int GRID = 20;
+    private static final int GATEWAY = 21;
+    private static final long STEP_NS = 100_000_000;
+    private static final Standby.Timing TIMING = Standby.Timing.of(Duration.ofMillis(200), Duration.ofMillis(600), false);
+
+    final Anvil anvil = new Anvil(CACHE, "--timestamp", Long.toString(START.getEpochSecond()));
+    final Node chain = anvil.node();
+    final ClockedVenue venue = new ClockedVenue(START, LocalDate.of(2027, 1, 15));
+    final Transactor alice = anvil.fund(wallet("alice"));
+    final Transactor bob = anvil.fund(wallet("bob"));
+    final String dollar;
+    final Portal portal;
+    final Path folder;
+
+    /** What the bridge uses from its next start. */
+    List<Node> nodes = List.of(chain);
+
+    /** Stands in for the supervision service, and for others that a test adds. */
+    Rpc otherServices = (_, _) -> {
+        throw new RpcException("service_unavailable", "it is down");
+    };
+
+    /** Whether the process dies after each write to its store, each transaction and each handover. */
+    boolean crashing;
+
+    int crashes;
+    long nowS = START.getEpochSecond();
+
+    private final VenueMirror books = new VenueMirror(Detail.ACCOUNTS);
+    private final EventFeed feed = venue.exchange.feed(0);
+    private final ExchangeClient gateway = venue.exchange.client(GATEWAY, 1);
+    private final List<Hosted> neighbours = new ArrayList<>();
+    private Settings settings;
+    private Hosted bridge;
+    private SimulatedCluster cluster;
+    private String stored = "";
+    private boolean dead;
+    private long cycleNs;
+
+    private record Hosted(Store store, ServiceRuntime runtime, ServiceApi api) {}
+
+    /** Ends the bridge's process, as far as its own code can tell. */
+    private static final class Killed extends Error {
+        private static final long serialVersionUID = 1L;
+    }
+
+    /** @param config overrides the bridge's keys */
+    BridgedVenue(Path folder, int decimals, String config) throws IOException {
+        this.folder = folder;
+        dollar = alice.deploy("TestDollar", decimals);
+        portal = alice.deployPortal(dollar, new Rules(SIGNERS.stream().map(Wallet::address).toList(), 2, 3, 4, 5_000 * DOLLAR));
+        for (Transactor person : List.of(alice, bob)) {
+            BigInteger units = BigInteger.valueOf(FUNDS).multiply(BigInteger.TEN.pow(decimals));
+            person.send(dollar, "mint(address,uint256)", person.wallet().address(), units);
+            person.send(dollar, "approve(address,uint256)", portal.address(), units.shiftLeft(8));
+        }
+        anvil.mine(Anvil.FINALITY_BLOCKS);
+        venue.done(venue.operator.registerSender(GATEWAY, SenderRole.GATEWAY, 0));
+        venue.done(venue.operator.registerSender(SENDER, SenderRole.SERVICE, 0));
+        venue.done(venue.operator.setPrivileges(SENDER, PrivilegeSet.of(new BridgeProvider().privileges())));
+        for (int account = ALICE; account <= TREASURY; account++) {
+            venue.done(venue.operator.openAccount(account, "account " + account));
+            venue.done(venue.operator.deposit(account, org.calx.model.Currency.USD, FUNDS * DOLLAR));
+            allow(account, SENDER, 10 * FUNDS);
+        }
+        configure(config);
+    }
+
+    static Wallet wallet(String name) {
+        return new Wallet(Hash.sha3String(name));
+    }
+
+    void configure(String config) throws IOException {
+        for (String name : List.of("signer 0", "signer 1", "relayer")) {
+            Files.writeString(folder.resolve(name), Hash.sha3String(name));
+        }
+        anvil.fund(wallet("relayer"));
+        String text = """
+            rpc = ["%s"], chain-id = %d, portal = "%s", account = %d, poll = 100ms, destination-wait = 0s, account-daily-limit = 3000
+            relayer-key = relayer, signer-keys = ["signer 0", "signer 1"], stall-after = 7d
+            gateway = "%1$s", client-id = unused, client-secret-file = relayer
+            """.formatted(anvil.url(), portal.chainId(), portal.address(), TREASURY);
+        settings = Settings.of(ConfigFile.read(Files.writeString(folder.resolve("bridge.conf"), text + config), BridgeProvider.KEYS));
+        restart();
+        work();
+    }
+
+    /** Starts the grid, with eight H100 nodes at 2.00. */
+    void startGrid() throws IOException {
+        host(new GridProvider(() -> Instant.ofEpochSecond(nowS)), GRID, "silence-timeout = 1d");
+        cluster = new SimulatedCluster(new AgentClient(as(0)), Hash.sha3String("cluster").substring(2));
+        cluster.join(as(SELLER).call("private/grid.create_join_token", Map.of(), JsonNode.class).path("token").asString(), "north", "DE");
+        cluster.offer(8, GradeClass.A, BigDecimal.ONE, new Price("H100", BigDecimal.TWO, false, Optional.empty(), 0));
+        cluster.tick();
+    }
+
+    /** Runs another real service, which every account allows to hold its cash. */
+    void host(ServiceProvider provider, int sender, String config) throws IOException {
+        venue.done(venue.operator.registerSender(sender, SenderRole.SERVICE, 0));
+        venue.done(venue.operator.setPrivileges(sender, PrivilegeSet.of(provider.privileges())));
+        IntStream.rangeClosed(ALICE, TREASURY).forEach(account -> allow(account, sender, FUNDS));
+        ConfigFile file = ConfigFile.readWithAnyKeys(Files.writeString(folder.resolve(provider.name() + ".conf"), config));
+        neighbours.add(host(provider, sender, (runtime, api) -> provider.create(runtime, api, file)));
+        work();
+    }
+
+    private Hosted host(ServiceProvider provider, int sender, BiFunction<ServiceRuntime, ServiceApi, Service> create) {
+        Store store = Store.sqlite(folder.resolve(provider.name() + ".db"));
+        store.migrate(provider.name(), provider.migrations());
+        ServiceRuntime runtime = new ServiceRuntime(Connection.of(venue.exchange, venue.exchange::feed), sender, null, TIMING, provider.detail());
+        ServiceApi api = new ServiceApi(provider.name());
+        runtime.start(create.apply(runtime, api), store);
+        return new Hosted(store, runtime, api);
+    }
+
+    /** Drops the bridge with all that it has in memory, and starts another on its store. */
+    void restart() {
+        stop();
+        dead = false;
+        List<Node> watched = nodes.stream().<Node>map(node -> (method, params) -> {
+            JsonNode result = node.call(method, params);
+            dieIf("eth_sendRawTransaction".equals(method));
+            return result;
+        }).toList();
+        Rpc services = (method, params) -> {
+            JsonNode result = asGateway(method, params);
+            dieIf(method.contains(".transfer_") && !handedOver.contains(params) && handedOver.add(params));
+            return result;
+        };
+        Executor serviceThread = task -> {
+            task.run();
+            dieIf(hasWritten());
+        };
+        bridge = host(new BridgeProvider(), SENDER, (runtime, api) -> new Bridge(runtime, api, settings,
+                new Bridge.Wiring(() -> Instant.ofEpochSecond(nowS), Runnable::run, serviceThread, watched, services)));
+    }
+
+    private final Set<JsonNode> handedOver = new HashSet<>();
+
+    private JsonNode asGateway(String method, JsonNode params) {
+        try {
+            return as(TREASURY).call(method, params);
+        } catch (ApiException e) {
+            throw new RpcException(e.error().message(), e.reason());
+        }
+    }
+
+    private boolean hasWritten() {
+        String before = stored;
+        stored = crashing ? bridge.store().transact(sql -> sql.query("SELECT body FROM transfer UNION ALL SELECT tag || (sequence IS NULL) FROM calx_outbox", row -> row.getString(1)).toString()) : "";
+        return !stored.equals(before);
+    }
+
+    private void dieIf(boolean changed) {
+        if (crashing && changed) {
+            dead = true;
+            throw new Killed();
+        }
+    }
+
+    void stop() {
+        if (bridge != null) {
+            bridge.store().close();
+        }
+    }
+
+    /** Runs until the bridge has done a whole round, and the exchange has answered. */
+    void work() {
+        for (int rounds = 0, cycle = 0; rounds < 1; cycle++) {
+            assertThat(cycle).as("cycles until the bridge is idle").isLessThan(10_000);
+            cycleNs += STEP_NS;
+            int busy;
+            do {
+                busy = neighbours.stream().mapToInt(other -> other.runtime().doWork(cycleNs)).sum();
+                busy += bridge.runtime().doWork(cycleNs) + feed.poll(books, 1_000);
+                dead |= crashing && hasWritten();
+            } while (busy > 0 && !dead);
+            if (dead) {
+                crashes++;
+                restart();
+            } else if (bridge.runtime().isWorking() && neighbours.stream().allMatch(other -> other.runtime().isWorking())) {
+                rounds++;
+            }
+        }
+    }
+
+    /** Lets what is mined become final, and the bridge book it. */
+    void finalise() {
+        anvil.mine(Anvil.FINALITY_BLOCKS);
+        work();
+    }
+
+    /** Lets the bridge send its orders, and book them once they are final. */
+    void settle() {
+        work();
+        finalise();
+    }
+
+    /** Lets time pass on the venue and the chain. */
+    void pass(Duration time) {
+        nowS += time.toSeconds();
+        venue.pass(time);
+        chain.call("evm_increaseTime", time.toSeconds());
+        anvil.mine(1);
+        if (cluster != null) {
+            cluster.tick();
+        }
+        work();
+    }
+
+    /** Replaces the last blocks by empty ones. */
+    void reorganise(int depth) {
+        chain.call("anvil_reorg", depth, List.of());
+    }
+
+    void allow(int account, int agent, long dollars) {
+        CompletableFuture<CommandOutcome> allowed = gateway.setAllowance(account, agent, dollars * DOLLAR, org.calx.model.Currency.USD);
+        while (!allowed.isDone()) {
+            gateway.poll();
+        }
+        venue.done(allowed);
+    }
+
+    /** The API of all services, as an account sees it. */
+    Rpc as(int account) {
+        return (method, params) -> {
+            for (Hosted hosted : Stream.concat(Stream.of(bridge), neighbours.stream()).toList()) {
+                for (MethodDeclaration declared : hosted.api().declaration().methods()) {
+                    if (declared.name().equals(method)) {
+                        JsonNode result = hosted.api().call(method, Caller.account(account, "key"), params);
+                        Validator.check(declared.result(), result);
+                        return result;
+                    }
+                }
+            }
+            return otherServices.call(method, params);
+        };
+    }
+
+    /** Calls a private method, such as {@code bridge.withdraw}, with names and values. */
+    JsonNode call(int account, String method, Object... params) {
+        Map<Object, Object> named = new HashMap<>();
+        IntStream.range(0, params.length / 2).forEach(i -> named.put(params[2 * i], params[2 * i + 1]));
+        return as(account).call("private/" + method, named, JsonNode.class);
+    }
+
+    JsonNode info() {
+        return as(0).call("public/bridge.get_info", Map.of(), JsonNode.class);
+    }
+
+    JsonNode lastTransfer(int account) {
+        return call(account, "bridge.get_transfers").path(0);
+    }
+
+    Cosigner cosigner(int number) {
+        return new Cosigner(as(0), portal, SIGNERS.get(number));
+    }
+
+    void deposit(Transactor from, long account, long dollars) {
+        from.send(portal.address(), "deposit(uint32,uint256)", account, dollars * DOLLAR);
+    }
+
+    /** @return the transfer's number */
+    long withdraw(int account, Transactor to, long dollars) {
+        call(account, "bridge.add_destination", "destination", to.wallet().address());
+        return call(account, "bridge.withdraw", "request_id", UUID.randomUUID().toString(), "address", to.wallet().address(), "amount", dollars).path("transfer_id").asLong();
+    }
+
+    /** How an account's free cash has changed, in dollars. */
+    double gain(int account) {
+        return (double) books.accounts().get(account).balanceMicros(org.calx.model.Currency.USD) / DOLLAR - FUNDS;
+    }
+
+    long heldMicros(int account) {
+        return books.obligations().holds(account).stream().filter(hold -> hold.agentSenderId() == SENDER).mapToLong(ExchangeEvent.HoldChanged::heldMicros).sum();
+    }
+
+    /** How a person's tokens have changed, in dollars. */
+    double gain(Transactor person) {
+        return view(dollar, "balanceOf(address)", person.wallet().address()).doubleValue() / DOLLAR - FUNDS;
+    }
+
+    BigInteger view(String contract, String signature, Object... arguments) {
+        return Abi.view(chain, contract, Abi.call(signature, arguments), "latest", 1).getFirst();
+    }
+
+    @Override
+    public void close() {
+        anvil.close();
+        stop();
+        neighbours.forEach(other -> other.store().close());
+    }
+}

@@ -1,0 +1,166 @@
+package org.calx.bridge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.calx.bridge.BridgedVenue.ALICE;
+import static org.calx.bridge.BridgedVenue.BOB;
+import static org.calx.bridge.BridgedVenue.DOLLAR;
+import static org.calx.bridge.BridgedVenue.SENDER;
+import static org.calx.bridge.BridgedVenue.TREASURY;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.calx.bridge.chain.Transactor;
+import org.calx.bridge.tool.Cosigner;
+import org.calx.model.AccountStatus;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("long")
+class PaymentsTest extends BridgeTestBase {
+
+    private void fillVault() {
+        world.deposit(world.alice, TREASURY, 20_000);
+        world.finalise();
+    }
+
+    private void approve(long id, Transactor to, long dollars) {
+        IntStream.of(2, 3).forEach(n -> world.cosigner(n).approve(id, to.wallet().address(), BigDecimal.valueOf(dollars)));
+    }
+
+    @Test
+    void aboveEitherDailyLimitOutsideSignersMustApprove() {
+        fillVault();
+        world.withdraw(ALICE, world.bob, 3_000);
+        long overAccount = world.withdraw(ALICE, world.bob, 10);
+        world.withdraw(BOB, world.bob, 2_000);
+        long overVault = world.withdraw(BOB, world.bob, 20);
+        world.work();
+        world.settle();
+        assertThat(world.gain(world.bob)).isEqualTo(5_000);
+
+        assertThatThrownBy(() -> approve(overAccount, world.alice, 10)).hasMessageContaining("nothing was signed");
+        Cosigner stranger = new Cosigner(world.as(0), world.portal, world.bob.wallet());
+        assertThatThrownBy(() -> stranger.approve(overVault, world.bob.wallet().address(), BigDecimal.valueOf(20))).hasMessageContaining("signers");
+        IntStream.of(2, 2).forEach(n -> world.cosigner(n).approve(overVault, world.bob.wallet().address(), BigDecimal.valueOf(20)));
+        approve(overAccount, world.bob, 10);
+        world.settle();
+        assertThat(world.gain(world.bob)).isEqualTo(5_010);
+
+        world.pass(Duration.ofHours(25));
+        world.finalise();
+        assertThat(lastState(BOB)).isEqualTo("returned");
+        assertThat(List.of(world.gain(ALICE), world.gain(BOB))).containsExactly(-3_010.0, -2_000.0);
+        world.withdraw(ALICE, world.bob, 3_000);
+        world.work();
+        world.settle();
+        assertThat(world.gain(world.bob)).isEqualTo(8_010);
+    }
+
+    @Test
+    void aFrozenRecipientHoldsUpNobodyAndItsCashIsReturned() {
+        fillVault();
+        world.alice.send(world.dollar, "freeze(address,bool)", world.alice.wallet().address(), 1);
+        world.withdraw(ALICE, world.alice, 100);
+        world.withdraw(BOB, world.bob, 100);
+        world.work();
+        world.settle();
+        assertThat(List.of(lastState(ALICE), lastState(BOB))).containsExactly("sending", "done");
+        world.pass(Duration.ofHours(25));
+        assertThat(lastState(ALICE)).as("until the deadline is final").isEqualTo("sending");
+        world.finalise();
+        assertThat(world.gain(ALICE)).isZero();
+    }
+
+    @Test
+    void whatArrivesIsCreditedAndAMistypedAccountIsRefunded() {
+        world.deposit(world.bob, 4_000_000_000L, 70);
+        world.finalise();
+        approve(Cosigner.unsigned(world.as(0)).getFirst().order().id(), world.bob, 70);
+        world.settle();
+        assertThat(world.gain(world.bob)).isZero();
+
+        world.alice.send(world.dollar, "setFee(uint256)", 100);
+        world.deposit(world.alice, ALICE, 1_000);
+        world.finalise();
+        assertThat(world.gain(ALICE)).isEqualTo(990);
+    }
+
+    @Test
+    void aTokenWithEighteenDecimalsIsScaled(@TempDir Path other) throws IOException {
+        try (BridgedVenue wide = new BridgedVenue(other, 18, "")) {
+            wide.alice.send(wide.portal.address(), "deposit(uint32,uint256)", ALICE, new BigInteger("25500000999999999999"));
+            wide.finalise();
+            assertThat(wide.gain(ALICE)).isEqualTo(25.5);
+            wide.withdraw(ALICE, wide.bob, 20);
+            wide.work();
+            wide.settle();
+            assertThat(wide.view(wide.dollar, "balanceOf(address)", wide.bob.wallet().address())).isEqualTo("100020" + "0".repeat(18));
+        }
+    }
+
+    @Test
+    void aDepositWaitsForTheBridgesOwnCash() {
+        world.allow(TREASURY, SENDER, 10);
+        world.deposit(world.alice, ALICE, 100);
+        world.finalise();
+        assertThat(world.lastTransfer(ALICE).path("note").asString()).contains("own account");
+        world.allow(TREASURY, SENDER, 1_000);
+        world.pass(Duration.ofMinutes(1));
+        assertThat(world.gain(ALICE)).isEqualTo(100);
+    }
+
+    @Test
+    void withdrawalsAreGuarded() throws IOException {
+        fillVault();
+        assertThatThrownBy(() -> world.withdraw(ALICE, world.alice, 20_001)).hasMessageContaining("at most 20000.00");
+        assertThatThrownBy(() -> world.withdraw(ALICE, world.alice, 9)).hasMessageContaining("at least 10.00");
+        assertThatThrownBy(() -> world.call(ALICE, "bridge.add_destination", "destination", world.portal.address())).hasMessageContaining("lost");
+        world.allow(ALICE, SENDER, 0);
+        world.withdraw(ALICE, world.alice, 100);
+        world.settle();
+        assertThat(lastState(ALICE)).isEqualTo("rejected");
+
+        world.configure("destination-wait = 1h");
+        assertThatThrownBy(() -> world.withdraw(BOB, world.bob, 100)).hasMessageContaining("can be used from");
+        world.pass(Duration.ofHours(1));
+        Object[] request = {"request_id", "r", "address", world.bob.wallet().address(), "amount", 100};
+        assertThat(world.call(BOB, "bridge.withdraw", request)).isEqualTo(world.call(BOB, "bridge.withdraw", request));
+        world.venue.done(world.venue.operator.setAccountStatus(BOB, AccountStatus.FROZEN));
+        world.work();
+        world.settle();
+        assertThatThrownBy(() -> world.withdraw(BOB, world.bob, 100)).hasMessageContaining("restricted");
+        assertThat(world.gain(world.bob)).isZero();
+    }
+
+    @Test
+    void aVaultThatHasLostTokensHaltsTheBridge() {
+        fillVault();
+        world.alice.send(world.dollar, "seize(address,uint256)", world.portal.address(), DOLLAR);
+        world.finalise();
+        assertThat(world.info().path("halted").asString()).isEqualTo("the vault holds 19999.00 and should hold 20000.00");
+        assertThatThrownBy(() -> world.withdraw(ALICE, world.alice, 100)).hasMessageContaining("halted");
+    }
+
+    @Test
+    void aLostStoreCreditsNothingAgain() throws IOException {
+        world.deposit(world.alice, ALICE, 100);
+        world.finalise();
+        world.stop();
+        Files.delete(folder.resolve("bridge.db"));
+        world.restart();
+        world.settle();
+        assertThat(world.info().path("halted").asString()).contains("restore the store");
+        world.call(0, "bridge.resume");
+        world.settle();
+        assertThat(health()).isEqualTo("halted");
+        assertThat(world.gain(ALICE)).isEqualTo(100);
+    }
+}
