@@ -148,3 +148,33 @@ tests:
         exp_alerts:
           - exp_labels: {severity: 'ticket'}
             exp_annotations: {summary: 'The daily Parquet export fails', runbook: 'docs/operating/monitoring.md#calxexportfailed'}
+  - interval: 1m
+    input_series:
+      - {series: 'calx_bridge_halted', values: 0 0 1x10}
+    alert_rule_test:
+      - {alertname: CalxBridgeHalted, eval_time: 2m, exp_alerts: []}
+      - alertname: CalxBridgeHalted
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: 'page'}
+            exp_annotations: {summary: 'The chain bridge has halted', runbook: 'docs/operating/monitoring.md#calxbridgehalted'}
+  - interval: 1m
+    input_series:
+      - {series: 'calx_bridge_stalled', values: 0 0 1x10}
+    alert_rule_test:
+      - {alertname: CalxBridgeStalled, eval_time: 2m, exp_alerts: []}
+      - alertname: CalxBridgeStalled
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: 'page'}
+            exp_annotations: {summary: 'The chain bridge sees no new finalised block', runbook: 'docs/operating/monitoring.md#calxbridgestalled'}
+  - interval: 1m
+    input_series:
+      - {series: 'calx_bridge_failing', values: 0 0 1x10}
+    alert_rule_test:
+      - {alertname: CalxBridgeFailing, eval_time: 2m, exp_alerts: []}
+      - alertname: CalxBridgeFailing
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: 'ticket'}
+            exp_annotations: {summary: 'A part of the chain bridge keeps failing', runbook: 'docs/operating/monitoring.md#calxbridgefailing'}

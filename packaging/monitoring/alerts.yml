@@ -100,3 +100,24 @@ groups:
         annotations:
           summary: 'The daily Parquet export fails'
           runbook: docs/operating/monitoring.md#calxexportfailed
+      - alert: CalxBridgeHalted
+        expr: 'calx_bridge_halted == 1'
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: 'The chain bridge has halted'
+          runbook: docs/operating/monitoring.md#calxbridgehalted
+      - alert: CalxBridgeStalled
+        expr: 'calx_bridge_stalled == 1'
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: 'The chain bridge sees no new finalised block'
+          runbook: docs/operating/monitoring.md#calxbridgestalled
+      - alert: CalxBridgeFailing
+        expr: 'calx_bridge_failing == 1'
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'A part of the chain bridge keeps failing'
+          runbook: docs/operating/monitoring.md#calxbridgefailing

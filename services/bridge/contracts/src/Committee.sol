@@ -70,7 +70,7 @@ abstract contract Committee is EIP712 {
     }
 
     /// @dev Signatures are concatenated in ascending order of their signers, which rules out counting one twice.
-    function _countSigners(bytes32 structHash, bytes calldata signatures) internal view returns (uint256 count) {
+    function _countSigners(bytes32 structHash, bytes calldata signatures) internal view virtual returns (uint256 count) {
         require(signatures.length % SIGNATURE_BYTES == 0, BadSignatures());
         bytes32 digest = _hashTypedDataV4(structHash);
         address previous;

@@ -12,6 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.calx.lab.chain.ChainDemo;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -88,6 +91,9 @@ final class DemoCommand implements Callable<Integer> {
             description = "Also run surveillance and the audit log, with an abusive trader to catch. Needs one node.")
     private boolean supervision;
 
+    @Option(names = "--chain", description = "Also run a local EVM chain and the bridge to it. Installs anvil with npm. Needs one node.")
+    private boolean chain;
+
     @Option(
             names = "--seed",
             paramLabel = "N",
@@ -138,6 +144,10 @@ final class DemoCommand implements Callable<Integer> {
         services.add(new DemoRecords());
         if (supervision) {
             services.add(new SupervisionDemo());
+        }
+        if (chain) {
+            Set<String> others = services.stream().map(DemoService::name).collect(Collectors.toSet());
+            services.add(new ChainDemo(DataFolder.standard().resolveSibling("tools"), others));
         }
         return services;
     }
@@ -192,6 +202,9 @@ final class DemoCommand implements Callable<Integer> {
         }
         if (provider != null && (!"local".equals(provider) || nodes != 1)) {
             throw wrong("--provider must be local, and needs --nodes 1");
+        }
+        if (chain && nodes != 1) {
+            throw wrong("--chain needs --nodes 1");
         }
         if (prices != null && !Files.isRegularFile(prices)) {
             throw new UserError(ExitCode.NOT_FOUND, "--prices: there is no file " + prices);

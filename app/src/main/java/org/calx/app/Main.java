@@ -29,6 +29,7 @@ import org.calx.app.risk.StressCommand;
 import org.calx.app.risk.VarCommand;
 import org.calx.app.risk.VolatilityCommand;
 import org.calx.app.risk.WaterfallCommand;
+import org.calx.app.bridge.BridgeCommand;
 import org.calx.app.supervision.AuditCommand;
 import org.calx.app.supervision.CreditCommand;
 import org.calx.app.supervision.ReportCommand;
@@ -96,6 +97,7 @@ public final class Main implements Runnable {
             MakerCommand.class,
             BrokerCommand.class,
             ServiceCommand.class,
+            BridgeCommand.class,
             SurveilCommand.class,
             AuditCommand.class,
             ScreenCommand.class,

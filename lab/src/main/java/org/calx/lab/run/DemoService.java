@@ -1,5 +1,6 @@
 package org.calx.lab.run;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,11 @@ public interface DemoService {
     /** Keys of staff, such as compliance officers, that the demo creates for it. */
     default List<ApiKey> staff() {
         return List.of();
+    }
+
+    /** Starts what the service needs, after the market has opened. {@link #config} is read again afterwards. @return what stops it */
+    default AutoCloseable prepare(Context context) throws IOException {
+        return () -> {};
     }
 
     /** Starts its simulated participants, once the service is working. @return what stops them */

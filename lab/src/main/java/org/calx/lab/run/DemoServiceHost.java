@@ -94,14 +94,19 @@ final class DemoServiceHost implements AutoCloseable {
             while (!stopping && !isMarketOpen.getAsBoolean()) {
                 LockSupport.parkNanos(IDLE_NS);
             }
+            AutoCloseable prepared = null;
             try {
                 if (!stopping) {
+                    prepared = service.prepare(new DemoService.Context(url, folder, secrets, settings));
+                    Files.writeString(configPath(), service.config());
                     run(node, url, notices);
                 }
             } catch (CancellationException e) {
                 // The demo ended while the service was connecting.
             } catch (IOException | RuntimeException e) {
                 notices.accept("the service " + service.name() + " has stopped: " + e);
+            } finally {
+                CloseHelper.quietClose(prepared);
             }
         });
     }

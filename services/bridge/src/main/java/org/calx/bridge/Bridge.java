@@ -190,7 +190,7 @@ final class Bridge implements Service {
     public void addMetrics(Metrics metrics) {
         metrics.flag("calx.bridge.halted", "Whether the bridge waits for an operator", () -> halted)
                 .flag("calx.bridge.stalled", "Whether no new finalised block has been read for too long", () -> runtime.isWorking() && isStalled())
-                .gauge("calx.bridge.problems", "Parts of the last round that failed", () -> problems.size());
+                .flag("calx.bridge.failing", "Whether a part of the last round failed", () -> !problems.isEmpty());
     }
 
     @Override

@@ -129,6 +129,7 @@ final class BridgedVenue implements AutoCloseable {
     /** @param config overrides the bridge's keys */
     BridgedVenue(Path folder, int decimals, String config) throws IOException {
         this.folder = folder;
+        anvil.fund(wallet("relayer"));
         dollar = alice.deploy("TestDollar", decimals);
         portal = alice.deployPortal(dollar, new Rules(SIGNERS.stream().map(Wallet::address).toList(), 2, 3, 4, 5_000 * DOLLAR));
         for (Transactor person : List.of(alice, bob)) {
@@ -156,7 +157,6 @@ final class BridgedVenue implements AutoCloseable {
         for (String name : List.of("signer 0", "signer 1", "relayer")) {
             Files.writeString(folder.resolve(name), Hash.sha3String(name));
         }
-        anvil.fund(wallet("relayer"));
         String text = """
             rpc = ["%s"], chain-id = %d, portal = "%s", account = %d, poll = 100ms, destination-wait = 0s, account-daily-limit = 3000
             relayer-key = relayer, signer-keys = ["signer 0", "signer 1"], stall-after = 7d

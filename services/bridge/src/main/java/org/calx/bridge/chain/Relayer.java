@@ -28,6 +28,7 @@ public final class Relayer {
     private long sentNonce = -1;
     private long sentPriceWei;
     private long sentAtS;
+    private String rejection;
 
     /** An order with enough signatures. @param call makes its call data, which costs signing */
     public record Ready(long id, Supplier<String> call) {}
@@ -49,6 +50,7 @@ public final class Relayer {
         long nonce = nodes.reached("the nonce", node -> node.quantity("eth_getTransactionCount", wallet.address(), "latest"));
         boolean replaces = nonce == sentNonce;
         if (replaces && nowS < sentAtS + REPLACE_AFTER_S) {
+            requireTaken();
             return;
         }
         List<String> batch = new ArrayList<>();
@@ -65,8 +67,13 @@ public final class Relayer {
         sentNonce = nonce;
         sentAtS = nowS;
         String signed = wallet.transaction(portal.chainId(), nonce, sentPriceWei, raised(gas), portal.address(), multicall(batch));
-        if (nodes.each(node -> node.call("eth_sendRawTransaction", signed)).isEmpty()) {
-            throw new ChainException("no node takes the transaction: " + nodes.problem(), true);
+        rejection = nodes.each(node -> node.call("eth_sendRawTransaction", signed)).isEmpty() ? nodes.problem() : null;
+        requireTaken();
+    }
+
+    private void requireTaken() {
+        if (rejection != null) {
+            throw new ChainException("no node takes the transaction: " + rejection, true);
         }
     }
 

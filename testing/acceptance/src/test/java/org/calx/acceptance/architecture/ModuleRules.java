@@ -61,6 +61,7 @@ final class ModuleRules {
                             "index",
                             "files",
                             "operations")),
+            entry("bridge", List.of("model", "api", "view", "service", "grid")),
             entry("supervision", List.of("model", "table", "api", "view", "service")),
             entry("operations", List.of("model", "table", "api", "view", "service"))));
 

@@ -224,6 +224,7 @@ class FirstWeekTest {
                     .matcher(text)
                     .results()
                     .map(MatchResult::group)
+                    .filter(name -> !name.startsWith("calx_bridge_")) // This venue has no chain.
                     .toList();
             assertThat(names).isNotEmpty().allSatisfy(name -> assertThat(scraped.indexOf("\n" + name))
                     .as(name)

@@ -1,0 +1,2 @@
+/** The command {@code calx bridge}. */
+package org.calx.app.bridge;
