@@ -37,7 +37,8 @@ interface Transfer {
 }
 
 const POLL_MS = 2000;
-const money = (amount?: number) => amount?.toLocaleString('en-US', { minimumFractionDigits: 2, maximumFractionDigits: 6 });
+const money = (amount?: number) =>
+  amount?.toLocaleString('en-US', { minimumFractionDigits: 2, maximumFractionDigits: 6 });
 
 /** A customer's side of the chain bridge: its state, withdrawals and transfers. */
 export function ChainView() {
@@ -50,7 +51,9 @@ export function ChainView() {
         {data && <Status info={data} />}
         {data && withdraws && <Withdrawal info={data} />}
       </div>
-      <Transfers />
+      <div className={css.columns}>
+        <Transfers />
+      </div>
     </main>
   );
 }
@@ -73,8 +76,8 @@ function Status({ info }: { info: Info }) {
     <Panel title={texts.bridge}>
       <div className={css.body}>
         <p>
-          <strong className={info.health === 'running' ? 'up' : 'down'}>{texts.health[info.health]}</strong> {info.halted}{' '}
-          <span className="muted">{texts.unaudited}</span>
+          <strong className={info.health === 'running' ? 'up' : 'down'}>{texts.health[info.health]}</strong>{' '}
+          {info.halted} <span className="muted">{texts.unaudited}</span>
         </p>
         <dl className={css.facts}>
           {facts.map(([name, value]) => (
@@ -99,7 +102,8 @@ function Status({ info }: { info: Info }) {
 function Withdrawal({ info }: { info: Info }) {
   const texts = useTranslated(TEXTS);
   const { call, error } = useCall();
-  const all = usePolled<{ destination: string; usable_s: number }[]>('private/bridge.get_destinations', {}, POLL_MS).data ?? [];
+  const all =
+    usePolled<{ destination: string; usable_s: number }[]>('private/bridge.get_destinations', {}, POLL_MS).data ?? [];
   const [added, setAdded] = useState('');
   // One id for each typed amount, so that a double click pays once.
   const [draft, setDraft] = useState({ amount: '', id: '' });
@@ -107,8 +111,13 @@ function Withdrawal({ info }: { info: Info }) {
     const amount = Number(draft.amount);
     call<{ agent_id: number; currency: string; allowance: number }[]>('private/calx.get_holds', {}, (holds) => {
       const { agent_id, currency } = info;
-      const send = () => call('private/bridge.withdraw', { request_id: draft.id, address, amount }, () => setDraft({ amount: '', id: '' }));
-      const allowed = holds.some((hold) => hold.agent_id === agent_id && hold.currency === currency && hold.allowance >= amount);
+      const send = () =>
+        call('private/bridge.withdraw', { request_id: draft.id, address, amount }, () =>
+          setDraft({ amount: '', id: '' }),
+        );
+      const allowed = holds.some(
+        (hold) => hold.agent_id === agent_id && hold.currency === currency && hold.allowance >= amount,
+      );
       if (allowed) send();
       else call('private/calx.set_allowance', { agent_id, currency, amount }, send);
     });
@@ -117,22 +126,37 @@ function Withdrawal({ info }: { info: Info }) {
     <Panel title={texts.withdraw}>
       <div className={css.body}>
         <Labelled label={`${texts.amount} (${info.currency})`}>
-          <input inputMode="decimal" value={draft.amount} onChange={(event) => setDraft({ amount: event.target.value, id: crypto.getRandomValues(new Uint32Array(4)).join('-') })} />
+          <input
+            inputMode="decimal"
+            value={draft.amount}
+            onChange={(event) =>
+              setDraft({ amount: event.target.value, id: crypto.getRandomValues(new Uint32Array(4)).join('-') })
+            }
+          />
         </Labelled>
-        {all.filter((each) => each.destination.startsWith('0x')).map(({ destination, usable_s }) => (
-          <div key={destination} className={css.row}>
-            <Button primary disabled={!(Number(draft.amount) > 0)} onClick={() => withdraw(destination)}>{texts.withdraw}</Button>
-            <p>
-              <code>{destination}</code> <span className="muted">{`${texts.usable} ${timeOf(usable_s * 1000)}`}</span>
-            </p>
-            <Button onClick={() => call('private/bridge.remove_destination', { destination })}>{texts.remove}</Button>
-          </div>
-        ))}
+        {all
+          .filter((each) => each.destination.startsWith('0x'))
+          .map(({ destination, usable_s }) => (
+            <div key={destination} className={css.row}>
+              <Button primary disabled={!(Number(draft.amount) > 0)} onClick={() => withdraw(destination)}>
+                {texts.withdraw}
+              </Button>
+              <p>
+                <code>{destination}</code> <span className="muted">{`${texts.usable} ${timeOf(usable_s * 1000)}`}</span>
+              </p>
+              <Button onClick={() => call('private/bridge.remove_destination', { destination })}>{texts.remove}</Button>
+            </div>
+          ))}
         <div className={css.row}>
           <Labelled label={texts.newAddress} wide>
             <input value={added} onChange={(event) => setAdded(event.target.value.trim())} />
           </Labelled>
-          <Button disabled={!added.startsWith('0x')} onClick={() => call('private/bridge.add_destination', { destination: added }, () => setAdded(''))}>{texts.add}</Button>
+          <Button
+            disabled={!added.startsWith('0x')}
+            onClick={() => call('private/bridge.add_destination', { destination: added }, () => setAdded(''))}
+          >
+            {texts.add}
+          </Button>
         </div>
         <p className="muted">{`${texts.limit} ${money(info.account_daily_limit)}`}</p>
         <Failure text={error} />
@@ -151,7 +175,12 @@ function Transfers() {
     { key: 'amount', head: texts.amount, cell: (t) => money(t.amount) },
     { key: 'state', head: texts.state, cell: (t) => texts.states[t.state], start: true },
     { key: 'address', head: texts.address, cell: (t) => <code>{t.address}</code>, start: true, spare: true },
-    { key: 'note', head: texts.note, cell: (t) => t.note ?? (t.large && t.state === 'sending' && texts.large), start: true },
+    {
+      key: 'note',
+      head: texts.note,
+      cell: (t) => t.note ?? (t.large && t.state === 'sending' && texts.large),
+      start: true,
+    },
   ];
   return (
     <Panel title={texts.transfers}>

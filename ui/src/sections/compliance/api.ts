@@ -61,7 +61,7 @@ export interface Dispute {
   steps: Note[];
 }
 
-const PREFIX = 'private/supervision.';
+const fullName = (method: string) => (method.includes('/') ? method : `private/supervision.${method}`);
 const reasonOf = (failure: unknown) => asRpcError(failure).detail || asRpcError(failure).message;
 
 /** A method's result, asked for again after each pause; once only if the pause is 0. Staff have no channels. */
@@ -74,7 +74,7 @@ export function usePolled<T>(method: string, params: object = {}, pauseMs = 1000
     let timer: ReturnType<typeof setTimeout> | undefined;
     let ended = false;
     const ask = async () => {
-      const next = await api.call<T>(PREFIX + name, values).then(
+      const next = await api.call<T>(fullName(name), values).then(
         (data) => ({ key, data }),
         (failure: unknown) => ({ key, error: reasonOf(failure) }),
       );
@@ -97,7 +97,7 @@ export function useCall() {
   const [error, setError] = useState('');
   const call = useCallback(
     <T>(method: string, params: object, then?: (result: T) => void) =>
-      void api.call<T>(PREFIX + method, params).then(
+      void api.call<T>(fullName(method), params).then(
         (result) => {
           setError('');
           then?.(result);

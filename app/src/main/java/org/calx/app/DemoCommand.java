@@ -13,15 +13,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.Collectors;
-import org.calx.lab.chain.ChainDemo;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.calx.cluster.FolderInUseException;
 import org.calx.index.PriceFileException;
 import org.calx.index.ReferencePrices;
 import org.calx.lab.abuse.SupervisionDemo;
+import org.calx.lab.chain.ChainDemo;
 import org.calx.lab.demo.DemoConfig;
 import org.calx.lab.demo.DemoGuests;
 import org.calx.lab.demo.KeyFile;
@@ -91,7 +91,9 @@ final class DemoCommand implements Callable<Integer> {
             description = "Also run surveillance and the audit log, with an abusive trader to catch. Needs one node.")
     private boolean supervision;
 
-    @Option(names = "--chain", description = "Also run a local EVM chain and the bridge to it. Installs anvil with npm. Needs one node.")
+    @Option(
+            names = "--chain",
+            description = "Also run a local EVM chain and the bridge to it. Installs anvil with npm. Needs one node.")
     private boolean chain;
 
     @Option(

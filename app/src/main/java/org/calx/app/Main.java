@@ -1,6 +1,7 @@
 package org.calx.app;
 
 import java.util.List;
+import org.calx.app.bridge.BridgeCommand;
 import org.calx.app.broker.BrokerCommand;
 import org.calx.app.compute.ComputeCommand;
 import org.calx.app.emergency.EmergencyCommand;
@@ -29,7 +30,6 @@ import org.calx.app.risk.StressCommand;
 import org.calx.app.risk.VarCommand;
 import org.calx.app.risk.VolatilityCommand;
 import org.calx.app.risk.WaterfallCommand;
-import org.calx.app.bridge.BridgeCommand;
 import org.calx.app.supervision.AuditCommand;
 import org.calx.app.supervision.CreditCommand;
 import org.calx.app.supervision.ReportCommand;

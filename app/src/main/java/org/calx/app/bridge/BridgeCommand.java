@@ -33,11 +33,15 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(name = "bridge", description = "Deploy the chain bridge's contracts, and sign its orders.")
 public final class BridgeCommand {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final List<String> CONTRACTS = List.of("Portal", "IndexFeed", "LeaseToken", "TitleToken", "HashedTimeLock");
+    private static final List<String> CONTRACTS =
+            List.of("Portal", "IndexFeed", "LeaseToken", "TitleToken", "HashedTimeLock");
 
     /** The venue to ask. */
     static final class Venue {
-        @Option(names = "--url", paramLabel = "URL", defaultValue = "${env:CALX_URL:-http://127.0.0.1:8080}",
+        @Option(
+                names = "--url",
+                paramLabel = "URL",
+                defaultValue = "${env:CALX_URL:-http://127.0.0.1:8080}",
                 description = "The venue's gateway (default: CALX_URL, or else the demo's).")
         private String url;
 
@@ -55,7 +59,11 @@ public final class BridgeCommand {
         @Option(names = "--key", required = true, paramLabel = "FILE", description = "The signer's private key.")
         private Path key;
 
-        @Option(names = "--portal", required = true, paramLabel = "ADDRESS", description = "The only portal to sign for.")
+        @Option(
+                names = "--portal",
+                required = true,
+                paramLabel = "ADDRESS",
+                description = "The only portal to sign for.")
         private String portal;
 
         @Option(names = "--chain-id", required = true, paramLabel = "N", description = "The id of its chain.")
@@ -68,50 +76,101 @@ public final class BridgeCommand {
 
     /** The rules of a new portal. */
     static final class RulesOptions {
-        @Option(names = "--signers", required = true, split = ",", paramLabel = "ADDRESS", description = "Up to 32 signers.")
+        @Option(
+                names = "--signers",
+                required = true,
+                split = ",",
+                paramLabel = "ADDRESS",
+                description = "Up to 32 signers.")
         private List<String> signers;
 
-        @Option(names = "--quorum", required = true, paramLabel = "N", description = "Signatures for mints, anchors and ordinary withdrawals.")
+        @Option(
+                names = "--quorum",
+                required = true,
+                paramLabel = "N",
+                description = "Signatures for mints, anchors and ordinary withdrawals.")
         private int quorum;
 
-        @Option(names = "--price-quorum", required = true, paramLabel = "N", description = "Signatures for an index round.")
+        @Option(
+                names = "--price-quorum",
+                required = true,
+                paramLabel = "N",
+                description = "Signatures for an index round.")
         private int priceQuorum;
 
-        @Option(names = "--large-quorum", required = true, paramLabel = "N", description = "Signatures above the daily limits, and for new rules.")
+        @Option(
+                names = "--large-quorum",
+                required = true,
+                paramLabel = "N",
+                description = "Signatures above the daily limits, and for new rules.")
         private int largeQuorum;
 
-        @Option(names = "--daily-limit", required = true, paramLabel = "AMOUNT", description = "What the vault pays in a UTC day without the large quorum, in whole units.")
+        @Option(
+                names = "--daily-limit",
+                required = true,
+                paramLabel = "AMOUNT",
+                description = "What the vault pays in a UTC day without the large quorum, in whole units.")
         private int dailyLimit;
 
         Rules rules() {
-            List<String> addresses = signers.stream().map(each -> address("--signers " + each, each)).distinct().toList();
-            if (addresses.size() != signers.size() || quorum < 1 || priceQuorum < 1 || largeQuorum < quorum
-                    || Math.max(priceQuorum, largeQuorum) > signers.size() || dailyLimit < 0) {
-                throw new UserError(ExitCode.USAGE, "signers must differ, each quorum must be from 1 to their number, --large-quorum at least"
-                        + " --quorum, and --daily-limit 0 or more");
+            List<String> addresses = signers.stream()
+                    .map(each -> address("--signers " + each, each))
+                    .distinct()
+                    .toList();
+            if (addresses.size() != signers.size()
+                    || quorum < 1
+                    || priceQuorum < 1
+                    || largeQuorum < quorum
+                    || Math.max(priceQuorum, largeQuorum) > signers.size()
+                    || dailyLimit < 0) {
+                throw new UserError(
+                        ExitCode.USAGE,
+                        "signers must differ, each quorum must be from 1 to their number, --large-quorum at least"
+                                + " --quorum, and --daily-limit 0 or more");
             }
             return new Rules(addresses, quorum, priceQuorum, largeQuorum, dailyLimit * org.calx.model.Currency.MICROS);
         }
     }
 
-    @Command(name = "key", description = "Print the address of a private key, which is created if the file does not exist.")
+    @Command(
+            name = "key",
+            description = "Print the address of a private key, which is created if the file does not exist.")
     void key(@Parameters(paramLabel = "FILE", description = "The key's file.") Path file) {
         System.out.println(Wallet.open(file).address());
     }
 
     @Command(name = "abi", description = "Print a contract's ABI as JSON.")
-    void abi(@Parameters(paramLabel = "CONTRACT", description = "Portal, IndexFeed, LeaseToken, TitleToken or HashedTimeLock.") String name) {
+    void abi(
+            @Parameters(
+                            paramLabel = "CONTRACT",
+                            description = "Portal, IndexFeed, LeaseToken, TitleToken or HashedTimeLock.")
+                    String name) {
         if (!CONTRACTS.contains(name)) {
-            throw new UserError(ExitCode.USAGE, "there is no contract " + name + "; choose one of " + String.join(", ", CONTRACTS));
+            throw new UserError(
+                    ExitCode.USAGE, "there is no contract " + name + "; choose one of " + String.join(", ", CONTRACTS));
         }
         System.out.print(Transactor.resource(name + ".abi.json"));
     }
 
-    @Command(name = "deploy", description = "Deploy a portal and a contract for hashed time locks, and print their addresses. They are unaudited.")
+    @Command(
+            name = "deploy",
+            description =
+                    "Deploy a portal and a contract for hashed time locks, and print their addresses. They are unaudited.")
     void deploy(
-            @Option(names = "--rpc", required = true, paramLabel = "URL", description = "A node of the chain.") String rpc,
-            @Option(names = "--key", required = true, paramLabel = "FILE", description = "The key that pays the gas. It gets no rights.") Path key,
-            @Option(names = "--stablecoin", required = true, paramLabel = "ADDRESS", description = "An ERC-20 token with 6 decimals or more.") String stablecoin,
+            @Option(names = "--rpc", required = true, paramLabel = "URL", description = "A node of the chain.")
+                    String rpc,
+            @Option(
+                            names = "--key",
+                            required = true,
+                            paramLabel = "FILE",
+                            description = "The key that pays the gas. It gets no rights.")
+                    Path key,
+            @Option(
+                            names = "--stablecoin",
+                            required = true,
+                            paramLabel = "ADDRESS",
+                            description = "An ERC-20 token with 6 decimals or more.")
+                    String stablecoin,
             @Mixin RulesOptions options) {
         try {
             Transactor deployer = new Transactor(new HttpNode(rpc, TIMEOUT), Wallet.read(key));
@@ -121,21 +180,29 @@ public final class BridgeCommand {
         } catch (IllegalArgumentException e) {
             throw new UserError(ExitCode.USAGE, "--rpc " + e.getMessage(), e);
         } catch (ChainException e) {
-            throw new UserError(ExitCode.FAILED, e.getMessage() + (e.isRejected() ? "; check --stablecoin, and that the key has ether" : ""), e);
+            throw new UserError(
+                    ExitCode.FAILED,
+                    e.getMessage() + (e.isRejected() ? "; check --stablecoin, and that the key has ether" : ""),
+                    e);
         }
     }
 
     @Command(name = "status", description = "Print the bridge's state, and the orders that lack signatures, as JSON.")
     void status(@Mixin Venue venue) {
-        ObjectNode info = venue.call(rpc -> rpc.call("public/bridge.get_info", Map.of(), ObjectNode.class).putPOJO("unsigned", Cosigner.unsigned(rpc)));
+        ObjectNode info = venue.call(rpc -> rpc.call("public/bridge.get_info", Map.of(), ObjectNode.class)
+                .putPOJO("unsigned", Cosigner.unsigned(rpc)));
         System.out.println(ApiJson.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(info));
     }
 
-    @Command(name = "approve", description = "Sign a payment that needs the large quorum, if it has this recipient and amount.")
+    @Command(
+            name = "approve",
+            description = "Sign a payment that needs the large quorum, if it has this recipient and amount.")
     void approve(
             @Parameters(paramLabel = "ID", description = "The order's id.") long id,
-            @Option(names = "--to", required = true, paramLabel = "ADDRESS", description = "The expected recipient.") String to,
-            @Option(names = "--amount", required = true, paramLabel = "AMOUNT", description = "The expected amount.") BigDecimal amount,
+            @Option(names = "--to", required = true, paramLabel = "ADDRESS", description = "The expected recipient.")
+                    String to,
+            @Option(names = "--amount", required = true, paramLabel = "AMOUNT", description = "The expected amount.")
+                    BigDecimal amount,
             @Mixin Signer signer,
             @Mixin Venue venue) {
         UnsignedOrder order = venue.call(rpc -> signer.at(rpc).approve(id, address("--to", to), amount));
@@ -144,15 +211,28 @@ public final class BridgeCommand {
 
     @Command(name = "attest", description = "Sign the index rounds that equal a final fixing.")
     int attest(
-            @Option(names = "--source", required = true, paramLabel = "URL", description = "A gateway whose fixings you trust.") String source,
-            @Option(names = "--every", paramLabel = "DURATION", converter = DurationConverter.class, description = "Repeat until interrupted, such as 30s.") Duration every,
+            @Option(
+                            names = "--source",
+                            required = true,
+                            paramLabel = "URL",
+                            description = "A gateway whose fixings you trust.")
+                    String source,
+            @Option(
+                            names = "--every",
+                            paramLabel = "DURATION",
+                            converter = DurationConverter.class,
+                            description = "Repeat until interrupted, such as 30s.")
+                    Duration every,
             @Mixin Signer signer,
             @Mixin Venue venue) {
         while (true) {
             try (HttpRpc fixings = new HttpRpc(source)) {
                 Cosigner.Attested result = venue.call(rpc -> signer.at(rpc).attest(fixings));
-                result.signed().forEach(order -> System.out.println("signed order " + order.id() + ": " + order.text()));
-                result.refused().forEach(order -> System.err.println("calx: order " + order.id() + " equals no final fixing of the source"));
+                result.signed()
+                        .forEach(order -> System.out.println("signed order " + order.id() + ": " + order.text()));
+                result.refused()
+                        .forEach(order -> System.err.println(
+                                "calx: order " + order.id() + " equals no final fixing of the source"));
                 if (every == null) {
                     return result.refused().isEmpty() ? ExitCode.OK : ExitCode.FAILED;
                 }

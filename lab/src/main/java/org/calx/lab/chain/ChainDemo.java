@@ -61,20 +61,34 @@ public final class ChainDemo implements DemoService {
 
     @Override
     public List<DemoParticipant> participants() {
-        return List.of(new DemoParticipant(TREASURY_ACCOUNT, 0, TREASURY, FUNDS_MICROS, 0, 0), new DemoParticipant(USER_ACCOUNT, 0, USER, FUNDS_MICROS, 0, 0));
+        return List.of(
+                new DemoParticipant(TREASURY_ACCOUNT, 0, TREASURY, FUNDS_MICROS, 0, 0),
+                new DemoParticipant(USER_ACCOUNT, 0, USER, FUNDS_MICROS, 0, 0));
     }
 
     /** Participants' own keys may not withdraw. */
     @Override
     public List<ApiKey> staff() {
         int scopes = ApiKey.READ | ApiKey.TRADE | ApiKey.WITHDRAW;
-        return List.of(new ApiKey(TREASURY + "-wallet", TREASURY_ACCOUNT, scopes), new ApiKey(USER + "-wallet", USER_ACCOUNT, scopes));
+        return List.of(
+                new ApiKey(TREASURY + "-wallet", TREASURY_ACCOUNT, scopes),
+                new ApiKey(USER + "-wallet", USER_ACCOUNT, scopes));
     }
 
     @Override
     public AutoCloseable prepare(Context context) throws IOException {
         Path folder = context.folder().toAbsolutePath();
-        anvil = new Anvil(cache, "--block-time", "1", "--mixed-mining", "--state", folder.resolve("chain.json").toString(), "--state-interval", "30", "--prune-history", "128");
+        anvil = new Anvil(
+                cache,
+                "--block-time",
+                "1",
+                "--mixed-mining",
+                "--state",
+                folder.resolve("chain.json").toString(),
+                "--state-interval",
+                "30",
+                "--prune-history",
+                "128");
         try {
             anvil.node().call("evm_setTime", Instant.now().getEpochSecond());
             anvil.fund(Wallet.open(folder.resolve("relayer.key")));
@@ -83,7 +97,8 @@ public final class ChainDemo implements DemoService {
                 ApiJson.MAPPER.writeValue(file, deploy(folder));
             }
             deployed = ApiJson.MAPPER.readValue(file, Deployed.class);
-            Files.writeString(folder.resolve("custody.secret"), context.secrets().get(TREASURY + "-wallet"));
+            Files.writeString(
+                    folder.resolve("custody.secret"), context.secrets().get(TREASURY + "-wallet"));
         } catch (IOException | RuntimeException e) {
             anvil.close();
             throw e;
@@ -94,15 +109,25 @@ public final class ChainDemo implements DemoService {
             poll = 1s, destination-wait = 0s, feeds = [H100, B200]
             gateway = "%s", client-id = %s-wallet, client-secret-file = custody.secret
             leases = true, titles = %b, anchor-interval = %ds
-            """.formatted(anvil.url(), deployed.portal().chainId(), deployed.portal().address(), TREASURY_ACCOUNT, context.url(), TREASURY,
-                neighbours.contains("finance"), neighbours.contains("supervision") ? 10 : 0);
+            """.formatted(
+                        anvil.url(),
+                        deployed.portal().chainId(),
+                        deployed.portal().address(),
+                        TREASURY_ACCOUNT,
+                        context.url(),
+                        TREASURY,
+                        neighbours.contains("finance"),
+                        neighbours.contains("supervision") ? 10 : 0);
         return anvil;
     }
 
     private Deployed deploy(Path folder) {
         Transactor user = anvil.fund(Wallet.open(folder.resolve("user.key")));
         String dollar = user.deploy("TestDollar", 6);
-        List<String> signers = IntStream.rangeClosed(1, 3).mapToObj(n -> Wallet.open(folder.resolve("signer-" + n + ".key")).address()).toList();
+        List<String> signers = IntStream.rangeClosed(1, 3)
+                .mapToObj(
+                        n -> Wallet.open(folder.resolve("signer-" + n + ".key")).address())
+                .toList();
         Portal portal = user.deployPortal(dollar, new Rules(signers, 2, 3, 3, DAILY_LIMIT_MICROS));
         user.send(dollar, "mint(address,uint256)", user.wallet().address(), FUNDS_MICROS);
         user.send(dollar, "approve(address,uint256)", portal.address(), Long.MAX_VALUE);
@@ -112,7 +137,8 @@ public final class ChainDemo implements DemoService {
 
     @Override
     public AutoCloseable startParticipants(Context context) {
-        System.err.printf("""
+        System.err.printf(
+                """
 
             A local chain with test money runs at %s (chain id %d). Its contracts are unaudited.
                 portal          %s
@@ -122,8 +148,16 @@ public final class ChainDemo implements DemoService {
             A simulated user deposits, withdraws and tokenises a lease. Open this link, and then Chain:
                 %s/#key=%s-wallet:%s
 
-            """, anvil.url(), deployed.portal().chainId(), deployed.portal().address(), deployed.dollar(), deployed.locks(),
-                context.folder().toAbsolutePath(), context.url(), USER, context.secrets().get(USER + "-wallet"));
+            """,
+                anvil.url(),
+                deployed.portal().chainId(),
+                deployed.portal().address(),
+                deployed.dollar(),
+                deployed.locks(),
+                context.folder().toAbsolutePath(),
+                context.url(),
+                USER,
+                context.secrets().get(USER + "-wallet"));
         return Thread.startVirtualThread(new ChainUser(context, deployed.portal(), anvil.node()))::interrupt;
     }
 }

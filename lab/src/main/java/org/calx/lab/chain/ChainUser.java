@@ -26,8 +26,10 @@ record ChainUser(Context context, Portal portal, Node node) implements Runnable 
     @Override
     public void run() {
         Transactor wallet = new Transactor(node, Wallet.read(context.folder().resolve("user.key")));
-        try (HttpRpc user = signIn(ChainDemo.USER); HttpRpc treasurer = signIn(ChainDemo.TREASURY)) {
-            Cosigner signer = new Cosigner(user, portal, Wallet.read(context.folder().resolve("signer-3.key")));
+        try (HttpRpc user = signIn(ChainDemo.USER);
+                HttpRpc treasurer = signIn(ChainDemo.TREASURY)) {
+            Cosigner signer =
+                    new Cosigner(user, portal, Wallet.read(context.folder().resolve("signer-3.key")));
             for (int step = 0; ; step += act(step, user, treasurer, wallet, signer) ? 1 : 0) {
                 Thread.sleep(PAUSE);
             }
@@ -44,15 +46,33 @@ record ChainUser(Context context, Portal portal, Node node) implements Runnable 
             if (step == 0) {
                 allow(treasurer, ChainDemo.SENDER);
                 allow(user, ChainDemo.SENDER);
-                allow(user, call(user, "public/grid.get_info", Map.of()).path("agent_id").asInt());
+                allow(
+                        user,
+                        call(user, "public/grid.get_info", Map.of())
+                                .path("agent_id")
+                                .asInt());
                 call(user, "private/bridge.add_destination", Map.of("destination", address));
             } else if (step == 2) {
-                call(user, "private/grid.transfer_lease", Map.of("request_id", "chain", "lease_id", rent(user), "to_account", ChainDemo.TREASURY_ACCOUNT, "reference", address));
+                call(
+                        user,
+                        "private/grid.transfer_lease",
+                        Map.of(
+                                "request_id",
+                                "chain",
+                                "lease_id",
+                                rent(user),
+                                "to_account",
+                                ChainDemo.TREASURY_ACCOUNT,
+                                "reference",
+                                address));
             } else if (step % STEPS_PER_PAYMENT == 1) {
                 rent(user);
                 wallet.send(portal.address(), "deposit(uint32,uint256)", ChainDemo.USER_ACCOUNT, DEPOSIT_MICROS);
             } else if (step % STEPS_PER_PAYMENT == 4) {
-                call(user, "private/bridge.withdraw", Map.of("request_id", UUID.randomUUID().toString(), "address", address, "amount", 100));
+                call(
+                        user,
+                        "private/bridge.withdraw",
+                        Map.of("request_id", UUID.randomUUID().toString(), "address", address, "amount", 100));
             }
             return true;
         } catch (RpcException | ChainException e) {
@@ -62,12 +82,29 @@ record ChainUser(Context context, Portal portal, Node node) implements Runnable 
 
     /** The request's id makes it the same lease each time. */
     private static long rent(Rpc user) {
-        return call(user, "private/grid.rent", Map.of("request_id", "chain", "model", "H100", "gpus", 8, "hours", 24,
-                "start_s", Instant.now().plus(Duration.ofDays(7)).getEpochSecond())).path("lease_id").asLong();
+        return call(
+                        user,
+                        "private/grid.rent",
+                        Map.of(
+                                "request_id",
+                                "chain",
+                                "model",
+                                "H100",
+                                "gpus",
+                                8,
+                                "hours",
+                                24,
+                                "start_s",
+                                Instant.now().plus(Duration.ofDays(7)).getEpochSecond()))
+                .path("lease_id")
+                .asLong();
     }
 
     private static void allow(Rpc account, int agentId) {
-        call(account, "private/calx.set_allowance", Map.of("agent_id", agentId, "currency", "USD", "amount", ALLOWANCE));
+        call(
+                account,
+                "private/calx.set_allowance",
+                Map.of("agent_id", agentId, "currency", "USD", "amount", ALLOWANCE));
     }
 
     private static JsonNode call(Rpc rpc, String method, Map<String, Object> params) {

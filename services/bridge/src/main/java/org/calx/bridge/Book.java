@@ -47,9 +47,18 @@ record Book(Transaction sql, long nowS) {
     }
 
     Transfer save(Transfer t) {
-        sql.update("INSERT INTO transfer VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (id) DO UPDATE SET state = excluded.state,"
-                + " to_account = excluded.to_account, due_s = excluded.due_s, body = excluded.body",
-                t.id, t.kind.name(), t.state.name(), t.accountId, t.toAccountId, t.requestKey, t.createdS, t.dueS(), ApiJson.MAPPER.writeValueAsString(t));
+        sql.update(
+                "INSERT INTO transfer VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (id) DO UPDATE SET state = excluded.state,"
+                        + " to_account = excluded.to_account, due_s = excluded.due_s, body = excluded.body",
+                t.id,
+                t.kind.name(),
+                t.state.name(),
+                t.accountId,
+                t.toAccountId,
+                t.requestKey,
+                t.createdS,
+                t.dueS(),
+                ApiJson.MAPPER.writeValueAsString(t));
         return t;
     }
 
@@ -69,19 +78,30 @@ record Book(Transaction sql, long nowS) {
 
     /** Transfers of a kind that have not ended. */
     List<Transfer> open(Kind kind) {
-        return select("state IN ('HOLDING', 'SENDING', 'LOCKED', 'PAYING', 'RETURNING') AND kind = ? ORDER BY id", kind.name());
+        return select(
+                "state IN ('HOLDING', 'SENDING', 'LOCKED', 'PAYING', 'RETURNING') AND kind = ? ORDER BY id",
+                kind.name());
     }
 
     List<Transfer> select(String condition, Object... arguments) {
-        return sql.query("SELECT body FROM transfer WHERE " + condition, row -> ApiJson.MAPPER.readValue(row.getString(1), Transfer.class), arguments);
+        return sql.query(
+                "SELECT body FROM transfer WHERE " + condition,
+                row -> ApiJson.MAPPER.readValue(row.getString(1), Transfer.class),
+                arguments);
     }
 
     <T> Optional<T> fact(String name, Class<T> type) {
-        return sql.first("SELECT content FROM fact WHERE name = ?", row -> ApiJson.MAPPER.readValue(row.getString(1), type), name);
+        return sql.first(
+                "SELECT content FROM fact WHERE name = ?",
+                row -> ApiJson.MAPPER.readValue(row.getString(1), type),
+                name);
     }
 
     void setFact(String name, Object value) {
-        sql.update("INSERT INTO fact VALUES (?, ?) ON CONFLICT (name) DO UPDATE SET content = excluded.content", name, ApiJson.MAPPER.writeValueAsString(value));
+        sql.update(
+                "INSERT INTO fact VALUES (?, ?) ON CONFLICT (name) DO UPDATE SET content = excluded.content",
+                name,
+                ApiJson.MAPPER.writeValueAsString(value));
     }
 
     Cursor cursor() {
@@ -94,9 +114,11 @@ record Book(Transaction sql, long nowS) {
 
     /** What the vault holds beyond the payments that are on their way. */
     long availableMicros() {
-        return cursor().reserveMicros() - Stream.concat(open(Kind.WITHDRAWAL).stream(), open(Kind.REFUND).stream())
-                .filter(transfer -> transfer.state == State.HOLDING || transfer.state == State.SENDING)
-                .mapToLong(transfer -> transfer.micros).sum();
+        return cursor().reserveMicros()
+                - Stream.concat(open(Kind.WITHDRAWAL).stream(), open(Kind.REFUND).stream())
+                        .filter(transfer -> transfer.state == State.HOLDING || transfer.state == State.SENDING)
+                        .mapToLong(transfer -> transfer.micros)
+                        .sum();
     }
 
     /** Why the bridge is halted, if it is. */

@@ -81,7 +81,8 @@ final class Bridge implements Service {
     @Override
     public void onActive() {
         if (settings.portal() == null) {
-            throw new UserError(ExitCode.USAGE, "the bridge has no chain; set rpc, chain-id, portal, relayer-key and account");
+            throw new UserError(
+                    ExitCode.USAGE, "the bridge has no chain; set rpc, chain-id, portal, relayer-key and account");
         }
         takeovers++;
         advancedS = nowS();
@@ -90,10 +91,13 @@ final class Bridge implements Service {
     /** A store that lacks a transfer whose cash has moved is a new or an old one, and would credit deposits again. */
     @Override
     public void onEvent(Transaction sql, long sequence, long timestampNs, ExchangeEvent event) {
-        if (event instanceof ExchangeEvent.HoldChanged hold && hold.agentSenderId() == senderId() && hold.reference() != 0) {
+        if (event instanceof ExchangeEvent.HoldChanged hold
+                && hold.agentSenderId() == senderId()
+                && hold.reference() != 0) {
             Book book = new Book(sql, nowS());
             if (book.find(hold.reference()).isEmpty()) {
-                book.haltForGood("the exchange has moved cash for transfer " + hold.reference() + ", which this store lacks; restore the store");
+                book.haltForGood("the exchange has moved cash for transfer " + hold.reference()
+                        + ", which this store lacks; restore the store");
             }
         }
     }
@@ -130,7 +134,8 @@ final class Bridge implements Service {
         Round current = new Round(settings, new Nodes(wiring.nodes(), settings.nodeQuorum()), books, orders);
         try {
             current.read(sight).ifPresent(seen -> {
-                if (sight == null || seen.finalised().number() > sight.finalised().number()) {
+                if (sight == null
+                        || seen.finalised().number() > sight.finalised().number()) {
                     advancedS = nowS();
                 }
                 sight = seen;
@@ -160,12 +165,16 @@ final class Bridge implements Service {
         @Override
         public <T> T get(Function<Book, T> work) {
             try {
-                return CompletableFuture.supplyAsync(() -> {
-                    if (fence != takeovers) {
-                        throw new RejectedExecutionException("another process has been active meanwhile");
-                    }
-                    return transact(work);
-                }, wiring.serviceThread()).join();
+                return CompletableFuture.supplyAsync(
+                                () -> {
+                                    if (fence != takeovers) {
+                                        throw new RejectedExecutionException(
+                                                "another process has been active meanwhile");
+                                    }
+                                    return transact(work);
+                                },
+                                wiring.serviceThread())
+                        .join();
             } catch (CompletionException e) {
                 throw e.getCause() instanceof RuntimeException cause ? cause : e;
             }
@@ -179,7 +188,8 @@ final class Bridge implements Service {
         if (isStalled()) {
             return Health.STALLED;
         }
-        return sight().map(seen -> seen.paused() ? Health.PAUSED : Health.RUNNING).orElse(Health.STARTING);
+        return sight().map(seen -> seen.paused() ? Health.PAUSED : Health.RUNNING)
+                .orElse(Health.STARTING);
     }
 
     private boolean isStalled() {
@@ -189,7 +199,10 @@ final class Bridge implements Service {
     @Override
     public void addMetrics(Metrics metrics) {
         metrics.flag("calx.bridge.halted", "Whether the bridge waits for an operator", () -> halted)
-                .flag("calx.bridge.stalled", "Whether no new finalised block has been read for too long", () -> runtime.isWorking() && isStalled())
+                .flag(
+                        "calx.bridge.stalled",
+                        "Whether no new finalised block has been read for too long",
+                        () -> runtime.isWorking() && isStalled())
                 .flag("calx.bridge.failing", "Whether a part of the last round failed", () -> !problems.isEmpty());
     }
 
@@ -201,6 +214,10 @@ final class Bridge implements Service {
                 "problems", problems,
                 "messages", book.cursor().number(),
                 "openOrders", book.in(State.SENDING).size(),
-                "waitingForCash", book.in(State.HOLDING).stream().filter(t -> t.retryS > 0).map(t -> t.id).toList()));
+                "waitingForCash",
+                        book.in(State.HOLDING).stream()
+                                .filter(t -> t.retryS > 0)
+                                .map(t -> t.id)
+                                .toList()));
     }
 }

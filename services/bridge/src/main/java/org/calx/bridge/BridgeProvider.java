@@ -12,9 +12,30 @@ import org.calx.view.Detail;
 
 /** Registers the chain bridge as the service {@code bridge}. */
 public final class BridgeProvider implements ServiceProvider {
-    static final Set<String> KEYS = Set.of("rpc", "rpc-quorum", "rpc-timeout", "chain-id", "portal", "relayer-key", "signer-keys", "max-gas-price",
-            "poll", "stall-after", "order-lifetime", "account", "currency", "min-withdrawal", "account-daily-limit", "destination-wait", "feeds",
-            "gateway", "client-id", "client-secret-file", "leases", "titles", "anchor-interval");
+    static final Set<String> KEYS = Set.of(
+            "rpc",
+            "rpc-quorum",
+            "rpc-timeout",
+            "chain-id",
+            "portal",
+            "relayer-key",
+            "signer-keys",
+            "max-gas-price",
+            "poll",
+            "stall-after",
+            "order-lifetime",
+            "account",
+            "currency",
+            "min-withdrawal",
+            "account-daily-limit",
+            "destination-wait",
+            "feeds",
+            "gateway",
+            "client-id",
+            "client-secret-file",
+            "leases",
+            "titles",
+            "anchor-interval");
 
     @Override
     public String name() {
@@ -44,6 +65,15 @@ public final class BridgeProvider implements ServiceProvider {
     @Override
     public Service create(ServiceRuntime runtime, ServiceApi api, ConfigFile config) {
         Settings settings = Settings.of(config);
-        return new Bridge(runtime, api, settings, new Bridge.Wiring(InstantSource.system(), Thread::startVirtualThread, runtime, settings.nodes(), settings.venue()));
+        return new Bridge(
+                runtime,
+                api,
+                settings,
+                new Bridge.Wiring(
+                        InstantSource.system(),
+                        Thread::startVirtualThread,
+                        runtime,
+                        settings.nodes(),
+                        settings.venue()));
     }
 }

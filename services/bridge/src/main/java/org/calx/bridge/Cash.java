@@ -18,11 +18,12 @@ record Cash(ServiceRuntime runtime, Settings settings) {
     /** Puts a transfer into the state holding, paying or returning, and sends that state's command. */
     Transfer start(Book book, Transfer t, State state) {
         int payer = t.kind == Kind.DEPOSIT ? settings.accountId() : t.accountId;
-        int payee = switch (t.kind) {
-            case DEPOSIT -> t.accountId;
-            case LOCK -> t.toAccountId;
-            default -> settings.accountId();
-        };
+        int payee =
+                switch (t.kind) {
+                    case DEPOSIT -> t.accountId;
+                    case LOCK -> t.toAccountId;
+                    default -> settings.accountId();
+                };
         runtime.enqueue(book.sql(), Long.toString(t.id), commands -> {
             switch (state) {
                 case HOLDING -> commands.holdFunds(payer, t.micros, settings.currency(), t.id);
@@ -41,7 +42,10 @@ record Cash(ServiceRuntime runtime, Settings settings) {
                 book.move(t, State.REJECTED, reason.text());
             } else {
                 t.retryS = book.nowS() + RETRY_S;
-                book.move(t, t.state, (t.state == State.HOLDING ? "waits for the bridge's own account: " : "") + reason.text());
+                book.move(
+                        t,
+                        t.state,
+                        (t.state == State.HOLDING ? "waits for the bridge's own account: " : "") + reason.text());
             }
         } else if (t.state == State.PAYING) {
             book.move(t, State.DONE, null);
@@ -65,6 +69,10 @@ record Cash(ServiceRuntime runtime, Settings settings) {
     AccountStatus status(long accountId) {
         return accountId < 1 || accountId > Integer.MAX_VALUE
                 ? AccountStatus.CLOSED
-                : runtime.venue().accounts().find((int) accountId).map(AccountView::status).orElse(AccountStatus.CLOSED);
+                : runtime.venue()
+                        .accounts()
+                        .find((int) accountId)
+                        .map(AccountView::status)
+                        .orElse(AccountStatus.CLOSED);
     }
 }

@@ -67,7 +67,8 @@ record Custody(Registry registry, Rpc venue, Books books, Orders orders) {
         if (asset.units() == 0) {
             book.move(book.add(t), State.RETURNING, "it is less than one hour");
         } else {
-            orders.issue(book, t, registry.mint, Abi.hex(asset.startS()), asset.units(), asset.endS(), asset.metadata());
+            orders.issue(
+                    book, t, registry.mint, Abi.hex(asset.startS()), asset.units(), asset.endS(), asset.metadata());
         }
     }
 }

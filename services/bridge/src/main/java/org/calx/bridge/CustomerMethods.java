@@ -47,14 +47,31 @@ record CustomerMethods(Bridge bridge, Methods methods) {
 
     void declare() {
         Destination destination = new Destination(ADDRESS, NOW_S);
-        methods.command(new Head("add_destination", Access.WITHDRAW, "Allows withdrawals to an address, or locks for an account, after a waiting time.", NOT_ALLOWED),
-                new DestinationName(ADDRESS), destination, this::addDestination);
-        methods.command(new Head("remove_destination", Access.WITHDRAW, "Removes a destination at once."), new DestinationName(ADDRESS), "ok",
+        methods.command(
+                new Head(
+                        "add_destination",
+                        Access.WITHDRAW,
+                        "Allows withdrawals to an address, or locks for an account, after a waiting time.",
+                        NOT_ALLOWED),
+                new DestinationName(ADDRESS),
+                destination,
+                this::addDestination);
+        methods.command(
+                new Head("remove_destination", Access.WITHDRAW, "Removes a destination at once."),
+                new DestinationName(ADDRESS),
+                "ok",
                 (book, caller, request) -> {
-                    book.sql().update("DELETE FROM destination WHERE account = ? AND destination = ?", caller.accountId(), name(request));
+                    book.sql()
+                            .update(
+                                    "DELETE FROM destination WHERE account = ? AND destination = ?",
+                                    caller.accountId(),
+                                    name(request));
                     return "ok";
                 });
-        methods.list(new Head("get_destinations", Access.READ, "Lists the account's destinations."), new NoParams(), destination,
+        methods.list(
+                new Head("get_destinations", Access.READ, "Lists the account's destinations."),
+                new NoParams(),
+                destination,
                 (book, caller, _) -> destinations(book, caller));
         transfers();
     }
@@ -62,55 +79,115 @@ record CustomerMethods(Bridge bridge, Methods methods) {
     private void transfers() {
         Transfer example = new Transfer(Kind.WITHDRAWAL, State.HOLDING, 1);
         example.micros = 10_000_000;
-        methods.command(new Head("withdraw", Access.WITHDRAW, "Holds cash, which needs an allowance, and pays it out in the stablecoin.", NOT_ALLOWED, WRONG_STATE),
-                new Withdraw("w-1", ADDRESS, BigDecimal.TEN), example.view(),
-                (book, caller, request) -> once(book, caller, Kind.WITHDRAWAL, request.requestId(), t -> withdraw(book, t, request)));
-        methods.list(new Head("get_transfers", Access.READ, "Lists the account's transfers, and locks from and for it, newest first."),
-                new TransferFilter(Optional.empty(), 100), example.view(),
-                (book, caller, filter) -> book.select("(account = ? OR to_account = ?) AND id < ? ORDER BY id DESC LIMIT ?", caller.accountId(),
-                        caller.accountId(), filter.below().orElse(Long.MAX_VALUE), filter.count()).stream().map(Transfer::view).toList());
-        methods.list(new Head("get_pending_deposits", Access.READ, "Lists deposits in blocks that are not final. They may still disappear."),
-                new NoParams(), new PendingDeposit(ADDRESS, BigDecimal.TEN, 100), this::pending);
+        methods.command(
+                new Head(
+                        "withdraw",
+                        Access.WITHDRAW,
+                        "Holds cash, which needs an allowance, and pays it out in the stablecoin.",
+                        NOT_ALLOWED,
+                        WRONG_STATE),
+                new Withdraw("w-1", ADDRESS, BigDecimal.TEN),
+                example.view(),
+                (book, caller, request) ->
+                        once(book, caller, Kind.WITHDRAWAL, request.requestId(), t -> withdraw(book, t, request)));
+        methods.list(
+                new Head(
+                        "get_transfers",
+                        Access.READ,
+                        "Lists the account's transfers, and locks from and for it, newest first."),
+                new TransferFilter(Optional.empty(), 100),
+                example.view(),
+                (book, caller, filter) -> book
+                        .select(
+                                "(account = ? OR to_account = ?) AND id < ? ORDER BY id DESC LIMIT ?",
+                                caller.accountId(),
+                                caller.accountId(),
+                                filter.below().orElse(Long.MAX_VALUE),
+                                filter.count())
+                        .stream()
+                        .map(Transfer::view)
+                        .toList());
+        methods.list(
+                new Head(
+                        "get_pending_deposits",
+                        Access.READ,
+                        "Lists deposits in blocks that are not final. They may still disappear."),
+                new NoParams(),
+                new PendingDeposit(ADDRESS, BigDecimal.TEN, 100),
+                this::pending);
         example.kind = Kind.LOCK;
-        methods.command(new Head("lock", Access.WITHDRAW, "Holds cash for another account until a secret is shown or the time is up. It needs an allowance.", NOT_ALLOWED),
-                new Lock("l-1", 12, BigDecimal.TEN, HEX, NOW_S), example.view(),
-                (book, caller, request) -> once(book, caller, Kind.LOCK, request.requestId(), t -> lock(book, t, request)));
-        methods.command(new Head("claim", Access.TRADE, "Pays a lock to its recipient, and shows the secret to its sender.", NOT_FOUND, WRONG_STATE),
-                new Claim(7, HEX), example.view(), this::claim);
+        methods.command(
+                new Head(
+                        "lock",
+                        Access.WITHDRAW,
+                        "Holds cash for another account until a secret is shown or the time is up. It needs an allowance.",
+                        NOT_ALLOWED),
+                new Lock("l-1", 12, BigDecimal.TEN, HEX, NOW_S),
+                example.view(),
+                (book, caller, request) ->
+                        once(book, caller, Kind.LOCK, request.requestId(), t -> lock(book, t, request)));
+        methods.command(
+                new Head(
+                        "claim",
+                        Access.TRADE,
+                        "Pays a lock to its recipient, and shows the secret to its sender.",
+                        NOT_FOUND,
+                        WRONG_STATE),
+                new Claim(7, HEX),
+                example.view(),
+                this::claim);
     }
 
     private List<PendingDeposit> pending(Book book, Caller caller, NoParams none) {
         long booked = book.cursor().number();
-        return bridge.sight().stream().flatMap(sight -> sight.pending().stream())
-                .filter(m -> m.kind() == Message.Kind.DEPOSITED && m.accountId() == caller.accountId() && m.number() > booked)
-                .map(m -> new PendingDeposit(m.sender(), Amounts.decimal(m.micros()), m.block())).toList();
+        return bridge.sight().stream()
+                .flatMap(sight -> sight.pending().stream())
+                .filter(m -> m.kind() == Message.Kind.DEPOSITED
+                        && m.accountId() == caller.accountId()
+                        && m.number() > booked)
+                .map(m -> new PendingDeposit(m.sender(), Amounts.decimal(m.micros()), m.block()))
+                .toList();
     }
 
     private Destination addDestination(Book book, Caller caller, DestinationName request) {
         String name = name(request);
-        book.sql().update("INSERT INTO destination VALUES (?, ?, ?) ON CONFLICT DO NOTHING", caller.accountId(), name,
-                book.nowS() + bridge.settings.destinationWaitS());
+        book.sql()
+                .update(
+                        "INSERT INTO destination VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
+                        caller.accountId(),
+                        name,
+                        book.nowS() + bridge.settings.destinationWaitS());
         List<Destination> all = destinations(book, caller);
         if (all.size() > MAX_DESTINATIONS) {
             throw NOT_ALLOWED.because("an account has at most " + MAX_DESTINATIONS + " destinations");
         }
-        return all.stream().filter(each -> each.destination().equals(name)).findFirst().orElseThrow();
+        return all.stream()
+                .filter(each -> each.destination().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static List<Destination> destinations(Book book, Caller caller) {
-        return book.sql().query("SELECT destination, usable_s FROM destination WHERE account = ? ORDER BY usable_s, destination",
-                row -> new Destination(row.getString(1), row.getLong(2)), caller.accountId());
+        return book.sql()
+                .query(
+                        "SELECT destination, usable_s FROM destination WHERE account = ? ORDER BY usable_s, destination",
+                        row -> new Destination(row.getString(1), row.getLong(2)),
+                        caller.accountId());
     }
 
     private String name(DestinationName request) {
-        return request.destination().matches("[1-9]\\d{0,8}") ? request.destination() : address("destination", request.destination());
+        return request.destination().matches("[1-9]\\d{0,8}")
+                ? request.destination()
+                : address("destination", request.destination());
     }
 
     private String address(String param, String text) {
         try {
             String address = Abi.address(text);
             if (address.equals(bridge.settings.portal().address())
-                    || bridge.sight().filter(sight -> address.equals(sight.contracts().stablecoin())).isPresent()) {
+                    || bridge.sight()
+                            .filter(sight -> address.equals(sight.contracts().stablecoin()))
+                            .isPresent()) {
                 throw new IllegalArgumentException("is a contract of the bridge, where the money would be lost");
             }
             return address;
@@ -122,23 +199,33 @@ record CustomerMethods(Bridge bridge, Methods methods) {
     /** Starts a transfer, unless the request is a repeat. */
     private TransferView once(Book book, Caller caller, Kind kind, String requestId, UnaryOperator<Transfer> start) {
         String key = kind + " " + caller.accountId() + " " + HexFormat.of().formatHex(Secrets.sha256(requestId));
-        return book.select("request_key = ?", key).stream().findFirst().orElseGet(() -> {
-            if (bridge.cash.status(caller.accountId()) != AccountStatus.ACTIVE) {
-                throw NOT_ALLOWED.because("no money leaves a restricted account");
-            }
-            if (book.open(kind).stream().filter(t -> t.accountId == caller.accountId()).count() >= MAX_OPEN) {
-                throw NOT_ALLOWED.because("an account has at most " + MAX_OPEN + " open transfers of a kind");
-            }
-            Transfer t = new Transfer(kind, State.HOLDING, caller.accountId());
-            t.requestKey = key;
-            return start.apply(t);
-        }).view();
+        return book.select("request_key = ?", key).stream()
+                .findFirst()
+                .orElseGet(() -> {
+                    if (bridge.cash.status(caller.accountId()) != AccountStatus.ACTIVE) {
+                        throw NOT_ALLOWED.because("no money leaves a restricted account");
+                    }
+                    if (book.open(kind).stream()
+                                    .filter(t -> t.accountId == caller.accountId())
+                                    .count()
+                            >= MAX_OPEN) {
+                        throw NOT_ALLOWED.because("an account has at most " + MAX_OPEN + " open transfers of a kind");
+                    }
+                    Transfer t = new Transfer(kind, State.HOLDING, caller.accountId());
+                    t.requestKey = key;
+                    return start.apply(t);
+                })
+                .view();
     }
 
     private static void requireDestination(Book book, Transfer t, String name) {
-        long usableS = book.sql().number("SELECT usable_s FROM destination WHERE account = ? AND destination = ?", t.accountId, name);
+        long usableS = book.sql()
+                .number("SELECT usable_s FROM destination WHERE account = ? AND destination = ?", t.accountId, name);
         if (usableS == 0 || usableS > book.nowS()) {
-            throw NOT_ALLOWED.because(name + (usableS == 0 ? " is no destination of the account; call add_destination" : " can be used from " + Instant.ofEpochSecond(usableS)));
+            throw NOT_ALLOWED.because(name
+                    + (usableS == 0
+                            ? " is no destination of the account; call add_destination"
+                            : " can be used from " + Instant.ofEpochSecond(usableS)));
         }
     }
 
@@ -151,17 +238,27 @@ record CustomerMethods(Bridge bridge, Methods methods) {
         }
         requireDestination(book, t, address);
         if (bridge.health(book) != Health.RUNNING) {
-            throw WRONG_STATE.because("the bridge is " + bridge.health(book).name().toLowerCase(Locale.ROOT));
+            throw WRONG_STATE.because(
+                    "the bridge is " + bridge.health(book).name().toLowerCase(Locale.ROOT));
         }
         if (micros > book.availableMicros()) {
             throw NOT_ALLOWED.because("the vault can pay at most " + Amounts.decimal(book.availableMicros()));
         }
-        List<Transfer> recent = book.select("kind = 'WITHDRAWAL' AND created_s > ? AND state NOT IN ('REJECTED', 'RETURNED')", book.nowS() - DAY_S)
-                .stream().filter(other -> !other.large).toList();
-        long ownMicros = recent.stream().filter(other -> other.accountId == t.accountId).mapToLong(other -> other.micros).sum();
+        List<Transfer> recent = book
+                .select(
+                        "kind = 'WITHDRAWAL' AND created_s > ? AND state NOT IN ('REJECTED', 'RETURNED')",
+                        book.nowS() - DAY_S)
+                .stream()
+                .filter(other -> !other.large)
+                .toList();
+        long ownMicros = recent.stream()
+                .filter(other -> other.accountId == t.accountId)
+                .mapToLong(other -> other.micros)
+                .sum();
         long allMicros = recent.stream().mapToLong(other -> other.micros).sum();
         boolean isOwnAccount = t.accountId == settings.accountId();
-        t.large = isOwnAccount || ownMicros + micros > settings.accountLimitMicros()
+        t.large = isOwnAccount
+                || ownMicros + micros > settings.accountLimitMicros()
                 || allMicros + micros > bridge.sight().orElseThrow().rules().dailyLimitMicros();
         bridge.orders.payment(book, t, address, micros);
         return isOwnAccount ? book.move(t, State.SENDING, null) : bridge.cash.start(book, t, State.HOLDING);
@@ -187,17 +284,20 @@ record CustomerMethods(Bridge bridge, Methods methods) {
 
     /** Works also while the bridge is halted, since the other leg of a swap does not stop. */
     private TransferView claim(Book book, Caller caller, Claim request) {
-        Transfer t = book.find(request.transferId()).filter(found -> found.kind == Kind.LOCK && found.toAccountId == caller.accountId())
+        Transfer t = book.find(request.transferId())
+                .filter(found -> found.kind == Kind.LOCK && found.toAccountId == caller.accountId())
                 .orElseThrow(() -> NOT_FOUND.because("there is no lock " + request.transferId() + " for this account"));
         String secret = bytes32("secret", request.secret());
-        if (!Numeric.toHexString(Hash.sha256(Numeric.hexStringToByteArray(secret))).equals(t.hashlock)) {
+        if (!Numeric.toHexString(Hash.sha256(Numeric.hexStringToByteArray(secret)))
+                .equals(t.hashlock)) {
             throw ApiException.invalid("secret", "does not hash to the lock's hashlock");
         }
         if (t.secret != null) {
             return t.view();
         }
         if (t.state != State.LOCKED || book.nowS() >= t.expiresS) {
-            throw WRONG_STATE.because("lock " + t.id + (t.state == State.HOLDING ? " is not funded yet" : " has expired or was never funded"));
+            throw WRONG_STATE.because("lock " + t.id
+                    + (t.state == State.HOLDING ? " is not funded yet" : " has expired or was never funded"));
         }
         t.secret = secret;
         return bridge.cash.start(book, t, State.PAYING).view();

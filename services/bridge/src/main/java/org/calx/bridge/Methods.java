@@ -11,8 +11,10 @@ import org.calx.service.method.ServiceApi;
 /** Declares methods that each run in one transaction. The examples give the types. */
 record Methods(Bridge bridge, ServiceApi api) {
     static final ApiError NOT_FOUND = new ApiError(36_800, "not_found", "There is no such transfer, lock or order.");
-    static final ApiError NOT_ALLOWED = new ApiError(36_801, "not_allowed", "The account, the destination or a limit does not allow it.");
-    static final ApiError WRONG_STATE = new ApiError(36_802, "wrong_state", "The bridge is not running, or it is too early or too late for this.");
+    static final ApiError NOT_ALLOWED =
+            new ApiError(36_801, "not_allowed", "The account, the destination or a limit does not allow it.");
+    static final ApiError WRONG_STATE =
+            new ApiError(36_802, "wrong_state", "The bridge is not running, or it is too early or too late for this.");
 
     static final String ADDRESS = "0x70997970c51812dc3a010c7d01b50e0d17dc79c8";
     static final long NOW_S = 1_800_000_000;
@@ -44,7 +46,9 @@ record Methods(Bridge bridge, ServiceApi api) {
 
     private static <P extends Record> MethodSpec<P, String> spec(Head head, RateClass rate, P params) {
         String name = (head.access() == Access.PUBLIC ? "public" : "private") + "/bridge." + head.name();
-        return MethodSpec.of(name, head.access(), rate, head.description()).params(type(params)).errors(head.errors());
+        return MethodSpec.of(name, head.access(), rate, head.description())
+                .params(type(params))
+                .errors(head.errors());
     }
 
     @SuppressWarnings("unchecked") // records and strings have no subclasses

@@ -8,8 +8,8 @@ import org.calx.bridge.api.Shapes.Kind;
 import org.calx.bridge.api.Shapes.State;
 import org.calx.bridge.chain.Abi;
 import org.calx.bridge.chain.Message;
-import org.calx.bridge.chain.Order.Action;
 import org.calx.bridge.chain.Order;
+import org.calx.bridge.chain.Order.Action;
 import org.calx.model.AccountStatus;
 import org.calx.model.FixingStatus;
 import org.calx.view.PublishedFixing;
@@ -26,7 +26,15 @@ record Orders(Settings settings, Cash cash) {
     /** Stores a new transfer with its order. */
     Transfer issue(Book book, Transfer t, Action action, String subject, long amount, long timeS, String text) {
         long lifetimeS = t.kind == Kind.REFUND ? REFUND_LIFETIME_S : settings.orderLifetimeS();
-        t.order = new Order(action, book.nextId(), t.address == null ? Abi.ZERO : t.address, subject, amount, timeS, book.nowS() + lifetimeS, text);
+        t.order = new Order(
+                action,
+                book.nextId(),
+                t.address == null ? Abi.ZERO : t.address,
+                subject,
+                amount,
+                timeS,
+                book.nowS() + lifetimeS,
+                text);
         return book.add(t);
     }
 
@@ -41,14 +49,22 @@ record Orders(Settings settings, Cash cash) {
         for (String feed : settings.feeds()) {
             List<PublishedFixing> finals = cash.runtime().venue().listings().productByCode(feed).stream()
                     .flatMap(product -> product.fixings.latest(MAX_MISSED_FIXINGS).stream())
-                    .filter(each -> each.fixing().status() == FixingStatus.FINAL).toList();
+                    .filter(each -> each.fixing().status() == FixingStatus.FINAL)
+                    .toList();
             if (finals.isEmpty()) {
                 continue;
             }
-            int lastDay = book.fact("feed " + feed, Integer.class).orElse(finals.getLast().fixing().day() - 1);
+            int lastDay = book.fact("feed " + feed, Integer.class)
+                    .orElse(finals.getLast().fixing().day() - 1);
             finals.stream().filter(each -> each.fixing().day() > lastDay).forEach(each -> {
-                issue(book, new Transfer(Kind.PRICE, State.SENDING, 0), Action.PRICE, Abi.hex(each.fixing().day()),
-                        Math.multiplyExact(each.fixing().priceMicros(), PRICE_PER_MICRO), TimeUnit.NANOSECONDS.toSeconds(each.timestampNs()), feed);
+                issue(
+                        book,
+                        new Transfer(Kind.PRICE, State.SENDING, 0),
+                        Action.PRICE,
+                        Abi.hex(each.fixing().day()),
+                        Math.multiplyExact(each.fixing().priceMicros(), PRICE_PER_MICRO),
+                        TimeUnit.NANOSECONDS.toSeconds(each.timestampNs()),
+                        feed);
                 book.setFact("feed " + feed, each.fixing().day());
             });
         }
@@ -59,7 +75,14 @@ record Orders(Settings settings, Cash cash) {
         List<String> lines = checkpoint.lines().toList();
         long size = lines.size() < 3 ? 0 : Long.parseLong(lines.get(1));
         if (size > book.fact("anchored size", Long.class).orElse(0L)) {
-            issue(book, new Transfer(Kind.ANCHOR, State.SENDING, 0), Action.ANCHOR, Numeric.toHexString(Base64.getDecoder().decode(lines.get(2))), size, 0, checkpoint);
+            issue(
+                    book,
+                    new Transfer(Kind.ANCHOR, State.SENDING, 0),
+                    Action.ANCHOR,
+                    Numeric.toHexString(Base64.getDecoder().decode(lines.get(2))),
+                    size,
+                    0,
+                    checkpoint);
             book.setFact("anchored size", size);
             book.setFact("anchored at", book.nowS());
         }
@@ -80,10 +103,16 @@ record Orders(Settings settings, Cash cash) {
             } else if (message.kind() == Message.Kind.REDEEMED && subject != null) {
                 redeemed(book, subject, message);
             } else {
-                book.halt("message " + message.number() + " is about order " + message.subject() + ", which this bridge has not issued");
+                book.halt("message " + message.number() + " is about order " + message.subject()
+                        + ", which this bridge has not issued");
                 break;
             }
-            at = new Book.Cursor(at.portal(), at.block(), message.number(), message.digest(at.digest()), at.reserveMicros() + changeMicros);
+            at = new Book.Cursor(
+                    at.portal(),
+                    at.block(),
+                    message.number(),
+                    message.digest(at.digest()),
+                    at.reserveMicros() + changeMicros);
         }
         book.setCursor(at);
     }
@@ -136,8 +165,15 @@ record Orders(Settings settings, Cash cash) {
         again.assetId = t.assetId;
         again.expiresS = t.expiresS;
         // If it expired, the asset would go back to an owner who may have sold the token.
-        again.order = new Order(t.order.action(), book.nextId(), again.address, t.order.subject(), t.order.amount(), t.order.time(),
-                book.nowS() + REFUND_LIFETIME_S, t.order.text());
+        again.order = new Order(
+                t.order.action(),
+                book.nextId(),
+                again.address,
+                t.order.subject(),
+                t.order.amount(),
+                t.order.time(),
+                book.nowS() + REFUND_LIFETIME_S,
+                t.order.text());
         book.move(t, State.DONE, "redeemed for no open account, and minted again as token " + book.add(again).id);
     }
 
@@ -150,7 +186,8 @@ record Orders(Settings settings, Cash cash) {
                 if (t.kind == Kind.WITHDRAWAL && t.accountId != settings.accountId()) {
                     cash.start(book, t, State.RETURNING);
                 } else {
-                    book.move(t, t.kind == Kind.LEASE || t.kind == Kind.TITLE ? State.RETURNING : State.EXPIRED, t.note);
+                    book.move(
+                            t, t.kind == Kind.LEASE || t.kind == Kind.TITLE ? State.RETURNING : State.EXPIRED, t.note);
                 }
             }
         }

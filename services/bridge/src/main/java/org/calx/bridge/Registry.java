@@ -5,6 +5,9 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.calx.bridge.api.Shapes.Kind;
 import org.calx.bridge.chain.Order.Action;
 import org.calx.grid.api.Transferring.ReceivedLease;
@@ -21,27 +24,71 @@ enum Registry {
         @Override
         List<Asset> inCustody(Rpc venue) {
             return venue.list("private/grid.get_received_leases", new NoParams(), ReceivedLease.class).stream()
-                    .map(lease -> new Asset(lease.leaseId(), lease.fromAccount(), lease.reference(), lease.startS(), lease.endS(),
+                    .map(lease -> new Asset(
+                            lease.leaseId(),
+                            lease.fromAccount(),
+                            lease.reference(),
+                            lease.startS(),
+                            lease.endS(),
                             lease.gpus() * (lease.endS() - lease.startS()) / Amounts.HOUR_S,
-                            metadata(lease.gpus() + " " + lease.model() + " in " + lease.region() + ", " + Instant.ofEpochSecond(lease.startS())
-                                    + " to " + Instant.ofEpochSecond(lease.endS()), Map.of("lease_id", lease.leaseId(), "model", lease.model(),
-                                    "gpus", lease.gpus(), "region", lease.region()))))
+                            metadata(
+                                    lease.gpus() + " " + lease.model() + " in " + lease.region() + ", "
+                                            + Instant.ofEpochSecond(lease.startS()) + " to "
+                                            + Instant.ofEpochSecond(lease.endS()),
+                                    Map.of(
+                                            "lease_id",
+                                            lease.leaseId(),
+                                            "model",
+                                            lease.model(),
+                                            "gpus",
+                                            lease.gpus(),
+                                            "region",
+                                            lease.region()))))
                     .toList();
         }
 
         @Override
         void handOver(Rpc venue, long assetId, int toAccountId, String requestId) {
-            venue.call("private/grid.transfer_lease", new TransferLease(requestId, assetId, toAccountId, requestId), JsonNode.class);
+            venue.call(
+                    "private/grid.transfer_lease",
+                    new TransferLease(requestId, assetId, toAccountId, requestId),
+                    JsonNode.class);
         }
     },
     TITLES(Kind.TITLE, Action.MINT_TITLE) {
         @Override
         List<Asset> inCustody(Rpc venue) {
-            return List.of();
+            return venue.list("private/finance.get_titles", new NoParams(), JsonNode.class).stream()
+                    .filter(title -> title.has("from_account"))
+                    .map(title -> new Asset(
+                            title.path("title_id").asLong(),
+                            title.path("from_account").asInt(),
+                            title.path("reference").asString(""),
+                            0,
+                            0,
+                            1,
+                            metadata(
+                                    "A node with " + title.path("gpus") + " "
+                                            + title.path("model").asString(),
+                                    Stream.of("title_id", "model", "gpus", "grade", "uuids", "simulated")
+                                            .collect(Collectors.toMap(Function.identity(), title::path)))))
+                    .toList();
         }
 
         @Override
         void handOver(Rpc venue, long assetId, int toAccountId, String requestId) {
+            venue.call(
+                    "private/finance.transfer_title",
+                    Map.of(
+                            "request_id",
+                            requestId,
+                            "title_id",
+                            assetId,
+                            "to_account",
+                            toAccountId,
+                            "reference",
+                            requestId),
+                    JsonNode.class);
         }
     };
 
@@ -64,7 +111,9 @@ enum Registry {
 
     /** A token's metadata as a URI that needs no server. */
     private static String metadata(String name, Map<String, Object> properties) {
-        return "data:application/json;base64," + Base64.getEncoder().encodeToString(
-                ApiJson.MAPPER.writeValueAsBytes(new TreeMap<>(Map.of("name", name, "properties", new TreeMap<>(properties)))));
+        return "data:application/json;base64,"
+                + Base64.getEncoder()
+                        .encodeToString(ApiJson.MAPPER.writeValueAsBytes(
+                                new TreeMap<>(Map.of("name", name, "properties", new TreeMap<>(properties)))));
     }
 }

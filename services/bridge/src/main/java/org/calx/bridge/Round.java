@@ -16,8 +16,8 @@ import org.calx.bridge.chain.ChainException;
 import org.calx.bridge.chain.Inbox;
 import org.calx.bridge.chain.Message;
 import org.calx.bridge.chain.Nodes;
-import org.calx.bridge.chain.Portal.Block;
 import org.calx.bridge.chain.Portal;
+import org.calx.bridge.chain.Portal.Block;
 import org.calx.bridge.chain.Relayer;
 import org.calx.bridge.chain.Rules;
 import org.calx.grid.client.Rpc;
@@ -41,7 +41,13 @@ final class Round {
      *
      * @param pending messages of blocks that are not final, which may yet disappear
      */
-    record Sight(Block finalised, Rules rules, Contracts contracts, boolean paused, long vaultMicros, List<Message> pending) {}
+    record Sight(
+            Block finalised,
+            Rules rules,
+            Contracts contracts,
+            boolean paused,
+            long vaultMicros,
+            List<Message> pending) {}
 
     Round(Settings settings, Nodes nodes, Books books, Orders orders) {
         this.settings = settings;
@@ -65,7 +71,8 @@ final class Round {
         if (chainId != portal.chainId()) {
             throw new ChainException("the nodes serve chain " + chainId + ", not " + portal.chainId(), true);
         }
-        Block finalised = block(nodes.reached("a finalised block", node -> Block.read(node, "finalized").number()));
+        Block finalised = block(nodes.reached(
+                "a finalised block", node -> Block.read(node, "finalized").number()));
         Inbox inbox = new Inbox(nodes, portal, finalised.number());
         Optional<String> contradiction = contradiction(books.get(Book::cursor), finalised, inbox);
         if (contradiction.isPresent()) {
@@ -75,11 +82,14 @@ final class Round {
         if (!drain(inbox, finalised)) {
             return Optional.empty();
         }
-        long vaultMicros = word(finalised.number(), "reserveMicros()").min(BigInteger.valueOf(Long.MAX_VALUE)).longValue();
+        long vaultMicros = word(finalised.number(), "reserveMicros()")
+                .min(BigInteger.valueOf(Long.MAX_VALUE))
+                .longValue();
         Book.Cursor cursor = books.get(book -> {
             orders.expire(book, finalised.timeS());
             if (vaultMicros < book.cursor().reserveMicros()) {
-                book.halt("the vault holds " + Amounts.decimal(vaultMicros) + " and should hold " + Amounts.decimal(book.cursor().reserveMicros()));
+                book.halt("the vault holds " + Amounts.decimal(vaultMicros) + " and should hold "
+                        + Amounts.decimal(book.cursor().reserveMicros()));
             }
             return book.cursor();
         });
@@ -88,13 +98,15 @@ final class Round {
 
     private Optional<String> contradiction(Book.Cursor cursor, Block finalised, Inbox inbox) {
         if (cursor.portal() != null && !cursor.portal().equals(portal)) {
-            return Optional.of("the store belongs to portal " + cursor.portal().address() + " on chain " + cursor.portal().chainId());
+            return Optional.of("the store belongs to portal " + cursor.portal().address() + " on chain "
+                    + cursor.portal().chainId());
         }
         Block last = cursor.block();
         if (last != null) {
             String hash = block(last.number()).hash();
             if (!hash.equals(last.hash())) {
-                return Optional.of("finalised block " + last.number() + " has changed from " + last.hash() + " to " + hash);
+                return Optional.of(
+                        "finalised block " + last.number() + " has changed from " + last.hash() + " to " + hash);
             }
             if (finalised.number() < last.number()) {
                 throw new ChainException("the nodes are behind finalised block " + last.number(), true);
@@ -131,19 +143,30 @@ final class Round {
         long head = nodes.reached("the newest block", node -> node.quantity("eth_blockNumber"));
         Rules rules = nodes.agreed("the rules", node -> portal.rules(node, Abi.hex(head)));
         boolean paused = word(head, "paused()").signum() != 0;
-        Map<String, String> feeds = new TreeMap<>(known == null ? Map.of() : known.contracts().feeds());
+        Map<String, String> feeds =
+                new TreeMap<>(known == null ? Map.of() : known.contracts().feeds());
         for (String name : settings.feeds()) {
-            feeds.computeIfAbsent(name, _ -> Optional.of(Abi.address(word(finalised.number(), "feeds(string)", new Utf8String(name))))
-                    .filter(address -> !Abi.ZERO.equals(address)).orElse(null));
+            feeds.computeIfAbsent(
+                    name, _ -> Optional.of(Abi.address(word(finalised.number(), "feeds(string)", new Utf8String(name))))
+                            .filter(address -> !Abi.ZERO.equals(address))
+                            .orElse(null));
         }
-        Contracts old = known == null ? new Contracts(address(head, "token()"), address(head, "leases()"), address(head, "titles()"), feeds) : known.contracts();
+        Contracts old = known == null
+                ? new Contracts(address(head, "token()"), address(head, "leases()"), address(head, "titles()"), feeds)
+                : known.contracts();
         List<Message> pending = List.of();
         try {
             pending = new Inbox(nodes, portal, head).after(cursor.number(), cursor.digest());
         } catch (ChainException e) {
             // The head may change while it is read, and pending messages are only shown.
         }
-        return new Sight(finalised, rules, new Contracts(old.stablecoin(), old.leases(), old.titles(), feeds), paused, vaultMicros, pending);
+        return new Sight(
+                finalised,
+                rules,
+                new Contracts(old.stablecoin(), old.leases(), old.titles(), feeds),
+                paused,
+                vaultMicros,
+                pending);
     }
 
     /** Orders what is due: rounds, mints and anchors. A service that is down holds up only its own part. @param venue null for none */
@@ -152,9 +175,13 @@ final class Round {
         for (Registry registry : settings.registries()) {
             attempt(registry.name().toLowerCase(Locale.ROOT), new Custody(registry, venue, books, orders)::reconcile);
         }
-        if (settings.anchorIntervalS() > 0 && books.get(book -> book.nowS() >= book.fact("anchored at", Long.class).orElse(0L) + settings.anchorIntervalS())) {
+        if (settings.anchorIntervalS() > 0
+                && books.get(book ->
+                        book.nowS() >= book.fact("anchored at", Long.class).orElse(0L) + settings.anchorIntervalS())) {
             attempt("anchors", () -> {
-                String checkpoint = venue.call("public/supervision.get_checkpoint", Map.of(), JsonNode.class).path("checkpoint").asString("");
+                String checkpoint = venue.call("public/supervision.get_checkpoint", Map.of(), JsonNode.class)
+                        .path("checkpoint")
+                        .asString("");
                 books.run(book -> orders.anchor(book, checkpoint));
             });
         }
@@ -162,11 +189,18 @@ final class Round {
 
     /** Sends the orders that have enough signatures, except those of accounts that were restricted meanwhile. */
     void relay(Relayer relayer, Sight sight, long nowS) {
-        List<Transfer> sending = books.get(book -> book.halted().isPresent() ? List.of() : book.in(State.SENDING).stream()
-                .filter(t -> t.accountId == 0 || orders.cash().status(t.accountId) == AccountStatus.ACTIVE).toList());
-        Set<Long> mined = sight.pending().stream().filter(message -> message.kind() == Message.Kind.EXECUTED).map(Message::subject).collect(Collectors.toSet());
+        List<Transfer> sending = books.get(book -> book.halted().isPresent()
+                ? List.of()
+                : book.in(State.SENDING).stream()
+                        .filter(t -> t.accountId == 0 || orders.cash().status(t.accountId) == AccountStatus.ACTIVE)
+                        .toList());
+        Set<Long> mined = sight.pending().stream()
+                .filter(message -> message.kind() == Message.Kind.EXECUTED)
+                .map(Message::subject)
+                .collect(Collectors.toSet());
         List<Relayer.Ready> ready = sending.stream()
-                .filter(t -> !sight.paused() && !mined.contains(t.id) && settings.missingSignatures(t, sight.rules()) == 0)
+                .filter(t ->
+                        !sight.paused() && !mined.contains(t.id) && settings.missingSignatures(t, sight.rules()) == 0)
                 .map(t -> new Relayer.Ready(t.id, () -> t.order.call(settings.signatures(t, sight.rules()))))
                 .toList();
         relayer.relay(nodes, ready, nowS);

@@ -29,9 +29,25 @@ import org.calx.grid.client.Rpc;
  * @param venue null without a gateway
  * @param anchorIntervalS 0 for no anchors
  */
-record Settings(Portal portal, List<Node> nodes, int nodeQuorum, Wallet relayer, List<Wallet> signers, long maxGasPriceWei, Duration poll,
-        long stallAfterS, long orderLifetimeS, int accountId, org.calx.model.Currency currency, long minWithdrawalMicros, long accountLimitMicros,
-        long destinationWaitS, List<String> feeds, Rpc venue, List<Registry> registries, long anchorIntervalS) {
+record Settings(
+        Portal portal,
+        List<Node> nodes,
+        int nodeQuorum,
+        Wallet relayer,
+        List<Wallet> signers,
+        long maxGasPriceWei,
+        Duration poll,
+        long stallAfterS,
+        long orderLifetimeS,
+        int accountId,
+        org.calx.model.Currency currency,
+        long minWithdrawalMicros,
+        long accountLimitMicros,
+        long destinationWaitS,
+        List<String> feeds,
+        Rpc venue,
+        List<Registry> registries,
+        long anchorIntervalS) {
 
     private static final long MAX_MICROS = 1_000_000_000_000_000L;
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -41,29 +57,45 @@ record Settings(Portal portal, List<Node> nodes, int nodeQuorum, Wallet relayer,
     static Settings of(ConfigFile file) {
         // The API is declared also without a chain, for the published contract.
         boolean hasChain = BridgeProvider.KEYS.stream().anyMatch(file::has);
-        Duration timeout = file.duration("rpc-timeout", Duration.ofMillis(100), Duration.ofMinutes(1), Duration.ofSeconds(10));
-        List<Node> nodes = file.texts("rpc").stream().distinct().<Node>map(url -> parse(file, "rpc", () -> new HttpNode(url, timeout))).toList();
+        Duration timeout =
+                file.duration("rpc-timeout", Duration.ofMillis(100), Duration.ofMinutes(1), Duration.ofSeconds(10));
+        List<Node> nodes = file.texts("rpc").stream()
+                .distinct()
+                .<Node>map(url -> parse(file, "rpc", () -> new HttpNode(url, timeout)))
+                .toList();
         if (hasChain && nodes.isEmpty()) {
             throw file.wrong("rpc", "must list the URL of at least one node");
         }
-        List<Registry> registries = Stream.of(Registry.values()).filter(each -> file.yes(each.name().toLowerCase(Locale.ROOT), false)).toList();
-        long anchorIntervalS = file.duration("anchor-interval", Duration.ZERO, MONTH, Duration.ZERO).toSeconds();
+        List<Registry> registries = Stream.of(Registry.values())
+                .filter(each -> file.yes(each.name().toLowerCase(Locale.ROOT), false))
+                .toList();
+        long anchorIntervalS = file.duration("anchor-interval", Duration.ZERO, MONTH, Duration.ZERO)
+                .toSeconds();
         int majority = nodes.size() / 2 + 1;
         return new Settings(
-                hasChain ? new Portal(file.decimal("chain-id", 0, 1, 1L << 52), parse(file, "portal", () -> Abi.address(file.text("portal")))) : null,
+                hasChain
+                        ? new Portal(
+                                file.decimal("chain-id", 0, 1, 1L << 52),
+                                parse(file, "portal", () -> Abi.address(file.text("portal"))))
+                        : null,
                 nodes,
                 file.whole("rpc-quorum", majority, Math.max(1, nodes.size()), majority),
                 hasChain ? Wallet.read(file.path("relayer-key")) : null,
-                file.texts("signer-keys").stream().map(path -> Wallet.read(file.beside(path))).toList(),
+                file.texts("signer-keys").stream()
+                        .map(path -> Wallet.read(file.beside(path)))
+                        .toList(),
                 decimal(file, "max-gas-price", 9, 200_000_000_000L),
                 file.duration("poll", Duration.ofMillis(100), Duration.ofMinutes(10), Duration.ofSeconds(12)),
-                file.duration("stall-after", SECOND, MONTH, Duration.ofMinutes(30)).toSeconds(),
-                file.duration("order-lifetime", Duration.ofMinutes(1), MONTH, Duration.ofDays(1)).toSeconds(),
+                file.duration("stall-after", SECOND, MONTH, Duration.ofMinutes(30))
+                        .toSeconds(),
+                file.duration("order-lifetime", Duration.ofMinutes(1), MONTH, Duration.ofDays(1))
+                        .toSeconds(),
                 hasChain ? file.whole("account", 1, Integer.MAX_VALUE) : 0,
                 file.oneOf("currency", org.calx.model.Currency.class, org.calx.model.Currency.USD),
                 decimal(file, "min-withdrawal", 6, 10_000_000L),
                 decimal(file, "account-daily-limit", 6, 100_000_000_000L),
-                file.duration("destination-wait", Duration.ZERO, MONTH, Duration.ofDays(1)).toSeconds(),
+                file.duration("destination-wait", Duration.ZERO, MONTH, Duration.ofDays(1))
+                        .toSeconds(),
                 file.texts("feeds"),
                 registries.isEmpty() && anchorIntervalS == 0 ? null : venue(file, !registries.isEmpty()),
                 registries,
@@ -71,7 +103,9 @@ record Settings(Portal portal, List<Node> nodes, int nodeQuorum, Wallet relayer,
     }
 
     private static Rpc venue(ConfigFile file, boolean signedIn) {
-        return signedIn ? new HttpRpc(file.text("gateway"), file.text("client-id"), secret(file)) : new HttpRpc(file.text("gateway"));
+        return signedIn
+                ? new HttpRpc(file.text("gateway"), file.text("client-id"), secret(file))
+                : new HttpRpc(file.text("gateway"));
     }
 
     private static String secret(ConfigFile file) {
@@ -109,7 +143,8 @@ record Settings(Portal portal, List<Node> nodes, int nodeQuorum, Wallet relayer,
 
     private Stream<String> available(Transfer t, Rules rules) {
         return rules.signers().stream()
-                .filter(address -> t.signatures.containsKey(address) || signers.stream().anyMatch(own -> own.address().equals(address)))
+                .filter(address -> t.signatures.containsKey(address)
+                        || signers.stream().anyMatch(own -> own.address().equals(address)))
                 .limit(rules.needed(t.order, t.large));
     }
 }

@@ -30,22 +30,60 @@ record SignerMethods(Bridge bridge, Methods methods) {
     private static final int PAGE = 100;
 
     void declare() {
-        methods.query(new Head("get_info", Access.PUBLIC, "Returns the bridge's state, contracts and limits."), new NoParams(),
-                new BridgeInfo(Health.STARTING, Optional.empty(), 1, ADDRESS, 76, 900, "USD", BigDecimal.TEN, BigDecimal.valueOf(100_000), BigDecimal.ZERO,
-                        BigDecimal.ZERO, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()),
+        methods.query(
+                new Head("get_info", Access.PUBLIC, "Returns the bridge's state, contracts and limits."),
+                new NoParams(),
+                new BridgeInfo(
+                        Health.STARTING,
+                        Optional.empty(),
+                        1,
+                        ADDRESS,
+                        76,
+                        900,
+                        "USD",
+                        BigDecimal.TEN,
+                        BigDecimal.valueOf(100_000),
+                        BigDecimal.ZERO,
+                        BigDecimal.ZERO,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty()),
                 (book, _, _) -> info(book));
-        UnsignedOrder example = new UnsignedOrder(new Order(Order.Action.WITHDRAW, 7, ADDRESS, "0x0", 10_000_000, 0, NOW_S, ""), 1, List.of());
-        methods.list(new Head("get_unsigned", Access.PUBLIC, "Lists up to 100 orders that lack signatures, oldest first."), new OrderFilter(0), example,
-                (book, _, filter) -> bridge.sight().isEmpty() || book.halted().isPresent() ? List.of() : book.in(State.SENDING).stream()
-                        .filter(t -> t.id > filter.after()).map(this::unsigned).filter(each -> each.missing() > 0).limit(PAGE).toList());
-        methods.command(new Head("add_signature", Access.PUBLIC, "Adds a signer's EIP-712 signature to an order.", NOT_FOUND),
-                new AddSignature(7, "0x" + "11".repeat(64) + "1b"), example, this::addSignature);
-        methods.command(new Head("halt", Access.OPERATOR, "Stops all traffic with the chain. Locks go on."), new Halt("The issuer has lost its peg."), "ok",
+        UnsignedOrder example = new UnsignedOrder(
+                new Order(Order.Action.WITHDRAW, 7, ADDRESS, "0x0", 10_000_000, 0, NOW_S, ""), 1, List.of());
+        methods.list(
+                new Head("get_unsigned", Access.PUBLIC, "Lists up to 100 orders that lack signatures, oldest first."),
+                new OrderFilter(0),
+                example,
+                (book, _, filter) -> bridge.sight().isEmpty() || book.halted().isPresent()
+                        ? List.of()
+                        : book.in(State.SENDING).stream()
+                                .filter(t -> t.id > filter.after())
+                                .map(this::unsigned)
+                                .filter(each -> each.missing() > 0)
+                                .limit(PAGE)
+                                .toList());
+        methods.command(
+                new Head("add_signature", Access.PUBLIC, "Adds a signer's EIP-712 signature to an order.", NOT_FOUND),
+                new AddSignature(7, "0x" + "11".repeat(64) + "1b"),
+                example,
+                this::addSignature);
+        methods.command(
+                new Head("halt", Access.OPERATOR, "Stops all traffic with the chain. Locks go on."),
+                new Halt("The issuer has lost its peg."),
+                "ok",
                 (book, caller, halt) -> {
                     book.halt(caller.name() + ": " + halt.reason().replaceAll("\\p{Cntrl}", " "));
                     return "ok";
                 });
-        methods.command(new Head("resume", Access.OPERATOR, "Ends a halt. The bridge halts again if its books contradict the chain."), new NoParams(), "ok",
+        methods.command(
+                new Head(
+                        "resume",
+                        Access.OPERATOR,
+                        "Ends a halt. The bridge halts again if its books contradict the chain."),
+                new NoParams(),
+                "ok",
                 (book, _, _) -> {
                     if (book.halted().isPresent()) {
                         book.resume();
@@ -57,23 +95,44 @@ record SignerMethods(Bridge bridge, Methods methods) {
     private BridgeInfo info(Book book) {
         Settings settings = bridge.settings;
         Optional<Round.Sight> sight = bridge.sight();
-        return new BridgeInfo(bridge.health(book), book.halted(), settings.portal().chainId(), settings.portal().address(), bridge.senderId(),
-                settings.accountId(), settings.currency().name(), Amounts.decimal(settings.minWithdrawalMicros()), Amounts.decimal(settings.accountLimitMicros()),
-                Amounts.decimal(book.cursor().reserveMicros()), Amounts.decimal(book.availableMicros()), sight.map(seen -> Amounts.decimal(seen.vaultMicros())),
-                sight.map(seen -> seen.finalised().number()), sight.map(Round.Sight::contracts), sight.map(Round.Sight::rules));
+        return new BridgeInfo(
+                bridge.health(book),
+                book.halted(),
+                settings.portal().chainId(),
+                settings.portal().address(),
+                bridge.senderId(),
+                settings.accountId(),
+                settings.currency().name(),
+                Amounts.decimal(settings.minWithdrawalMicros()),
+                Amounts.decimal(settings.accountLimitMicros()),
+                Amounts.decimal(book.cursor().reserveMicros()),
+                Amounts.decimal(book.availableMicros()),
+                sight.map(seen -> Amounts.decimal(seen.vaultMicros())),
+                sight.map(seen -> seen.finalised().number()),
+                sight.map(Round.Sight::contracts),
+                sight.map(Round.Sight::rules));
     }
 
     private UnsignedOrder addSignature(Book book, Caller caller, AddSignature request) {
-        Transfer t = book.find(request.orderId()).filter(found -> found.state == State.SENDING)
+        Transfer t = book.find(request.orderId())
+                .filter(found -> found.state == State.SENDING)
                 .orElseThrow(() -> NOT_FOUND.because("order " + request.orderId() + " is not open"));
-        Rules rules = bridge.sight().orElseThrow(() -> ApiError.SERVICE_UNAVAILABLE.because("the chain has not been read yet")).rules();
-        String signer = Wallet.signer(t.order.digest(bridge.settings.portal()), request.signature()).filter(rules.signers()::contains)
-                .orElseThrow(() -> ApiException.invalid("signature", "is not that of one of the portal's signers over this order"));
+        Rules rules = bridge.sight()
+                .orElseThrow(() -> ApiError.SERVICE_UNAVAILABLE.because("the chain has not been read yet"))
+                .rules();
+        String signer = Wallet.signer(t.order.digest(bridge.settings.portal()), request.signature())
+                .filter(rules.signers()::contains)
+                .orElseThrow(() -> ApiException.invalid(
+                        "signature", "is not that of one of the portal's signers over this order"));
         t.signatures.put(signer, request.signature());
         return unsigned(book.save(t));
     }
 
     private UnsignedOrder unsigned(Transfer t) {
-        return new UnsignedOrder(t.order, bridge.settings.missingSignatures(t, bridge.sight().orElseThrow().rules()), List.copyOf(t.signatures.keySet()));
+        return new UnsignedOrder(
+                t.order,
+                bridge.settings.missingSignatures(
+                        t, bridge.sight().orElseThrow().rules()),
+                List.copyOf(t.signatures.keySet()));
     }
 }

@@ -67,8 +67,19 @@ final class Transfer {
 
     TransferView view() {
         boolean isAsset = kind == Kind.LEASE || kind == Kind.TITLE;
-        return new TransferView(id, kind, state, createdS, Optional.of(micros).filter(_ -> !isAsset).map(Amounts::decimal),
-                Optional.ofNullable(address), Optional.of(assetId).filter(_ -> isAsset), Optional.of(toAccountId).filter(to -> to > 0), large,
-                Optional.ofNullable(hashlock), Optional.ofNullable(secret), Optional.of(expiresS).filter(s -> s > 0), Optional.ofNullable(note));
+        return new TransferView(
+                id,
+                kind,
+                state,
+                createdS,
+                Optional.of(micros).filter(_ -> !isAsset).map(Amounts::decimal),
+                Optional.ofNullable(address),
+                Optional.of(assetId).filter(_ -> isAsset),
+                Optional.of(toAccountId).filter(to -> to > 0),
+                large,
+                Optional.ofNullable(hashlock),
+                Optional.ofNullable(secret),
+                Optional.of(expiresS).filter(s -> s > 0),
+                Optional.ofNullable(note));
     }
 }

@@ -41,21 +41,55 @@ abstract class BridgeTestBase {
 
     /** Rents eight GPUs for ten hours from tomorrow, and hands the lease to the bridge. @return the token's id */
     long tokeniseLease(String reference) {
-        long lease = world.call(BridgedVenue.ALICE, "grid.rent", "request_id", UUID.randomUUID().toString(), "model", "H100", "gpus", 8, "hours", 10,
-                "start_s", world.nowS + 86_400).path("lease_id").asLong();
+        long lease = world.call(
+                        BridgedVenue.ALICE,
+                        "grid.rent",
+                        "request_id",
+                        UUID.randomUUID().toString(),
+                        "model",
+                        "H100",
+                        "gpus",
+                        8,
+                        "hours",
+                        10,
+                        "start_s",
+                        world.nowS + 86_400)
+                .path("lease_id")
+                .asLong();
         world.work();
-        world.call(BridgedVenue.ALICE, "grid.transfer_lease", "request_id", "t", "lease_id", lease, "to_account", BridgedVenue.TREASURY, "reference", reference);
+        world.call(
+                BridgedVenue.ALICE,
+                "grid.transfer_lease",
+                "request_id",
+                "t",
+                "lease_id",
+                lease,
+                "to_account",
+                BridgedVenue.TREASURY,
+                "reference",
+                reference);
         world.work();
         return world.lastTransfer(BridgedVenue.ALICE).path("transfer_id").asLong();
     }
 
     long hours(Transactor holder, long token) {
-        return world.view(contract("leases"), "balanceOf(address,uint256)", holder.wallet().address(), token).longValue();
+        return world.view(
+                        contract("leases"),
+                        "balanceOf(address,uint256)",
+                        holder.wallet().address(),
+                        token)
+                .longValue();
     }
 
     void sell(long token, long hours) {
-        world.alice.send(contract("leases"), "safeTransferFrom(address,address,uint256,uint256,bytes)", world.alice.wallet().address(),
-                world.bob.wallet().address(), token, hours, DynamicBytes.DEFAULT);
+        world.alice.send(
+                contract("leases"),
+                "safeTransferFrom(address,address,uint256,uint256,bytes)",
+                world.alice.wallet().address(),
+                world.bob.wallet().address(),
+                token,
+                hours,
+                DynamicBytes.DEFAULT);
     }
 
     JsonNode received(int account) {

@@ -12,11 +12,9 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -28,9 +26,6 @@ import org.calx.api.client.EventFeed;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.app.config.ConfigFile;
-import org.calx.bridge.Bridge;
-import org.calx.bridge.BridgeProvider;
-import org.calx.bridge.Settings;
 import org.calx.bridge.chain.Abi;
 import org.calx.bridge.chain.Node;
 import org.calx.bridge.chain.Portal;
@@ -40,12 +35,12 @@ import org.calx.bridge.chain.Wallet;
 import org.calx.bridge.tool.Anvil;
 import org.calx.bridge.tool.Cosigner;
 import org.calx.grid.GridProvider;
-import org.calx.grid.protocol.Enrolment.Price;
 import org.calx.grid.client.AgentClient;
 import org.calx.grid.client.Rpc;
 import org.calx.grid.client.RpcException;
 import org.calx.grid.client.SimulatedCluster;
 import org.calx.grid.protocol.Enrolment.GradeClass;
+import org.calx.grid.protocol.Enrolment.Price;
 import org.calx.model.PrivilegeSet;
 import org.calx.model.SenderRole;
 import org.calx.service.Connection;
@@ -78,12 +73,14 @@ final class BridgedVenue implements AutoCloseable {
     static final Instant START = Instant.parse("2027-01-15T12:00:00Z");
 
     /** The bridge has the first two. Rounds need three, and large payments four. */
-    static final List<Wallet> SIGNERS = IntStream.range(0, 4).mapToObj(n -> wallet("signer " + n)).toList();
+    static final List<Wallet> SIGNERS =
+            IntStream.range(0, 4).mapToObj(n -> wallet("signer " + n)).toList();
 
     private static final int GRID = 20;
     private static final int GATEWAY = 21;
     private static final long STEP_NS = 100_000_000;
-    private static final Standby.Timing TIMING = Standby.Timing.of(Duration.ofMillis(200), Duration.ofMillis(600), false);
+    private static final Standby.Timing TIMING =
+            Standby.Timing.of(Duration.ofMillis(200), Duration.ofMillis(600), false);
 
     final Anvil anvil = new Anvil(CACHE, "--timestamp", Long.toString(START.getEpochSecond()));
     final Node chain = anvil.node();
@@ -102,10 +99,7 @@ final class BridgedVenue implements AutoCloseable {
         throw new RpcException("service_unavailable", "it is down");
     };
 
-    /** Whether the process dies after each write to its store, each transaction and each handover. */
-    boolean crashing;
-
-    int crashes;
+    final Crashes crashes = new Crashes();
     long nowS = START.getEpochSecond();
 
     private final VenueMirror books = new VenueMirror(Detail.ACCOUNTS);
@@ -115,23 +109,17 @@ final class BridgedVenue implements AutoCloseable {
     private Settings settings;
     private Hosted bridge;
     private SimulatedCluster cluster;
-    private String stored = "";
-    private boolean dead;
     private long cycleNs;
 
     private record Hosted(Store store, ServiceRuntime runtime, ServiceApi api) {}
-
-    /** Ends the bridge's process, as far as its own code can tell. */
-    private static final class Killed extends Error {
-        private static final long serialVersionUID = 1L;
-    }
 
     /** @param config overrides the bridge's keys */
     BridgedVenue(Path folder, int decimals, String config) throws IOException {
         this.folder = folder;
         anvil.fund(wallet("relayer"));
         dollar = alice.deploy("TestDollar", decimals);
-        portal = alice.deployPortal(dollar, new Rules(SIGNERS.stream().map(Wallet::address).toList(), 2, 3, 4, 5_000 * DOLLAR));
+        portal = alice.deployPortal(
+                dollar, new Rules(SIGNERS.stream().map(Wallet::address).toList(), 2, 3, 4, 5_000 * DOLLAR));
         for (Transactor person : List.of(alice, bob)) {
             BigInteger units = BigInteger.valueOf(FUNDS).multiply(BigInteger.TEN.pow(decimals));
             person.send(dollar, "mint(address,uint256)", person.wallet().address(), units);
@@ -162,7 +150,8 @@ final class BridgedVenue implements AutoCloseable {
             relayer-key = relayer, signer-keys = ["signer 0", "signer 1"], stall-after = 7d
             gateway = "%1$s", client-id = unused, client-secret-file = relayer
             """.formatted(anvil.url(), portal.chainId(), portal.address(), TREASURY);
-        settings = Settings.of(ConfigFile.read(Files.writeString(folder.resolve("bridge.conf"), text + config), BridgeProvider.KEYS));
+        settings = Settings.of(
+                ConfigFile.read(Files.writeString(folder.resolve("bridge.conf"), text + config), BridgeProvider.KEYS));
         restart();
         work();
     }
@@ -170,8 +159,15 @@ final class BridgedVenue implements AutoCloseable {
     /** Starts the grid, with eight H100 nodes at 2.00. */
     void startGrid() throws IOException {
         host(new GridProvider(() -> Instant.ofEpochSecond(nowS)), GRID, "silence-timeout = 1d");
-        cluster = new SimulatedCluster(new AgentClient(as(0)), Hash.sha3String("cluster").substring(2));
-        cluster.join(as(SELLER).call("private/grid.create_join_token", Map.of(), JsonNode.class).path("token").asString(), "north", "DE");
+        cluster = new SimulatedCluster(
+                new AgentClient(as(0)), Hash.sha3String("cluster").substring(2));
+        cluster.join(
+                as(SELLER)
+                        .call("private/grid.create_join_token", Map.of(), JsonNode.class)
+                        .path("token")
+                        .asString(),
+                "north",
+                "DE");
         cluster.offer(8, GradeClass.A, BigDecimal.ONE, new Price("H100", BigDecimal.TWO, false, Optional.empty(), 0));
         cluster.tick();
     }
@@ -181,7 +177,8 @@ final class BridgedVenue implements AutoCloseable {
         venue.done(venue.operator.registerSender(sender, SenderRole.SERVICE, 0));
         venue.done(venue.operator.setPrivileges(sender, PrivilegeSet.of(provider.privileges())));
         IntStream.rangeClosed(ALICE, TREASURY).forEach(account -> allow(account, sender, FUNDS));
-        ConfigFile file = ConfigFile.readWithAnyKeys(Files.writeString(folder.resolve(provider.name() + ".conf"), config));
+        ConfigFile file =
+                ConfigFile.readWithAnyKeys(Files.writeString(folder.resolve(provider.name() + ".conf"), config));
         neighbours.add(host(provider, sender, (runtime, api) -> provider.create(runtime, api, file)));
         work();
     }
@@ -189,7 +186,8 @@ final class BridgedVenue implements AutoCloseable {
     private Hosted host(ServiceProvider provider, int sender, BiFunction<ServiceRuntime, ServiceApi, Service> create) {
         Store store = Store.sqlite(folder.resolve(provider.name() + ".db"));
         store.migrate(provider.name(), provider.migrations());
-        ServiceRuntime runtime = new ServiceRuntime(Connection.of(venue.exchange, venue.exchange::feed), sender, null, TIMING, provider.detail());
+        ServiceRuntime runtime = new ServiceRuntime(
+                Connection.of(venue.exchange, venue.exchange::feed), sender, null, TIMING, provider.detail());
         ServiceApi api = new ServiceApi(provider.name());
         runtime.start(create.apply(runtime, api), store);
         return new Hosted(store, runtime, api);
@@ -198,45 +196,28 @@ final class BridgedVenue implements AutoCloseable {
     /** Drops the bridge with all that it has in memory, and starts another on its store. */
     void restart() {
         stop();
-        dead = false;
-        List<Node> watched = nodes.stream().<Node>map(node -> (method, params) -> {
-            JsonNode result = node.call(method, params);
-            dieIf("eth_sendRawTransaction".equals(method));
-            return result;
-        }).toList();
-        Rpc services = (method, params) -> {
-            JsonNode result = asGateway(method, params);
-            dieIf(method.contains(".transfer_") && !handedOver.contains(params) && handedOver.add(params));
-            return result;
-        };
+        List<Node> watched = nodes.stream().map(crashes::afterSending).toList();
+        Rpc services = crashes.afterHandover(this::asGateway);
         Executor serviceThread = task -> {
             task.run();
-            dieIf(hasWritten());
+            crashes.afterWriting(bridge.store());
         };
-        bridge = host(new BridgeProvider(), SENDER, (runtime, api) -> new Bridge(runtime, api, settings,
-                new Bridge.Wiring(() -> Instant.ofEpochSecond(nowS), Runnable::run, serviceThread, watched, services)));
+        bridge = host(
+                new BridgeProvider(),
+                SENDER,
+                (runtime, api) -> new Bridge(
+                        runtime,
+                        api,
+                        settings,
+                        new Bridge.Wiring(
+                                () -> Instant.ofEpochSecond(nowS), Runnable::run, serviceThread, watched, services)));
     }
-
-    private final Set<JsonNode> handedOver = new HashSet<>();
 
     private JsonNode asGateway(String method, JsonNode params) {
         try {
             return as(TREASURY).call(method, params);
         } catch (ApiException e) {
             throw new RpcException(e.error().message(), e.reason());
-        }
-    }
-
-    private boolean hasWritten() {
-        String before = stored;
-        stored = crashing ? bridge.store().transact(sql -> sql.query("SELECT body FROM transfer UNION ALL SELECT tag || (sequence IS NULL) FROM calx_outbox", row -> row.getString(1)).toString()) : "";
-        return !stored.equals(before);
-    }
-
-    private void dieIf(boolean changed) {
-        if (crashing && changed) {
-            dead = true;
-            throw new Killed();
         }
     }
 
@@ -252,15 +233,18 @@ final class BridgedVenue implements AutoCloseable {
             assertThat(cycle).as("cycles until the bridge is idle").isLessThan(10_000);
             cycleNs += STEP_NS;
             int busy;
+            boolean dead;
             do {
-                busy = neighbours.stream().mapToInt(other -> other.runtime().doWork(cycleNs)).sum();
+                busy = neighbours.stream()
+                        .mapToInt(other -> other.runtime().doWork(cycleNs))
+                        .sum();
                 busy += bridge.runtime().doWork(cycleNs) + feed.poll(books, 1_000);
-                dead |= crashing && hasWritten();
+                dead = crashes.isDead(bridge.store());
             } while (busy > 0 && !dead);
             if (dead) {
-                crashes++;
                 restart();
-            } else if (bridge.runtime().isWorking() && neighbours.stream().allMatch(other -> other.runtime().isWorking())) {
+            } else if (bridge.runtime().isWorking()
+                    && neighbours.stream().allMatch(other -> other.runtime().isWorking())) {
                 rounds++;
             }
         }
@@ -296,7 +280,8 @@ final class BridgedVenue implements AutoCloseable {
     }
 
     void allow(int account, int agent, long dollars) {
-        CompletableFuture<CommandOutcome> allowed = gateway.setAllowance(account, agent, dollars * DOLLAR, org.calx.model.Currency.USD);
+        CompletableFuture<CommandOutcome> allowed =
+                gateway.setAllowance(account, agent, dollars * DOLLAR, org.calx.model.Currency.USD);
         while (!allowed.isDone()) {
             gateway.poll();
         }
@@ -306,7 +291,8 @@ final class BridgedVenue implements AutoCloseable {
     /** The API of all services, as an account sees it. */
     Rpc as(int account) {
         return (method, params) -> {
-            for (Hosted hosted : Stream.concat(Stream.of(bridge), neighbours.stream()).toList()) {
+            for (Hosted hosted :
+                    Stream.concat(Stream.of(bridge), neighbours.stream()).toList()) {
                 for (MethodDeclaration declared : hosted.api().declaration().methods()) {
                     if (declared.name().equals(method)) {
                         JsonNode result = hosted.api().call(method, Caller.account(account, "key"), params);
@@ -345,7 +331,17 @@ final class BridgedVenue implements AutoCloseable {
     /** @return the transfer's number */
     long withdraw(int account, Transactor to, long dollars) {
         call(account, "bridge.add_destination", "destination", to.wallet().address());
-        return call(account, "bridge.withdraw", "request_id", UUID.randomUUID().toString(), "address", to.wallet().address(), "amount", dollars).path("transfer_id").asLong();
+        return call(
+                        account,
+                        "bridge.withdraw",
+                        "request_id",
+                        UUID.randomUUID().toString(),
+                        "address",
+                        to.wallet().address(),
+                        "amount",
+                        dollars)
+                .path("transfer_id")
+                .asLong();
     }
 
     /** How an account's free cash has changed, in dollars. */
@@ -354,7 +350,10 @@ final class BridgedVenue implements AutoCloseable {
     }
 
     long heldMicros(int account) {
-        return books.obligations().holds(account).stream().filter(hold -> hold.agentSenderId() == SENDER).mapToLong(ExchangeEvent.HoldChanged::heldMicros).sum();
+        return books.obligations().holds(account).stream()
+                .filter(hold -> hold.agentSenderId() == SENDER)
+                .mapToLong(ExchangeEvent.HoldChanged::heldMicros)
+                .sum();
     }
 
     /** How a person's tokens have changed, in dollars. */
@@ -363,7 +362,8 @@ final class BridgedVenue implements AutoCloseable {
     }
 
     BigInteger view(String contract, String signature, Object... arguments) {
-        return Abi.view(chain, contract, Abi.call(signature, arguments), "latest", 1).getFirst();
+        return Abi.view(chain, contract, Abi.call(signature, arguments), "latest", 1)
+                .getFirst();
     }
 
     @Override

@@ -40,7 +40,8 @@ class ContractsTest {
     @Test
     void viemUsesThePublishedAbiAndSwapsBetweenTwoChains() throws IOException, InterruptedException {
         String noon = Long.toString(BridgedVenue.START.getEpochSecond());
-        try (Anvil one = new Anvil(BridgedVenue.CACHE, "--timestamp", noon); Anvil two = new Anvil(BridgedVenue.CACHE, "--chain-id", "31338")) {
+        try (Anvil one = new Anvil(BridgedVenue.CACHE, "--timestamp", noon);
+                Anvil two = new Anvil(BridgedVenue.CACHE, "--chain-id", "31338")) {
             assertThat(run("node", "test/client.mjs", one.url(), two.url())).contains("passed: swapBetweenChains");
         }
     }
@@ -48,8 +49,11 @@ class ContractsTest {
     @Test
     void halmosProvesTheInvariantsAndRefutesTheFalseClaims() throws IOException, InterruptedException {
         String output = run("sh", "symbolic.sh");
-        List<String> verdicts = Pattern.compile("function ((check|refute)_\\w+)").matcher(Files.readString(FOLDER.resolve("test/Invariants.sol")))
-                .results().map(claim -> ("check".equals(claim.group(2)) ? "[PASS] " : "[FAIL] ") + claim.group(1)).toList();
+        List<String> verdicts = Pattern.compile("function ((check|refute)_\\w+)")
+                .matcher(Files.readString(FOLDER.resolve("test/Invariants.sol")))
+                .results()
+                .map(claim -> ("check".equals(claim.group(2)) ? "[PASS] " : "[FAIL] ") + claim.group(1))
+                .toList();
         assertThat(verdicts).hasSizeGreaterThan(10);
         assertThat(output).contains(verdicts).doesNotContain("WARNING");
     }

@@ -14,7 +14,6 @@ import java.util.Random;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.calx.bridge.Methods;
 import org.calx.bridge.chain.Abi;
 import org.calx.bridge.chain.ChainException;
 import org.calx.bridge.chain.Node;
@@ -31,19 +30,26 @@ import tools.jackson.databind.node.ObjectNode;
 class FaultsTest extends BridgeTestBase {
 
     private Node altering(String method, UnaryOperator<JsonNode> change) {
-        return (called, params) -> called.equals(method) ? change.apply(world.chain.call(called, params)) : world.chain.call(called, params);
+        return (called, params) -> called.equals(method)
+                ? change.apply(world.chain.call(called, params))
+                : world.chain.call(called, params);
     }
 
     private Node forgingLogs() {
         return altering("eth_getLogs", logs -> {
-            logs.forEach(log -> ((ObjectNode) log).put("data", log.path("data").asString().replaceFirst(".{10}$", "0fffffffff")));
+            logs.forEach(log ->
+                    ((ObjectNode) log).put("data", log.path("data").asString().replaceFirst(".{10}$", "0fffffffff")));
             return logs;
         });
     }
 
     /** Claims that the newest block is final. */
     private Node hasty() {
-        return (method, params) -> world.chain.call(method, Stream.of(params).map(param -> "finalized".equals(param) ? "latest" : param).toArray());
+        return (method, params) -> world.chain.call(
+                method,
+                Stream.of(params)
+                        .map(param -> "finalized".equals(param) ? "latest" : param)
+                        .toArray());
     }
 
     private static Node stalled() {
@@ -60,7 +66,8 @@ class FaultsTest extends BridgeTestBase {
                 if (Abi.quantity(filter.path("toBlock")) - Abi.quantity(filter.path("fromBlock")) > 2) {
                     throw new ChainException("range exceeds limit", true);
                 }
-                return ApiJson.MAPPER.valueToTree(world.chain.call(method, params).valueStream().limit(1).toList());
+                return ApiJson.MAPPER.valueToTree(
+                        world.chain.call(method, params).valueStream().limit(1).toList());
             }
             return world.chain.call(method, params);
         };
@@ -68,7 +75,10 @@ class FaultsTest extends BridgeTestBase {
 
     private void use(Node... nodes) throws IOException {
         world.nodes = List.of(nodes);
-        world.configure("stall-after = 30m\nrpc = " + IntStream.range(0, nodes.length).mapToObj(n -> "\"" + world.anvil.url() + "/" + n + "\"").toList());
+        world.configure("stall-after = 30m\nrpc = "
+                + IntStream.range(0, nodes.length)
+                        .mapToObj(n -> "\"" + world.anvil.url() + "/" + n + "\"")
+                        .toList());
     }
 
     @Test
@@ -90,7 +100,8 @@ class FaultsTest extends BridgeTestBase {
         assertThat(world.gain(world.bob)).isZero();
         world.pass(Duration.ofMinutes(2));
         world.settle();
-        assertThat(List.of(world.gain(ALICE), world.gain(world.bob), world.gain(TREASURY))).containsExactly(200.0, 100.0, -200.0);
+        assertThat(List.of(world.gain(ALICE), world.gain(world.bob), world.gain(TREASURY)))
+                .containsExactly(200.0, 100.0, -200.0);
 
         world.deposit(world.alice, ALICE, 50);
         world.finalise();
@@ -125,7 +136,8 @@ class FaultsTest extends BridgeTestBase {
     void forgedOmittedAndPagedLogsOnlyDelay() throws IOException {
         IntStream.rangeClosed(1, 7).forEach(dollars -> world.deposit(world.alice, ALICE, dollars));
         world.anvil.mine(20);
-        for (Node liar : List.of(forgingLogs(), altering("eth_getLogs", _ -> ApiJson.MAPPER.createArrayNode()), stalled())) {
+        for (Node liar :
+                List.of(forgingLogs(), altering("eth_getLogs", _ -> ApiJson.MAPPER.createArrayNode()), stalled())) {
             use(liar);
             assertThat(world.gain(ALICE)).isZero();
         }
@@ -138,8 +150,10 @@ class FaultsTest extends BridgeTestBase {
     @Test
     @Tag("long")
     void oneBadNodeOfThreeIsOutvoted() throws IOException {
-        Node inventing = altering("eth_call", data -> ApiJson.MAPPER.valueToTree(data.asString().replaceFirst("..$", "7f")));
-        Node forked = altering("eth_getBlockByNumber", block -> ((ObjectNode) block).put("hash", "0x" + "ab".repeat(32)));
+        Node inventing = altering(
+                "eth_call", data -> ApiJson.MAPPER.valueToTree(data.asString().replaceFirst("..$", "7f")));
+        Node forked =
+                altering("eth_getBlockByNumber", block -> ((ObjectNode) block).put("hash", "0x" + "ab".repeat(32)));
         Node babbling = (_, _) -> ApiJson.MAPPER.valueToTree(List.of("0x", 7));
         double credited = 0;
         for (Node bad : List.of(forgingLogs(), hasty(), stalled(), inventing, forked, babbling)) {
@@ -152,7 +166,8 @@ class FaultsTest extends BridgeTestBase {
             world.work();
             world.settle();
             credited += 60;
-            assertThat(List.of(health(), lastState(ALICE), world.gain(ALICE))).containsExactly("running", "done", credited);
+            assertThat(List.of(health(), lastState(ALICE), world.gain(ALICE)))
+                    .containsExactly("running", "done", credited);
         }
     }
 
@@ -193,20 +208,26 @@ class FaultsTest extends BridgeTestBase {
         use(forgingLogs(), flaky, stingy());
         long head = 0;
         for (int step = 0; step < 120; step++) {
-            world.crashing = random.nextInt(4) == 0;
+            world.crashes.enabled = random.nextInt(4) == 0;
             act(random, head);
             head = world.chain.quantity("eth_blockNumber");
             world.work();
-            assertThat(world.gain(ALICE) + finalGain(world.alice)).as("step " + step).isLessThanOrEqualTo(0);
-            assertThat(world.gain(BOB) + finalGain(world.bob)).as("step " + step).isLessThanOrEqualTo(0);
+            assertThat(world.gain(ALICE) + finalGain(world.alice))
+                    .as("step " + step)
+                    .isLessThanOrEqualTo(0);
+            assertThat(world.gain(BOB) + finalGain(world.bob))
+                    .as("step " + step)
+                    .isLessThanOrEqualTo(0);
         }
         use(world.chain);
         world.pass(Duration.ofHours(25));
         world.settle();
         assertThat(health()).isEqualTo("running");
-        assertThat(List.of(world.gain(ALICE) + world.gain(world.alice), world.gain(BOB) + world.gain(world.bob))).containsOnly(0.0);
+        assertThat(List.of(world.gain(ALICE) + world.gain(world.alice), world.gain(BOB) + world.gain(world.bob)))
+                .containsOnly(0.0);
         assertThat(world.info().path("vault").asDouble()).isPositive().isEqualTo(-world.gain(TREASURY));
-        assertThat(world.call(ALICE, "bridge.get_transfers").toString()).contains("\"kind\":\"withdrawal\",\"state\":\"done\"");
+        assertThat(world.call(ALICE, "bridge.get_transfers").toString())
+                .contains("\"kind\":\"withdrawal\",\"state\":\"done\"");
     }
 
     private void act(Random random, long head) {
@@ -228,6 +249,17 @@ class FaultsTest extends BridgeTestBase {
     }
 
     private double finalGain(Transactor person) {
-        return Abi.view(world.chain, world.dollar, Abi.call("balanceOf(address)", person.wallet().address()), "finalized", 1).getFirst().doubleValue() / DOLLAR - FUNDS;
+        return Abi.view(
+                                        world.chain,
+                                        world.dollar,
+                                        Abi.call(
+                                                "balanceOf(address)",
+                                                person.wallet().address()),
+                                        "finalized",
+                                        1)
+                                .getFirst()
+                                .doubleValue()
+                        / DOLLAR
+                - FUNDS;
     }
 }

@@ -27,7 +27,15 @@ class OracleTest extends BridgeTestBase {
     }
 
     private Rpc source(String price) {
-        return (_, _) -> ApiJson.MAPPER.valueToTree(List.of(Map.of("date", DAY.toString(), "timestamp", world.nowS * 1_000, "price", new BigDecimal(price), "status", "final")));
+        return (_, _) -> ApiJson.MAPPER.valueToTree(List.of(Map.of(
+                "date",
+                DAY.toString(),
+                "timestamp",
+                world.nowS * 1_000,
+                "price",
+                new BigDecimal(price),
+                "status",
+                "final")));
     }
 
     @Test
@@ -43,8 +51,10 @@ class OracleTest extends BridgeTestBase {
         assertThat(world.cosigner(2).attest(source("2.81")).signed()).hasSize(1);
         world.settle();
         String feed = contract("feeds/H100");
-        assertThat(Abi.view(world.chain, feed, Abi.call("latestRoundData()"), "latest", 5)).map(BigInteger::longValue)
+        assertThat(Abi.view(world.chain, feed, Abi.call("latestRoundData()"), "latest", 5))
+                .map(BigInteger::longValue)
                 .containsExactly(DAY.toEpochDay(), 281_000_000L, world.nowS, world.nowS, DAY.toEpochDay());
-        assertThatThrownBy(() -> world.view(feed, "getRoundData(uint80)", DAY.toEpochDay() - 1)).isInstanceOf(ChainException.class);
+        assertThatThrownBy(() -> world.view(feed, "getRoundData(uint80)", DAY.toEpochDay() - 1))
+                .isInstanceOf(ChainException.class);
     }
 }

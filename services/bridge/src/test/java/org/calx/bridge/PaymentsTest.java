@@ -32,7 +32,8 @@ class PaymentsTest extends BridgeTestBase {
     }
 
     private void approve(long id, Transactor to, long dollars) {
-        IntStream.of(2, 3).forEach(n -> world.cosigner(n).approve(id, to.wallet().address(), BigDecimal.valueOf(dollars)));
+        IntStream.of(2, 3)
+                .forEach(n -> world.cosigner(n).approve(id, to.wallet().address(), BigDecimal.valueOf(dollars)));
     }
 
     @Test
@@ -48,8 +49,10 @@ class PaymentsTest extends BridgeTestBase {
 
         assertThatThrownBy(() -> approve(overAccount, world.alice, 10)).hasMessageContaining("nothing was signed");
         Cosigner stranger = new Cosigner(world.as(0), world.portal, world.bob.wallet());
-        assertThatThrownBy(() -> stranger.approve(overVault, world.bob.wallet().address(), BigDecimal.valueOf(20))).hasMessageContaining("signers");
-        IntStream.of(2, 2).forEach(n -> world.cosigner(n).approve(overVault, world.bob.wallet().address(), BigDecimal.valueOf(20)));
+        assertThatThrownBy(() -> stranger.approve(overVault, world.bob.wallet().address(), BigDecimal.valueOf(20)))
+                .hasMessageContaining("signers");
+        IntStream.of(2, 2).forEach(n -> world.cosigner(n)
+                .approve(overVault, world.bob.wallet().address(), BigDecimal.valueOf(20)));
         approve(overAccount, world.bob, 10);
         world.settle();
         assertThat(world.gain(world.bob)).isEqualTo(5_010);
@@ -67,7 +70,8 @@ class PaymentsTest extends BridgeTestBase {
     @Test
     void aFrozenRecipientHoldsUpNobodyAndItsCashIsReturned() {
         fillVault();
-        world.alice.send(world.dollar, "freeze(address,bool)", world.alice.wallet().address(), 1);
+        world.alice.send(
+                world.dollar, "freeze(address,bool)", world.alice.wallet().address(), 1);
         world.withdraw(ALICE, world.alice, 100);
         world.withdraw(BOB, world.bob, 100);
         world.work();
@@ -96,13 +100,16 @@ class PaymentsTest extends BridgeTestBase {
     @Test
     void aTokenWithEighteenDecimalsIsScaled(@TempDir Path other) throws IOException {
         try (BridgedVenue wide = new BridgedVenue(other, 18, "")) {
-            wide.alice.send(wide.portal.address(), "deposit(uint32,uint256)", ALICE, new BigInteger("25500000999999999999"));
+            wide.alice.send(
+                    wide.portal.address(), "deposit(uint32,uint256)", ALICE, new BigInteger("25500000999999999999"));
             wide.finalise();
             assertThat(wide.gain(ALICE)).isEqualTo(25.5);
             wide.withdraw(ALICE, wide.bob, 20);
             wide.work();
             wide.settle();
-            assertThat(wide.view(wide.dollar, "balanceOf(address)", wide.bob.wallet().address())).isEqualTo("100020" + "0".repeat(18));
+            assertThat(wide.view(
+                            wide.dollar, "balanceOf(address)", wide.bob.wallet().address()))
+                    .isEqualTo("100020" + "0".repeat(18));
         }
     }
 
@@ -122,7 +129,8 @@ class PaymentsTest extends BridgeTestBase {
         fillVault();
         assertThatThrownBy(() -> world.withdraw(ALICE, world.alice, 20_001)).hasMessageContaining("at most 20000.00");
         assertThatThrownBy(() -> world.withdraw(ALICE, world.alice, 9)).hasMessageContaining("at least 10.00");
-        assertThatThrownBy(() -> world.call(ALICE, "bridge.add_destination", "destination", world.portal.address())).hasMessageContaining("lost");
+        assertThatThrownBy(() -> world.call(ALICE, "bridge.add_destination", "destination", world.portal.address()))
+                .hasMessageContaining("lost");
         world.allow(ALICE, SENDER, 0);
         world.withdraw(ALICE, world.alice, 100);
         world.settle();
@@ -145,7 +153,8 @@ class PaymentsTest extends BridgeTestBase {
         fillVault();
         world.alice.send(world.dollar, "seize(address,uint256)", world.portal.address(), DOLLAR);
         world.finalise();
-        assertThat(world.info().path("halted").asString()).isEqualTo("the vault holds 19999.00 and should hold 20000.00");
+        assertThat(world.info().path("halted").asString())
+                .isEqualTo("the vault holds 19999.00 and should hold 20000.00");
         assertThatThrownBy(() -> world.withdraw(ALICE, world.alice, 100)).hasMessageContaining("halted");
     }
 

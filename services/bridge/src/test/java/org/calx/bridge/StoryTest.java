@@ -25,11 +25,11 @@ class StoryTest extends BridgeTestBase {
     void everythingHappensOnceThroughACrashAtEveryStep() throws IOException {
         world.startGrid();
         world.configure("leases = true");
-        world.crashing = true;
+        world.crashes.enabled = true;
         payments();
         lease();
         swap();
-        assertThat(world.crashes).isGreaterThan(20);
+        assertThat(world.crashes.count).isGreaterThan(20);
         assertThat(health()).isEqualTo("running");
         assertThat(List.of(ALICE, BOB, TREASURY)).allMatch(account -> world.heldMicros(account) == 0);
     }
@@ -46,7 +46,8 @@ class StoryTest extends BridgeTestBase {
         world.work();
         world.settle();
         assertThat(lastState(ALICE)).isEqualTo("done");
-        assertThat(List.of(world.gain(ALICE), world.gain(world.bob), world.gain(TREASURY))).containsExactly(600.0, 400.0, -600.0);
+        assertThat(List.of(world.gain(ALICE), world.gain(world.bob), world.gain(TREASURY)))
+                .containsExactly(600.0, 400.0, -600.0);
         assertThat(world.info().path("vault").decimalValue()).isEqualByComparingTo("600");
     }
 
@@ -70,11 +71,21 @@ class StoryTest extends BridgeTestBase {
         world.call(ALICE, "bridge.add_destination", "destination", "2");
         long first = lock("first");
         long second = lock("second");
-        Object[] terms = {world.bob.wallet().address(), world.alice.wallet().address(), world.dollar, 50 * DOLLAR, HASHLOCK, world.nowS + 3_600};
+        Object[] terms = {
+            world.bob.wallet().address(),
+            world.alice.wallet().address(),
+            world.dollar,
+            50 * DOLLAR,
+            HASHLOCK,
+            world.nowS + 3_600
+        };
         String tuple = "(address,address,address,uint256,bytes32,uint64)";
         world.bob.send(world.dollar, "approve(address,uint256)", locks, 50 * DOLLAR);
         world.bob.send(locks, "lock(" + tuple + ")", terms);
-        JsonNode receipt = world.alice.send(locks, "claim(" + tuple + ",bytes32)", Stream.concat(Stream.of(terms), Stream.of(SECRET)).toArray());
+        JsonNode receipt = world.alice.send(
+                locks,
+                "claim(" + tuple + ",bytes32)",
+                Stream.concat(Stream.of(terms), Stream.of(SECRET)).toArray());
         String revealed = receipt.at("/logs/0/data").asString();
 
         assertThatThrownBy(() -> claim(first, HASHLOCK)).hasMessageContaining("does not hash");
@@ -83,12 +94,26 @@ class StoryTest extends BridgeTestBase {
         world.pass(Duration.ofHours(2));
         assertThatThrownBy(() -> claim(second, revealed)).hasMessageContaining("expired");
         assertThat(lastState(ALICE)).isEqualTo("returned");
-        assertThat(List.of(world.gain(ALICE) - cash, world.gain(BOB), world.gain(world.alice) - tokens)).containsExactly(-50.0, 50.0, 50.0);
+        assertThat(List.of(world.gain(ALICE) - cash, world.gain(BOB), world.gain(world.alice) - tokens))
+                .containsExactly(-50.0, 50.0, 50.0);
     }
 
     private long lock(String requestId) {
-        long id = world.call(ALICE, "bridge.lock", "request_id", requestId, "to_account", BOB, "amount", 50, "hashlock", HASHLOCK, "expires_s", world.nowS + 7_200)
-                .path("transfer_id").asLong();
+        long id = world.call(
+                        ALICE,
+                        "bridge.lock",
+                        "request_id",
+                        requestId,
+                        "to_account",
+                        BOB,
+                        "amount",
+                        50,
+                        "hashlock",
+                        HASHLOCK,
+                        "expires_s",
+                        world.nowS + 7_200)
+                .path("transfer_id")
+                .asLong();
         world.work();
         return id;
     }

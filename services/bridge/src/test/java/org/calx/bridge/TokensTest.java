@@ -74,7 +74,17 @@ class TokensTest extends BridgeTestBase {
 
     @Test
     void aLeaseThatLeavesCustodyHasItsTokenRevoked() {
-        world.call(TREASURY, "grid.transfer_lease", "request_id", "by hand", "lease_id", 1, "to_account", BOB, "reference", "");
+        world.call(
+                TREASURY,
+                "grid.transfer_lease",
+                "request_id",
+                "by hand",
+                "lease_id",
+                1,
+                "to_account",
+                BOB,
+                "reference",
+                "");
         world.settle();
         assertThat(world.view(contract("leases"), "hoursLeft(uint256)", token)).isZero();
         assertThatThrownBy(() -> redeem(world.alice, token, ALICE)).isInstanceOf(ChainException.class);

@@ -38,7 +38,8 @@ record TransferMethods(GridService service, Methods methods) {
                         new NoParams(),
                         new ReceivedLease(17, "H100", 8, "DE", NOW_S, END_S, 11, "for the training run")),
                 (caller, _) -> service.grid.leases.open().stream()
-                        .filter(lease -> lease.transfer != null && lease.holder() == caller.accountId() && lease.isLive())
+                        .filter(lease ->
+                                lease.transfer != null && lease.holder() == caller.accountId() && lease.isLive())
                         .map(this::view)
                         .toList());
     }
@@ -46,7 +47,10 @@ record TransferMethods(GridService service, Methods methods) {
     private String transfer(Caller caller, TransferLease request) {
         Grid grid = service.grid;
         int from = caller.accountId();
-        if (grid.leases.find(request.leaseId()).filter(lease -> request.requestId().equals(lease.transferRequests.get(from))).isPresent()) {
+        if (grid.leases
+                .find(request.leaseId())
+                .filter(lease -> request.requestId().equals(lease.transferRequests.get(from)))
+                .isPresent()) {
             return "ok";
         }
         Lease lease = service.leases.held(from, request.leaseId());
@@ -56,8 +60,12 @@ record TransferMethods(GridService service, Methods methods) {
         if (status(from) != AccountStatus.ACTIVE) {
             throw WRONG_STATE.because("the account is restricted");
         }
-        if (!lease.isLive() || lease.tier == Tier.SPOT || lease.origin == Lease.Origin.JOB || lease.origin == Lease.Origin.AUCTION) {
-            throw WRONG_STATE.because("only a reserved or running lease can be transferred, and neither spot nor a job's own");
+        if (!lease.isLive()
+                || lease.tier == Tier.SPOT
+                || lease.origin == Lease.Origin.JOB
+                || lease.origin == Lease.Origin.AUCTION) {
+            throw WRONG_STATE.because(
+                    "only a reserved or running lease can be transferred, and neither spot nor a job's own");
         }
         if (lease.resale != null || lease.pendingEndS > 0 || !lease.jobs.isEmpty()) {
             throw WRONG_STATE.because("lease " + lease.id + " has jobs, is offered for resale or is being extended");
@@ -69,11 +77,24 @@ record TransferMethods(GridService service, Methods methods) {
     }
 
     private AccountStatus status(int accountId) {
-        return service.grid.runtime.venue().accounts().find(accountId).map(account -> account.status()).orElse(AccountStatus.CLOSED);
+        return service.grid
+                .runtime
+                .venue()
+                .accounts()
+                .find(accountId)
+                .map(account -> account.status())
+                .orElse(AccountStatus.CLOSED);
     }
 
     private ReceivedLease view(Lease lease) {
-        return new ReceivedLease(lease.id, lease.model, lease.units, service.grid.cluster(lease.clusterId).region,
-                lease.startS, lease.endS, lease.transfer.fromAccountId(), lease.transfer.reference());
+        return new ReceivedLease(
+                lease.id,
+                lease.model,
+                lease.units,
+                service.grid.cluster(lease.clusterId).region,
+                lease.startS,
+                lease.endS,
+                lease.transfer.fromAccountId(),
+                lease.transfer.reference());
     }
 }

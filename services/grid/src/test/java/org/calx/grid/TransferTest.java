@@ -53,13 +53,27 @@ class TransferTest extends MarketTestBase {
 
     @Test
     void theBuyerCanChangeItOnlyOnceItIsBack() {
-        Map.of("release", new LeaseId(1), "replace", new LeaseId(1), "resell", new Resell(1, Optional.of(BigDecimal.ONE), Optional.empty()),
-                "extend", new Extend(1, market.nowS + 3 * Market.HOUR, Optional.empty()), "transfer_lease", new TransferLease("b", 1, RIVAL, ""))
-                .forEach((method, params) -> assertThatThrownBy(() -> call(ALICE, method, params)).as(method).hasMessageContaining("transferred"));
+        Map.of(
+                        "release",
+                        new LeaseId(1),
+                        "replace",
+                        new LeaseId(1),
+                        "resell",
+                        new Resell(1, Optional.of(BigDecimal.ONE), Optional.empty()),
+                        "extend",
+                        new Extend(1, market.nowS + 3 * Market.HOUR, Optional.empty()),
+                        "transfer_lease",
+                        new TransferLease("b", 1, RIVAL, ""))
+                .forEach((method, params) -> assertThatThrownBy(() -> call(ALICE, method, params))
+                        .as(method)
+                        .hasMessageContaining("transferred"));
         transfer(BOB, "a", 1, ALICE);
         transfer(ALICE, "a", 1, BOB);
-        assertThat(call(BOB, "get_received_leases", new NoParams())).as("a late repeat moves nothing").isEmpty();
-        assertThat(call(ALICE, "release", new LeaseId(1)).path("state").asString()).isEqualTo("ended");
+        assertThat(call(BOB, "get_received_leases", new NoParams()))
+                .as("a late repeat moves nothing")
+                .isEmpty();
+        assertThat(call(ALICE, "release", new LeaseId(1)).path("state").asString())
+                .isEqualTo("ended");
     }
 
     @Test

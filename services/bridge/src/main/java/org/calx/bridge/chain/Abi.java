@@ -36,7 +36,8 @@ public final class Abi {
     /** Hex digits without a prefix. A number is one word, as is a string, which holds an address or 32 bytes in hex. */
     @SuppressWarnings("rawtypes") // web3j's signature
     public static String encode(Object... arguments) {
-        return FunctionEncoder.encodeConstructor(Arrays.stream(arguments).<Type>map(Abi::type).toList());
+        return FunctionEncoder.encodeConstructor(
+                Arrays.stream(arguments).<Type>map(Abi::type).toList());
     }
 
     static DynamicStruct struct(Object... fields) {

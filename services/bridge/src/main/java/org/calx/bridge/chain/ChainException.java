@@ -1,6 +1,5 @@
 package org.calx.bridge.chain;
 
-
 /** A node gave no usable answer, or too few nodes gave the same one. Asking again later may succeed. */
 public final class ChainException extends RuntimeException {
     private static final long serialVersionUID = 1L;

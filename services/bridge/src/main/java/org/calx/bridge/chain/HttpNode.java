@@ -16,7 +16,8 @@ import tools.jackson.databind.JsonNode;
 public final class HttpNode implements Node {
     private static final long MAX_REPLY_BYTES = 16 << 20;
     private static final int MAX_ERROR_CHARS = 200;
-    private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     private final URI uri;
     private final Duration timeout;
@@ -32,10 +33,13 @@ public final class HttpNode implements Node {
 
     @Override
     public JsonNode call(String method, Object... params) {
-        JsonNode reply = post(ApiJson.MAPPER.writeValueAsBytes(Map.of("jsonrpc", "2.0", "id", 1, "method", method, "params", params)));
+        JsonNode reply = post(ApiJson.MAPPER.writeValueAsBytes(
+                Map.of("jsonrpc", "2.0", "id", 1, "method", method, "params", params)));
         if (reply.hasNonNull("error")) {
             String cause = reply.get("error").toString();
-            throw new ChainException(this + " rejects " + method + ": " + cause.substring(0, Math.min(cause.length(), MAX_ERROR_CHARS)), true);
+            throw new ChainException(
+                    this + " rejects " + method + ": " + cause.substring(0, Math.min(cause.length(), MAX_ERROR_CHARS)),
+                    true);
         }
         if (!reply.has("result")) {
             throw new ChainException(this + " has no result for " + method, false);
@@ -46,10 +50,16 @@ public final class HttpNode implements Node {
     /** A request's own timeout would end with the headers, and a node can stall in the body. */
     private JsonNode post(byte[] body) {
         var reply = HTTP.sendAsync(
-                HttpRequest.newBuilder(uri).header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofByteArray(body)).build(),
+                HttpRequest.newBuilder(uri)
+                        .header("Content-Type", "application/json")
+                        .POST(HttpRequest.BodyPublishers.ofByteArray(body))
+                        .build(),
                 HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_REPLY_BYTES));
         try {
-            return ApiJson.MAPPER.readTree(reply.copy().orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS).join().body());
+            return ApiJson.MAPPER.readTree(reply.copy()
+                    .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                    .join()
+                    .body());
         } catch (CompletionException e) {
             reply.cancel(true);
             throw new ChainException(this + " does not answer", false);

@@ -68,9 +68,20 @@ public final class Inbox {
     }
 
     private JsonNode logs(Node node, long first, int count, long fromBlock, long toBlock) {
-        List<String> numbers = LongStream.range(first, first + count).mapToObj(n -> "0x" + Abi.encode(n)).toList();
-        return node.call("eth_getLogs", Map.of("address", portal.address(), "fromBlock", Abi.hex(fromBlock), "toBlock", Abi.hex(toBlock),
-                "topics", List.of(Message.TOPIC, numbers)));
+        List<String> numbers = LongStream.range(first, first + count)
+                .mapToObj(n -> "0x" + Abi.encode(n))
+                .toList();
+        return node.call(
+                "eth_getLogs",
+                Map.of(
+                        "address",
+                        portal.address(),
+                        "fromBlock",
+                        Abi.hex(fromBlock),
+                        "toBlock",
+                        Abi.hex(toBlock),
+                        "topics",
+                        List.of(Message.TOPIC, numbers)));
     }
 
     private static List<Message> consecutive(JsonNode logs, long first) {
@@ -79,12 +90,15 @@ public final class Inbox {
         if (!byNumber.containsKey(first)) {
             throw new ChainException("a node omits a log", true);
         }
-        return LongStream.iterate(first, byNumber::containsKey, n -> n + 1).mapToObj(byNumber::get).toList();
+        return LongStream.iterate(first, byNumber::containsKey, n -> n + 1)
+                .mapToObj(byNumber::get)
+                .toList();
     }
 
     private Entry entry(long number) {
         return nodes.agreed("the digest of message " + number, node -> {
-            List<BigInteger> words = Abi.view(node, portal.address(), Abi.call("entries(uint64)", number), Abi.hex(block), 2);
+            List<BigInteger> words =
+                    Abi.view(node, portal.address(), Abi.call("entries(uint64)", number), Abi.hex(block), 2);
             return new Entry(words.get(0).longValue(), "0x%064x".formatted(words.get(1)));
         });
     }

@@ -18,11 +18,17 @@ public record Message(long number, long block, Kind kind, String sender, long ac
     public static final String NO_DIGEST = "0x" + "0".repeat(64);
 
     /** In the contract's order. */
-    public enum Kind { DEPOSITED, EXECUTED, REDEEMED }
+    public enum Kind {
+        DEPOSITED,
+        EXECUTED,
+        REDEEMED
+    }
 
     /** The digest of all messages up to this one: 24 bytes, padded to a word. */
     public String digest(String previous) {
-        return Abi.hash(previous, block, number, kind.ordinal(), sender, accountId, subject, micros).substring(0, 50) + "0".repeat(16);
+        return Abi.hash(previous, block, number, kind.ordinal(), sender, accountId, subject, micros)
+                        .substring(0, 50)
+                + "0".repeat(16);
     }
 
     static Message of(JsonNode log) {
@@ -30,7 +36,13 @@ public record Message(long number, long block, Kind kind, String sender, long ac
         if (words.getFirst().compareTo(BigInteger.valueOf(Kind.values().length)) >= 0) {
             throw new ChainException("a node's log is malformed", true);
         }
-        return new Message(Abi.words(log.at("/topics/1"), 1).getFirst().longValue(), Abi.quantity(log.path("blockNumber")),
-                Kind.values()[words.get(0).intValue()], Abi.address(words.get(1)), words.get(2).longValue(), words.get(3).longValue(), words.get(4).longValue());
+        return new Message(
+                Abi.words(log.at("/topics/1"), 1).getFirst().longValue(),
+                Abi.quantity(log.path("blockNumber")),
+                Kind.values()[words.get(0).intValue()],
+                Abi.address(words.get(1)),
+                words.get(2).longValue(),
+                words.get(3).longValue(),
+                words.get(4).longValue());
     }
 }

@@ -34,19 +34,26 @@ public final class Nodes {
 
     /** The highest number that a quorum has reached. A minority can neither raise nor lower it beyond what the others say. */
     public long reached(String what, Function<Node, Long> question) {
-        return each(question).stream().sorted(Comparator.reverseOrder()).skip(quorum - 1).findFirst()
+        return each(question).stream()
+                .sorted(Comparator.reverseOrder())
+                .skip(quorum - 1)
+                .findFirst()
                 .orElseThrow(() -> new ChainException(tooFew(what), false));
     }
 
     /** The first answer, for what the question itself verifies or what is harmless if false. */
     public <T> T any(String what, Function<Node, T> question) {
-        return List.copyOf(working).stream().flatMap(node -> ask(node, question).stream()).findFirst()
+        return List.copyOf(working).stream()
+                .flatMap(node -> ask(node, question).stream())
+                .findFirst()
                 .orElseThrow(() -> new ChainException(tooFew(what), !working.isEmpty()));
     }
 
     /** The answers of all nodes that give one. */
     public <T> List<T> each(Function<Node, T> question) {
-        return List.copyOf(working).stream().flatMap(node -> ask(node, question).stream()).toList();
+        return List.copyOf(working).stream()
+                .flatMap(node -> ask(node, question).stream())
+                .toList();
     }
 
     /** Why the last node that failed did so. */

@@ -47,7 +47,8 @@ public final class Relayer {
         if (orders.isEmpty()) {
             return;
         }
-        long nonce = nodes.reached("the nonce", node -> node.quantity("eth_getTransactionCount", wallet.address(), "latest"));
+        long nonce = nodes.reached(
+                "the nonce", node -> node.quantity("eth_getTransactionCount", wallet.address(), "latest"));
         boolean replaces = nonce == sentNonce;
         if (replaces && nowS < sentAtS + REPLACE_AFTER_S) {
             requireTaken();
@@ -66,8 +67,10 @@ public final class Relayer {
         sentPriceWei = Math.min(maxGasPriceWei, raised(Math.max(marketWei, replaces ? sentPriceWei : 0)));
         sentNonce = nonce;
         sentAtS = nowS;
-        String signed = wallet.transaction(portal.chainId(), nonce, sentPriceWei, raised(gas), portal.address(), multicall(batch));
-        rejection = nodes.each(node -> node.call("eth_sendRawTransaction", signed)).isEmpty() ? nodes.problem() : null;
+        String signed = wallet.transaction(
+                portal.chainId(), nonce, sentPriceWei, raised(gas), portal.address(), multicall(batch));
+        rejection =
+                nodes.each(node -> node.call("eth_sendRawTransaction", signed)).isEmpty() ? nodes.problem() : null;
         requireTaken();
     }
 
@@ -80,7 +83,10 @@ public final class Relayer {
     /** Tries each order after those before it, so one that reverts holds up no other. @return the batch's gas */
     private long fill(Nodes nodes, List<Ready> orders, List<String> batch) {
         long gas = 0;
-        for (Ready order : orders.stream().filter(each -> !skipUntilRound.containsKey(each.id())).limit(MAX_TRIALS).toList()) {
+        for (Ready order : orders.stream()
+                .filter(each -> !skipUntilRound.containsKey(each.id()))
+                .limit(MAX_TRIALS)
+                .toList()) {
             if (batch.size() == MAX_BATCH) {
                 break;
             }
@@ -97,8 +103,15 @@ public final class Relayer {
     }
 
     private long estimate(Nodes nodes, String data) {
-        return nodes.each(node -> node.quantity("eth_estimateGas", Map.of("from", wallet.address(), "to", portal.address(), "data", data), "latest"))
-                .stream().filter(gas -> gas <= MAX_BATCH_GAS).max(Long::compare).orElse(Long.MAX_VALUE);
+        return nodes
+                .each(node -> node.quantity(
+                        "eth_estimateGas",
+                        Map.of("from", wallet.address(), "to", portal.address(), "data", data),
+                        "latest"))
+                .stream()
+                .filter(gas -> gas <= MAX_BATCH_GAS)
+                .max(Long::compare)
+                .orElse(Long.MAX_VALUE);
     }
 
     private static long raised(long amount) {
@@ -106,7 +119,12 @@ public final class Relayer {
     }
 
     private static String multicall(List<String> calls) {
-        return Abi.call("multicall(bytes[])", new DynamicArray<>(DynamicBytes.class,
-                calls.stream().map(call -> new DynamicBytes(Numeric.hexStringToByteArray(call))).toList()));
+        return Abi.call(
+                "multicall(bytes[])",
+                new DynamicArray<>(
+                        DynamicBytes.class,
+                        calls.stream()
+                                .map(call -> new DynamicBytes(Numeric.hexStringToByteArray(call)))
+                                .toList()));
     }
 }

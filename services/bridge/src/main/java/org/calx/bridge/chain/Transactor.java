@@ -26,7 +26,9 @@ public record Transactor(Node node, Wallet wallet) {
 
     /** Deploys one of the shipped contracts. @return its address */
     public String deploy(String name, Object... arguments) {
-        return Abi.address(transact("", resource(name + ".bin").strip() + Abi.encode(arguments)).path("contractAddress").asString(""));
+        return Abi.address(transact("", resource(name + ".bin").strip() + Abi.encode(arguments))
+                .path("contractAddress")
+                .asString(""));
     }
 
     /** Deploys a portal, which creates its lease and title tokens. */
@@ -45,20 +47,28 @@ public record Transactor(Node node, Wallet wallet) {
 
     /** Sends call data. @param to empty to create a contract @return the receipt */
     public JsonNode transact(String to, String data) {
-        Map<String, String> call = new HashMap<>(Map.of("from", wallet.address(), "data", Numeric.prependHexPrefix(data)));
+        Map<String, String> call =
+                new HashMap<>(Map.of("from", wallet.address(), "data", Numeric.prependHexPrefix(data)));
         if (!to.isEmpty()) {
             call.put("to", to);
         }
         long gas = node.quantity("eth_estimateGas", call);
-        String signed = wallet.transaction(node.quantity("eth_chainId"), node.quantity("eth_getTransactionCount", wallet.address(), "pending"),
-                2 * node.quantity("eth_gasPrice"), gas + gas / 4, to, data);
+        String signed = wallet.transaction(
+                node.quantity("eth_chainId"),
+                node.quantity("eth_getTransactionCount", wallet.address(), "pending"),
+                2 * node.quantity("eth_gasPrice"),
+                gas + gas / 4,
+                to,
+                data);
         node.call("eth_sendRawTransaction", signed);
         return receipt(Hash.sha3(signed));
     }
 
     private JsonNode receipt(String hash) {
         long endNs = System.nanoTime() + PATIENCE.toNanos();
-        for (int attempt = 0; System.nanoTime() - endNs < 0 && !Thread.currentThread().isInterrupted(); attempt++) {
+        for (int attempt = 0;
+                System.nanoTime() - endNs < 0 && !Thread.currentThread().isInterrupted();
+                attempt++) {
             JsonNode receipt = node.call("eth_getTransactionReceipt", hash);
             if (!receipt.isNull()) {
                 if (Abi.quantity(receipt.path("status")) != 1) {

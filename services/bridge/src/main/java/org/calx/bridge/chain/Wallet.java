@@ -35,8 +35,11 @@ public final class Wallet {
     /** Reads a file of 64 hex digits. @throws UserError if it is missing or holds something else */
     public static Wallet read(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
-            String text = new String(in.readNBytes(256), StandardCharsets.UTF_8).replace("\uFEFF", "").strip();
-            if (!text.matches("(0x)?[0-9a-fA-F]{64}") || Numeric.toBigInt(text).mod(Sign.CURVE_PARAMS.getN()).signum() == 0) {
+            String text = new String(in.readNBytes(256), StandardCharsets.UTF_8)
+                    .replace("\uFEFF", "")
+                    .strip();
+            if (!text.matches("(0x)?[0-9a-fA-F]{64}")
+                    || Numeric.toBigInt(text).mod(Sign.CURVE_PARAMS.getN()).signum() == 0) {
                 throw new UserError(ExitCode.USAGE, file + " must hold a private key as 64 hex digits, in UTF-8");
             }
             return new Wallet(text);
@@ -49,7 +52,8 @@ public final class Wallet {
     public static Wallet open(Path file) {
         try {
             if (!Files.exists(file)) {
-                Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+                Files.createFile(
+                        file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
                 Files.writeString(file, Secrets.randomHex(KEY_BYTES) + "\n", StandardOpenOption.SYNC);
             }
         } catch (IOException e) {
@@ -65,8 +69,11 @@ public final class Wallet {
 
     /** Signs a digest. @return r, s and v in hex */
     public String sign(String digest) {
-        Sign.SignatureData signed = Sign.signMessage(Numeric.hexStringToByteArray(digest), credentials.getEcKeyPair(), false);
-        return Numeric.toHexString(signed.getR()) + HexFormat.of().formatHex(signed.getS()) + HexFormat.of().formatHex(signed.getV());
+        Sign.SignatureData signed =
+                Sign.signMessage(Numeric.hexStringToByteArray(digest), credentials.getEcKeyPair(), false);
+        return Numeric.toHexString(signed.getR())
+                + HexFormat.of().formatHex(signed.getS())
+                + HexFormat.of().formatHex(signed.getV());
     }
 
     /** Who made a signature; empty if the contracts would reject its form. */
@@ -82,7 +89,8 @@ public final class Wallet {
         }
         try {
             int recovery = Integer.parseInt(signature.substring(130), 16) - V_OFFSET;
-            return Optional.ofNullable(Sign.recoverFromSignature(recovery, parsed, Numeric.hexStringToByteArray(digest)))
+            return Optional.ofNullable(
+                            Sign.recoverFromSignature(recovery, parsed, Numeric.hexStringToByteArray(digest)))
                     .map(key -> "0x" + Keys.getAddress(key));
         } catch (IllegalArgumentException | IndexOutOfBoundsException notOnTheCurve) {
             return Optional.empty();
@@ -91,7 +99,8 @@ public final class Wallet {
 
     /** A signed transaction that is valid on one chain. @param to empty to create a contract */
     public String transaction(long chainId, long nonce, long gasPriceWei, long gas, String to, String data) {
-        RawTransaction raw = RawTransaction.createTransaction(BigInteger.valueOf(nonce), BigInteger.valueOf(gasPriceWei), BigInteger.valueOf(gas), to, data);
+        RawTransaction raw = RawTransaction.createTransaction(
+                BigInteger.valueOf(nonce), BigInteger.valueOf(gasPriceWei), BigInteger.valueOf(gas), to, data);
         return Numeric.toHexString(TransactionEncoder.signMessage(raw, chainId, credentials));
     }
 }

@@ -45,22 +45,30 @@ public final class Anvil implements AutoCloseable {
      * @throws UserError if it cannot be installed or started
      */
     public Anvil(Path cache, String... options) {
-        List<String> command = new ArrayList<>(List.of(program(cache), "--host", "127.0.0.1", "--port", "0", "--accounts", "1",
-                "--slots-in-an-epoch", Integer.toString(FINALITY_BLOCKS / 2)));
+        List<String> command = new ArrayList<>(List.of(
+                program(cache),
+                "--host",
+                "127.0.0.1",
+                "--port",
+                "0",
+                "--accounts",
+                "1",
+                "--slots-in-an-epoch",
+                Integer.toString(FINALITY_BLOCKS / 2)));
         command.addAll(List.of(options));
         try {
             process = new ProcessBuilder(command).redirectErrorStream(true).start();
         } catch (IOException e) {
             throw new UserError(ExitCode.UNAVAILABLE, "anvil cannot be started: " + e.getMessage(), e);
         }
-        Runtime.getRuntime().addShutdownHook(stopAtExit);
         CompletableFuture<String> address = new CompletableFuture<>();
         Thread.ofPlatform().daemon().name("anvil-output").start(() -> follow(address));
         try {
+            Runtime.getRuntime().addShutdownHook(stopAtExit);
             url = "http://" + address.orTimeout(START_S, TimeUnit.SECONDS).join();
-        } catch (CompletionException e) {
+        } catch (CompletionException | IllegalStateException e) {
             close();
-            throw new UserError(ExitCode.UNAVAILABLE, "anvil has not started: " + e.getCause(), e);
+            throw new UserError(ExitCode.UNAVAILABLE, "anvil has not started: " + e.getMessage(), e);
         }
     }
 
@@ -91,11 +99,16 @@ public final class Anvil implements AutoCloseable {
         Path program = cache.resolve("anvil-" + VERSION).toAbsolutePath();
         try {
             if (!Files.isExecutable(program)) {
+                System.err.println("calx: installing " + name + " " + VERSION + " into " + cache);
                 install(name, program);
             }
             return program.toString();
         } catch (IOException e) {
-            throw new UserError(ExitCode.UNAVAILABLE, "anvil cannot be installed with npm; install Foundry and set CALX_ANVIL to its anvil: " + e.getMessage(), e);
+            throw new UserError(
+                    ExitCode.UNAVAILABLE,
+                    "anvil cannot be installed with npm; install Foundry and set CALX_ANVIL to its anvil: "
+                            + e.getMessage(),
+                    e);
         }
     }
 
@@ -103,9 +116,24 @@ public final class Anvil implements AutoCloseable {
     private static void install(String name, Path program) throws IOException {
         Path folder = Files.createTempDirectory(Files.createDirectories(program.getParent()), "npm");
         try {
-            Process npm = new ProcessBuilder("npm", "install", "--prefix", folder.toString(), "--ignore-scripts", "--no-audit", "--no-fund", "--silent", name + "@" + VERSION)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-            if (npm.onExit().completeOnTimeout(null, INSTALL_S, TimeUnit.SECONDS).join() == null || npm.exitValue() != 0) {
+            Process npm = new ProcessBuilder(
+                            "npm",
+                            "install",
+                            "--prefix",
+                            folder.toString(),
+                            "--ignore-scripts",
+                            "--no-audit",
+                            "--no-fund",
+                            "--silent",
+                            name + "@" + VERSION)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .redirectError(ProcessBuilder.Redirect.INHERIT)
+                    .start();
+            if (npm.onExit()
+                                    .completeOnTimeout(null, INSTALL_S, TimeUnit.SECONDS)
+                                    .join()
+                            == null
+                    || npm.exitValue() != 0) {
                 npm.destroy();
                 throw new IOException("npm install " + name + " has failed");
             }
@@ -127,7 +155,10 @@ public final class Anvil implements AutoCloseable {
 
     /** Gives a wallet ether for gas. */
     public Transactor fund(Wallet wallet) {
-        node().call("anvil_setBalance", wallet.address(), "0x" + BigInteger.TEN.pow(24).toString(16));
+        node().call(
+                        "anvil_setBalance",
+                        wallet.address(),
+                        "0x" + BigInteger.TEN.pow(24).toString(16));
         return new Transactor(node(), wallet);
     }
 
@@ -138,7 +169,10 @@ public final class Anvil implements AutoCloseable {
     /** By its handle, which leaves the pipe open while anvil writes its state. */
     private void stop() {
         process.toHandle().destroy();
-        process.onExit().completeOnTimeout(process, STOP_S, TimeUnit.SECONDS).join().destroyForcibly();
+        process.onExit()
+                .completeOnTimeout(process, STOP_S, TimeUnit.SECONDS)
+                .join()
+                .destroyForcibly();
     }
 
     @Override

@@ -34,18 +34,27 @@ public record Cosigner(Rpc venue, Portal portal, Wallet wallet) {
         List<UnsignedOrder> all = new ArrayList<>();
         List<UnsignedOrder> page;
         do {
-            page = venue.list("public/bridge.get_unsigned", new OrderFilter(all.isEmpty() ? 0 : all.getLast().order().id()), UnsignedOrder.class);
+            page = venue.list(
+                    "public/bridge.get_unsigned",
+                    new OrderFilter(all.isEmpty() ? 0 : all.getLast().order().id()),
+                    UnsignedOrder.class);
         } while (all.addAll(page));
         return all;
     }
 
     /** Signs a withdrawal or refund, if it is what the signer expects. @throws UserError otherwise */
     public UnsignedOrder approve(long orderId, String address, BigDecimal amount) {
-        Order order = unsigned(venue).stream().map(UnsignedOrder::order)
-                .filter(each -> each.id() == orderId && each.action() == Order.Action.WITHDRAW).findFirst()
-                .orElseThrow(() -> new UserError(ExitCode.NOT_FOUND, "no payment " + orderId + " waits for signatures"));
+        Order order = unsigned(venue).stream()
+                .map(UnsignedOrder::order)
+                .filter(each -> each.id() == orderId && each.action() == Order.Action.WITHDRAW)
+                .findFirst()
+                .orElseThrow(
+                        () -> new UserError(ExitCode.NOT_FOUND, "no payment " + orderId + " waits for signatures"));
         if (!order.to().equals(address) || Amounts.decimal(order.amount()).compareTo(amount) != 0) {
-            throw new UserError(ExitCode.CONFLICT, "order " + orderId + " pays " + Amounts.decimal(order.amount()) + " to " + order.to() + "; nothing was signed");
+            throw new UserError(
+                    ExitCode.CONFLICT,
+                    "order " + orderId + " pays " + Amounts.decimal(order.amount()) + " to " + order.to()
+                            + "; nothing was signed");
         }
         return sign(order);
     }
@@ -69,12 +78,22 @@ public record Cosigner(Rpc venue, Portal portal, Wallet wallet) {
     private static boolean isTrue(Order order, Rpc source) {
         return source.list("public/calx.get_index_history", Map.of("index_name", order.text()), JsonNode.class).stream()
                 .anyMatch(fixing -> "final".equals(fixing.path("status").asString())
-                        && Abi.hex(LocalDate.parse(fixing.path("date").asString()).toEpochDay()).equals(order.subject())
-                        && fixing.path("price").decimalValue().compareTo(BigDecimal.valueOf(order.amount(), PRICE_DIGITS)) == 0
-                        && order.time() <= TimeUnit.MILLISECONDS.toSeconds(fixing.path("timestamp").asLong()));
+                        && Abi.hex(LocalDate.parse(fixing.path("date").asString())
+                                        .toEpochDay())
+                                .equals(order.subject())
+                        && fixing.path("price")
+                                        .decimalValue()
+                                        .compareTo(BigDecimal.valueOf(order.amount(), PRICE_DIGITS))
+                                == 0
+                        && order.time()
+                                <= TimeUnit.MILLISECONDS.toSeconds(
+                                        fixing.path("timestamp").asLong()));
     }
 
     private UnsignedOrder sign(Order order) {
-        return venue.call("public/bridge.add_signature", new AddSignature(order.id(), wallet.sign(order.digest(portal))), UnsignedOrder.class);
+        return venue.call(
+                "public/bridge.add_signature",
+                new AddSignature(order.id(), wallet.sign(order.digest(portal))),
+                UnsignedOrder.class);
     }
 }

@@ -8,10 +8,16 @@ public final class Transferring {
 
     /** Hands a lease over. */
     public record TransferLease(
-            @Field(value = "The caller's id of this request. A repeat of its last one does nothing.", min = 1, max = 64) String requestId,
+            @Field(value = "The caller's id of this request. A repeat of its last one does nothing.", min = 1, max = 64)
+            String requestId,
+
             @Field("The lease's number.") long leaseId,
-            @Field(value = "The account that may use it from now on.", min = 1) int toAccount,
-            @Field(value = "A message to that account.", max = 100) String reference) {}
+
+            @Field(value = "The account that may use it from now on.", min = 1)
+            int toAccount,
+
+            @Field(value = "A message to that account.", max = 100)
+            String reference) {}
 
     /** A lease that was transferred to the caller. */
     public record ReceivedLease(

@@ -73,7 +73,10 @@ public final class Leases {
 
     /** A lease whose machines the account may use. @throws ApiException if it has none of this number */
     public Lease held(int accountId, long leaseId) {
-        Lease lease = grid.leases.find(leaseId).filter(found -> found.holder() == accountId).orElse(null);
+        Lease lease = grid.leases
+                .find(leaseId)
+                .filter(found -> found.holder() == accountId)
+                .orElse(null);
         return lease != null ? lease : requireUntransferred(grid.leases.owned(accountId, leaseId));
     }
 
