@@ -16,6 +16,7 @@
     <dependency><groupId>org.calx</groupId><artifactId>index</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>operations</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>grid</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>finance</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>supervision</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>bridge</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>sdk</artifactId></dependency>

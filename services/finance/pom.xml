@@ -5,10 +5,16 @@
   <parent><groupId>org.calx</groupId><artifactId>calx</artifactId><version>0.1.0-SNAPSHOT</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>finance</artifactId>
   <name>Calx finance</name>
-  <description>Loans against GPUs: schedules, covenants and collateral values.</description>
+  <description>Loans against GPUs, receivables, pools, funds and insurance.</description>
   <dependencies>
     <dependency><groupId>org.calx</groupId><artifactId>table</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>model</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>api</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>view</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>pricing</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>service</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>grid</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -134,4 +134,15 @@ def digital(forward, strike, years, volatility, rate, sign):
     return cash.value(), asset.value()
 
 
-QUESTIONS = {f.__name__: f for f in (black76, bachelier, black_price, american, average, simulated_average, spread, digital)}
+def annuity(principal, rate, months, month):
+    """The instalment of an amortising bond with equal months, and its balance after one of them."""
+    length = ql.Period(int(months), ql.Months)
+    notionals = ql.sinkingNotionals(length, ql.Monthly, rate, principal)
+    dates = ql.sinkingSchedule(TODAY, length, ql.Monthly, ql.NullCalendar())
+    bond = ql.AmortizingFixedRateBond(0, notionals, dates, [rate], ql.Thirty360(ql.Thirty360.BondBasis), ql.Unadjusted)
+    return sum(flow.amount() for flow in bond.cashflows() if flow.date() == dates[1]), notionals[int(month)]
+
+
+QUESTIONS = {
+    f.__name__: f for f in (black76, bachelier, black_price, american, average, simulated_average, spread, digital, annuity)
+}

@@ -25,6 +25,7 @@ import org.calx.lab.chain.ChainDemo;
 import org.calx.lab.demo.DemoConfig;
 import org.calx.lab.demo.DemoGuests;
 import org.calx.lab.demo.KeyFile;
+import org.calx.lab.finance.FinanceDemo;
 import org.calx.lab.grid.GridDemo;
 import org.calx.lab.run.DemoRecords;
 import org.calx.lab.run.DemoRun;
@@ -144,6 +145,7 @@ final class DemoCommand implements Callable<Integer> {
         services.add(new GridDemo(Optional.ofNullable(provider)
                 .map(_ -> (url, token, folder) -> Provider.startLocal(url, token, folder, LOCAL_CORE_PRICE))));
         services.add(new DemoRecords());
+        services.add(new FinanceDemo());
         if (supervision) {
             services.add(new SupervisionDemo());
         }

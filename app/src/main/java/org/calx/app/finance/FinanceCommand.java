@@ -5,6 +5,6 @@ import picocli.CommandLine.Command;
 /** {@code calx finance}. */
 @Command(
         name = "finance",
-        description = "Analyse a loan against GPUs, value a fleet, or compute ACTUS schedules.",
-        subcommands = {LoanCommand.class, ValueCommand.class, ActusCommand.class})
+        description = "Analyse GPU loans, fleets, pools and funds, or compute ACTUS schedules.",
+        subcommands = {LoanCommand.class, ValueCommand.class, PoolCommand.class, FundCommand.class, ActusCommand.class})
 public final class FinanceCommand {}

@@ -6,15 +6,14 @@ import java.nio.file.Path;
 import java.util.function.Function;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
-import org.calx.finance.deal.DealFile;
 import org.calx.finance.report.HtmlReport;
 import org.calx.finance.report.Report;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** A deal file, and the form in which its report is written. */
+/** An input file, and the form in which its report is written. */
 final class ReportOptions {
-    @Parameters(paramLabel = "FILE", description = "The deal file.")
+    @Parameters(paramLabel = "FILE", description = "The file to read.")
     private Path file;
 
     @Option(names = "--json", description = "Print one JSON object instead of a table.")
@@ -23,8 +22,8 @@ final class ReportOptions {
     @Option(names = "--html", paramLabel = "FILE", description = "Also write a report with charts to this file.")
     private Path html;
 
-    void write(Function<DealFile, Report> calculator) {
-        Report report = calculator.apply(new DealFile(file));
+    void write(Function<Path, Report> calculator) {
+        Report report = calculator.apply(file);
         if (html != null) {
             try {
                 Files.writeString(html, HtmlReport.of(report));

@@ -1,5 +1,6 @@
 package org.calx.app.finance;
 
+import org.calx.finance.deal.DealFile;
 import org.calx.finance.report.DealReports;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -12,6 +13,6 @@ final class ValueCommand implements Runnable {
 
     @Override
     public void run() {
-        options.write(file -> DealReports.value(file.fleet()));
+        options.write(file -> DealReports.value(new DealFile(file).fleet()));
     }
 }

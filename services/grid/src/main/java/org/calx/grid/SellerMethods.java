@@ -57,6 +57,7 @@ import org.calx.grid.api.Selling.PlaceBid;
 import org.calx.grid.api.Selling.PriceCluster;
 import org.calx.grid.api.Selling.Remove;
 import org.calx.grid.api.Selling.SetBond;
+import org.calx.grid.market.TitleStatements;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.protocol.Health.NodeState;
 import org.calx.grid.state.Amounts;
@@ -83,6 +84,14 @@ record SellerMethods(GridService service, Methods methods) {
         auctions();
         certificates();
         oversight();
+        methods.stored(
+                query(
+                        "get_title_statement",
+                        PROVIDER,
+                        "Returns a signed statement of the account's graded GPUs, for the finance service.",
+                        new NoParams(),
+                        new TitleStatements.Signed("{}", "c2ln")),
+                (caller, _) -> new TitleStatements(service.grid).of(caller.accountId()));
     }
 
     private void fleet() {

@@ -46,6 +46,18 @@ public interface ServiceProvider {
         return Set.of();
     }
 
+    /** An account that a service trades itself, with the participant sender for {@link ServiceRuntime#connectAs}. */
+    record OwnAccount(String name, int accountId, int senderId) {}
+
+    /**
+     * The accounts that {@code calx operate apply} opens for it.
+     *
+     * @param prefix what precedes its own keys in the file, such as {@code services.finance.}
+     */
+    default List<OwnAccount> accounts(ConfigFile file, String prefix) {
+        return List.of();
+    }
+
     /** SQL scripts that create its tables, oldest first and never edited; empty for a service without a store. */
     default List<String> migrations() {
         return List.of();

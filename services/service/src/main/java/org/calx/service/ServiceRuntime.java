@@ -1,7 +1,11 @@
 package org.calx.service;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -36,6 +40,8 @@ public final class ServiceRuntime implements Executor, AutoCloseable {
 
     private final Connection connection;
     private final ExchangeClient client;
+    private final SigningKey key;
+    private final List<ExchangeClient> participants = new ArrayList<>();
     private final VenueMirror venue;
     private final Standby standby;
     private final BlockingQueue<Runnable> tasks = new ArrayBlockingQueue<>(MAX_TASKS);
@@ -55,6 +61,7 @@ public final class ServiceRuntime implements Executor, AutoCloseable {
      */
     public ServiceRuntime(Connection connection, int senderId, SigningKey key, Standby.Timing timing, Detail detail) {
         this.connection = connection;
+        this.key = key;
         client = connection.client(senderId, key, connection.recentEvent());
         venue = new VenueMirror(detail);
         client.addReader(venue);
@@ -163,6 +170,46 @@ public final class ServiceRuntime implements Executor, AutoCloseable {
         return client;
     }
 
+    /** Connects as a participant's sender, for a service that trades. The caller polls the client, and this runtime closes it. */
+    public ExchangeClient connectAs(int senderId) {
+        participants.add(connection.client(senderId, null, connection.recentEvent()));
+        return participants.getLast();
+    }
+
+    /** Closes a client of {@link #connectAs} early. */
+    public void disconnect(ExchangeClient participant) {
+        participants.remove(participant);
+        CloseHelper.quietClose(participant);
+    }
+
+    /**
+     * Signs a statement with the service's key, so that a customer can carry it to another service.
+     *
+     * @param kind what the statement is about; it is signed too
+     * @return the signature in Base64; empty for a sender that does not sign
+     */
+    public String attest(String kind, String text) {
+        return key == null ? "" : Base64.getEncoder().encodeToString(key.sign(statement(kind, text)));
+    }
+
+    /** Whether a signature is that of {@link #attest}, by the key that the venue has for the sender now. */
+    public boolean isAttested(int senderId, String kind, String text, String signature) {
+        return signature.matches("[A-Za-z0-9+/]{86}==")
+                && venue.senders()
+                        .find(senderId)
+                        .filter(sender -> sender.hasKey()
+                                && SigningKey.isSignature(
+                                        sender.key(),
+                                        statement(kind, text),
+                                        Base64.getDecoder().decode(signature)))
+                        .isPresent();
+    }
+
+    /** The prefix keeps a statement from passing for a signed command. */
+    private static byte[] statement(String kind, String text) {
+        return ("Calx service statement\n" + kind + "\n" + text).getBytes(StandardCharsets.UTF_8);
+    }
+
     /** Gives feeds of recorded events. */
     public Connection connection() {
         return connection;
@@ -222,6 +269,7 @@ public final class ServiceRuntime implements Executor, AutoCloseable {
 
     @Override
     public void close() {
+        CloseHelper.quietCloseAll(participants);
         CloseHelper.quietCloseAll(stream, client);
     }
 }

@@ -30,8 +30,15 @@ import org.calx.service.ServiceProvider;
  * @param port of its API, followed by that of its admin endpoint; 0 for two of the node's spare ports
  * @param index its place among the services that use spare ports
  * @param settings its store and its own keys, as text of its configuration file
+ * @param accounts the accounts that it trades itself
  */
-public record RegisteredService(String name, VenueSender sender, int port, int index, String settings) {
+public record RegisteredService(
+        String name,
+        VenueSender sender,
+        int port,
+        int index,
+        String settings,
+        List<ServiceProvider.OwnAccount> accounts) {
     private static final int MIN_SENDER = 10;
     private static final int MAX_SENDER = 89;
     private static final int MAX_PORT = 65_534;
@@ -84,7 +91,8 @@ public record RegisteredService(String name, VenueSender sender, int port, int i
             settings += "store = " + ConfigUtil.quoteString(located) + "\n";
         }
         VenueSender sender = new VenueSender("service-" + provider.name(), id, provider.role(), provider.privileges());
-        return new RegisteredService(provider.name(), sender, port, index, settings);
+        return new RegisteredService(
+                provider.name(), sender, port, index, settings, provider.accounts(file, section + "."));
     }
 
     /** Its store: an absolute path or a URL; empty for a service without one. */

@@ -19,9 +19,11 @@ import org.calx.model.ProtocolVersion;
 import org.calx.model.SenderRole;
 import org.calx.operations.calendar.MarketCalendar;
 import org.calx.operations.day.VenueTime;
+import org.calx.service.ServiceProvider;
 import org.calx.view.AccountView;
 import org.calx.view.MarketView;
 import org.calx.view.ProductView;
+import org.calx.view.SenderView;
 import org.calx.view.VenueMirror;
 
 /** Computes the commands that bring a running venue to its definition, in the order in which they must be sent. It sends nothing. */
@@ -75,6 +77,30 @@ public final class VenueChanges {
             service.createKey(folder);
         }
         sender(service.sender());
+        service.accounts().forEach(this::ownAccount);
+    }
+
+    /** A service is never handed a customer's account or another program's sender. */
+    private void ownAccount(ServiceProvider.OwnAccount own) {
+        Optional<AccountView> account = venue.accounts().find(own.accountId());
+        Optional<SenderView> sender = venue.senders().find(own.senderId());
+        if (account.filter(found -> !found.name.equals(own.name())).isPresent()
+                || sender.filter(found -> found.accountId() != own.accountId()).isPresent()) {
+            throw new UserError(
+                    ExitCode.CONFLICT,
+                    "%s: account %d or sender %d of %s is taken; choose free numbers"
+                            .formatted(folder.config(), own.accountId(), own.senderId(), own.name()));
+        }
+        if (account.isEmpty()) {
+            changes.add(VenueChange.adding(
+                    "account " + own.accountId() + " (" + own.name() + ")",
+                    new OperatorCommand.OpenAccount(own.accountId(), own.name())));
+        }
+        if (sender.isEmpty()) {
+            changes.add(VenueChange.adding(
+                    "sender " + own.senderId() + " (" + own.name() + ")",
+                    new OperatorCommand.RegisterSender(own.senderId(), SenderRole.PARTICIPANT, own.accountId())));
+        }
     }
 
     /** These precede a new key, so that it never has all the privileges of its role. */

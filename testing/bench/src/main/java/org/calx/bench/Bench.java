@@ -31,6 +31,7 @@ import picocli.CommandLine.Command;
             FixBench.class,
             GridStartBench.class,
             GridBench.class,
+            FinanceBench.class,
             UiBench.class
         })
 public final class Bench {

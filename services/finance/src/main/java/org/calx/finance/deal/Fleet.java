@@ -25,7 +25,7 @@ public record Fleet(
         int bookYears,
         List<Double> resaleShares,
         double auctionShare) {
-    static final int MONTH_HOURS = 730;
+    public static final int MONTH_HOURS = 730;
 
     private static final int STEPS_PER_MONTH = 30;
 

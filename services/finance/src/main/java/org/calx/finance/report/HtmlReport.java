@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 
 /** A report as one HTML file with SVG charts. It loads nothing and runs no script. */
 public final class HtmlReport {
-    private static final List<String> COLOURS = List.of("#0072b2", "#d55e00", "#009e73", "#cc79a7");
+    private static final List<String> COLOURS =
+            List.of("#0072b2", "#d55e00", "#009e73", "#cc79a7", "#e69f00", "#56b4e9", "#000000", "#999999");
     private static final int LEFT = 80;
     private static final int WIDTH = 600;
     private static final int TOP = 10;

@@ -40,7 +40,7 @@ final class ModuleRules {
             entry("provider", List.of("model", "table", "api", "service", "fleet", "grid")),
             entry("risk", List.of("model", "margin", "pricing", "api", "view", "service")),
             entry("files", List.of("model", "table", "margin", "api", "view", "service", "pricing", "risk", "index")),
-            entry("finance", List.of("table", "service")),
+            entry("finance", List.of("model", "table", "api", "view", "service", "pricing")),
             entry("fleet", List.of("table", "service")),
             entry("connect", List.of()),
             entry("convert", List.of("table", "service")),

@@ -1,0 +1,75 @@
+package org.calx.finance;
+
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Set;
+import org.calx.app.config.ConfigFile;
+import org.calx.finance.state.Books;
+import org.calx.finance.state.Settings;
+import org.calx.model.Privilege;
+import org.calx.service.Service;
+import org.calx.service.ServiceProvider;
+import org.calx.service.ServiceRuntime;
+import org.calx.service.method.ServiceApi;
+import org.calx.view.Detail;
+
+/** Registers the service {@code finance}. */
+public final class FinanceProvider implements ServiceProvider {
+    private final InstantSource clock;
+
+    /** On the system's clock. */
+    public FinanceProvider() {
+        this(InstantSource.system());
+    }
+
+    /** On another clock, such as a virtual one. */
+    public FinanceProvider(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    @Override
+    public String name() {
+        return "finance";
+    }
+
+    @Override
+    public String summary() {
+        return "lend against GPUs, and run receivables, pools, funds and insurance";
+    }
+
+    @Override
+    public Set<Privilege> privileges() {
+        return Set.of(Privilege.CERTIFY_CAPACITY);
+    }
+
+    @Override
+    public Detail detail() {
+        return Detail.ACCOUNTS;
+    }
+
+    @Override
+    public Set<String> configKeys() {
+        return Settings.KEYS;
+    }
+
+    @Override
+    public List<OwnAccount> accounts(ConfigFile file, String prefix) {
+        return Settings.funds(file, prefix + "funds").stream()
+                .map(fund -> new OwnAccount("fund " + fund.symbol(), fund.accountId(), fund.senderId()))
+                .toList();
+    }
+
+    @Override
+    public List<String> migrations() {
+        return Books.MIGRATIONS;
+    }
+
+    @Override
+    public Service create(ServiceRuntime runtime, ServiceApi api, ConfigFile config) {
+        FinanceService service = new FinanceService(runtime, Settings.of(config), clock);
+        Methods methods = new Methods(service, api);
+        new CreditMethods(service, methods).declare();
+        new InvestorMethods(methods).declare();
+        return service;
+    }
+}

@@ -1,0 +1,170 @@
+package org.calx.finance;
+
+import static org.assertj.core.api.Assertions.within;
+
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.calx.api.client.OrderRequest;
+import org.calx.api.event.ExchangeEvent;
+import org.calx.finance.api.Common.Purpose;
+import org.calx.finance.api.Lending.LoanState;
+import org.calx.finance.credit.Facility;
+import org.calx.finance.credit.Foreclosure;
+import org.calx.finance.credit.Loans;
+import org.calx.finance.credit.Servicing;
+import org.calx.finance.delivery.Deliveries;
+import org.calx.finance.delivery.Policies;
+import org.calx.finance.delivery.Receivables;
+import org.calx.finance.fund.FundTrader;
+import org.calx.finance.fund.Funds;
+import org.calx.finance.pool.Pools;
+import org.calx.finance.state.Books;
+import org.calx.finance.state.Cash;
+import org.calx.finance.state.Settings;
+import org.calx.finance.units.Units;
+import org.calx.service.Service;
+import org.calx.service.ServiceRuntime;
+import org.calx.service.store.Transaction;
+
+/** Routes events and the exchange's answers, and does the timed work once a minute of venue time. */
+final class FinanceService implements Service {
+    private static final long ROUND_VENUE_S = 60;
+
+    /** Bounds the work on a venue whose clock runs fast. */
+    private static final long MIN_ROUND_MS = 1_000;
+
+    private final ServiceRuntime runtime;
+    private final Settings settings;
+    private final InstantSource clock;
+    private final Deliveries deliveries;
+    private final List<FundTrader> traders;
+    private long storedSequence;
+    private long roundMs;
+    private long roundVenueS;
+
+    FinanceService(ServiceRuntime runtime, Settings settings, InstantSource clock) {
+        this.runtime = runtime;
+        this.settings = settings;
+        this.clock = clock;
+        deliveries = new Deliveries(settings);
+        traders = settings.funds().stream()
+                .map(fund -> new FundTrader(runtime, fund, settings.currency()))
+                .toList();
+    }
+
+    /** Runs work in a transaction of its own. */
+    <T> T transact(Function<Books, T> work) {
+        return runtime.transact(sql -> within(sql, work));
+    }
+
+    private <T> T within(Transaction sql, Function<Books, T> work) {
+        Books books = new Books(runtime, settings, sql, venueS());
+        T result = work.apply(books);
+        books.save();
+        return result;
+    }
+
+    private void run(Transaction sql, Consumer<Books> work) {
+        within(sql, books -> {
+            work.accept(books);
+            return null;
+        });
+    }
+
+    long realS() {
+        return clock.instant().getEpochSecond();
+    }
+
+    private long venueS() {
+        return TimeUnit.NANOSECONDS.toSeconds(
+                runtime.venue().venue().venueTimeNs(TimeUnit.MILLISECONDS.toNanos(clock.millis())));
+    }
+
+    @Override
+    public void onActive() {
+        traders.forEach(FundTrader::reset);
+        transact(books -> {
+            new Funds(books).open();
+            return null;
+        });
+    }
+
+    @Override
+    public void onEvent(Transaction sql, long sequence, long timestampNs, ExchangeEvent event) {
+        storedSequence = sequence;
+        deliveries.onEvent(event, work -> run(sql, work));
+    }
+
+    @Override
+    public void onResult(Transaction sql, String tag, ExchangeEvent.CommandResult result) {
+        run(sql, books -> books.cash
+                .answer(Long.parseLong(tag), result.reason())
+                .ifPresent(held -> onHeld(books, held)));
+    }
+
+    private static void onHeld(Books books, Cash.Held held) {
+        switch (held.purpose()) {
+            case FUNDING -> new Loans(books).onFunding(held);
+            case CURE -> new Loans(books).onCure(held);
+            case PREPAYMENT -> new Loans(books).onPrepayment(held);
+            case COLLECTION -> new Servicing(books).onCollection(held);
+            case BID -> new Foreclosure(books).onBid(held);
+            case RECEIVABLE_PRICE -> new Receivables(books).onPrice(held);
+            case RECEIVABLE_PAYMENT -> new Receivables(books).onPayment(held);
+            case PREMIUM -> new Policies(books).onPremium(held);
+            case COLLATERAL -> new Policies(books).onCollateral(held);
+            case UNITS -> new Units(books).onPrice(held);
+            case CREATION -> new Funds(books).onCreation(held);
+            case REDEMPTION -> new Funds(books).onPayout(held);
+            default -> throw new IllegalStateException("nothing is held for " + held.purpose());
+        }
+        books.cash.pay(Purpose.RETURN, held.documentId(), held.pot(), held.accountId());
+    }
+
+    @Override
+    public int doWork(long nowNs) {
+        int work = 0;
+        for (FundTrader trader : traders) {
+            work += trader.doWork(nowNs);
+        }
+        // A view that lags the store would show cash that has already moved.
+        if (Math.abs(clock.millis() - roundMs) < MIN_ROUND_MS
+                || Math.abs(venueS() - roundVenueS) < ROUND_VENUE_S
+                || runtime.venue().lastSequence() < storedSequence) {
+            return work;
+        }
+        roundMs = clock.millis();
+        roundVenueS = venueS();
+        return work + transact(this::round);
+    }
+
+    /** Receivables come before loans, because those payments are no longer the borrower's. */
+    private int round(Books books) {
+        books.cash.retry();
+        new Receivables(books).advance();
+        new Servicing(books).advance();
+        new Pools(books).advance();
+        new Policies(books).advance();
+        List<OrderRequest> orders = new Funds(books).advance();
+        books.sql.afterCommit(
+                () -> traders.forEach(trader -> trader.send(orders, books.cash.allowanceMicros(trader.accountId()))));
+        return 1;
+    }
+
+    @Override
+    public Map<String, Object> status(long nowNs) {
+        return transact(books -> Map.of(
+                "openLoans", books.open(Facility.class).size(),
+                "loansInDefault",
+                        books.open(Facility.class).stream()
+                                .filter(loan -> loan.state == LoanState.DEFAULTED)
+                                .map(loan -> loan.id)
+                                .toList(),
+                "fundsNotSetUp", new Funds(books).incomplete(),
+                "rejectedPayments", books.cash.rejectedPayments().size()));
+    }
+}

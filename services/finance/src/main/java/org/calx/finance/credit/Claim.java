@@ -1,0 +1,75 @@
+package org.calx.finance.credit;
+
+import org.calx.finance.api.Lending.ClaimView;
+import org.calx.finance.state.Money;
+import org.calx.finance.state.Pot;
+
+/** A debt, in micros. */
+public final class Claim {
+    public long drawn;
+    public long repaid;
+    public long writtenOff;
+    public long outstanding;
+    public long interestPaid;
+    public long interestDue;
+
+    /** The part of what is outstanding that has fallen due. */
+    public long principalDue;
+
+    /** Daily interest that falls due with the next instalment. */
+    public long accrued;
+
+    void draw(long micros) {
+        drawn += micros;
+        outstanding += micros;
+    }
+
+    /** What has fallen due and is not paid. */
+    public long due() {
+        return interestDue + principalDue;
+    }
+
+    long owed() {
+        return outstanding + interestDue + accrued;
+    }
+
+    void billAccrued() {
+        interestDue += accrued;
+        accrued = 0;
+    }
+
+    /** Takes what it can of the interest due out of a pot. */
+    Pot takeInterest(Pot pot) {
+        Pot paid = pot.take(interestDue);
+        interestDue -= paid.micros();
+        interestPaid += paid.micros();
+        return paid;
+    }
+
+    /** Takes what it can of the principal due out of a pot. */
+    Pot takePrincipal(Pot pot) {
+        Pot paid = pot.take(principalDue);
+        principalDue -= paid.micros();
+        outstanding -= paid.micros();
+        repaid += paid.micros();
+        return paid;
+    }
+
+    void writeOff() {
+        writtenOff += outstanding;
+        outstanding = 0;
+        principalDue = 0;
+        interestDue = 0;
+        accrued = 0;
+    }
+
+    ClaimView view() {
+        return new ClaimView(
+                Money.decimal(drawn),
+                Money.decimal(repaid),
+                Money.decimal(writtenOff),
+                Money.decimal(outstanding),
+                Money.decimal(interestPaid),
+                Money.decimal(due()));
+    }
+}

@@ -1,0 +1,99 @@
+package org.calx.finance.credit;
+
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.calx.finance.api.Lending.Consequence;
+import org.calx.finance.api.Lending.Covenant;
+import org.calx.finance.api.Lending.CovenantState;
+import org.calx.finance.api.Lending.Ratio;
+import org.calx.finance.deal.Fleet;
+import org.calx.finance.state.Books;
+import org.calx.finance.state.Market;
+import org.calx.finance.state.Money;
+import org.calx.finance.state.Settings;
+import org.calx.model.Currency;
+
+/** Tests a loan's covenants, and values its collateral. */
+public record Covenants(Books books, Facility loan) {
+    private static final double MAX_RATIO = 999;
+    private static final double MONTH_S = Fleet.MONTH_HOURS * 3_600.0;
+
+    /** The monthly test. A breach that goes on keeps its first deadline. */
+    void test() {
+        for (int index = 0; index < loan.checks.size(); index++) {
+            if (loan.months.size() > loan.terms.covenants().get(index).firstMonth()) {
+                test(loan.terms.covenants().get(index), loan.checks.get(index));
+            }
+        }
+    }
+
+    /** Tests the breached covenants again, so that a cure counts at once. */
+    void retest() {
+        for (int index = 0; index < loan.checks.size(); index++) {
+            if (loan.checks.get(index).isBreached()) {
+                test(loan.terms.covenants().get(index), loan.checks.get(index));
+            }
+        }
+    }
+
+    /** A ratio that cannot be computed, such as a value without a curve, is no breach. */
+    private void test(Covenant covenant, Facility.Check check) {
+        check.value = value(covenant)
+                .map(value -> Money.ratio(Math.clamp(value, -MAX_RATIO, MAX_RATIO)))
+                .orElse(null);
+        if (check.value == null) {
+            check.state = CovenantState.UNTESTED;
+        } else if (check.value.compareTo(covenant.limit()) * (covenant.ratio() == Ratio.LTV ? -1 : 1) >= 0) {
+            check.state = CovenantState.MET;
+        } else {
+            check.cureByS = check.isBreached() ? check.cureByS : books.nowS + covenant.cureDays() * Books.DAY_S;
+            check.state = books.nowS >= check.cureByS ? CovenantState.UNCURED : CovenantState.BREACHED;
+        }
+    }
+
+    boolean isInDefault() {
+        return IntStream.range(0, loan.checks.size())
+                .anyMatch(index -> loan.checks.get(index).state == CovenantState.UNCURED
+                        && loan.terms.covenants().get(index).consequence() == Consequence.DEFAULT);
+    }
+
+    private Optional<Double> value(Covenant covenant) {
+        return switch (covenant.ratio()) {
+            case DSCR -> cover(covenant.windowMonths());
+            case HEDGE -> new Hedge(books, loan).ratio();
+            case LTV -> {
+                long debtMicros = Math.max(0, loan.term.outstanding - loan.reserve.micros() - loan.swept.micros());
+                yield collateralValue().map(value -> debtMicros / Math.max(1, value * Currency.MICROS));
+            }
+        };
+    }
+
+    private Optional<Double> cover(int windowMonths) {
+        int ended = loan.months.size() - 1;
+        long costMicros = Money.micros(loan.terms.runningCost()) * Fleet.MONTH_HOURS * loan.gpus;
+        double cashMicros = 0;
+        long instalmentsMicros = 0;
+        for (Facility.Month month : loan.months.subList(Math.max(0, ended - windowMonths), ended)) {
+            cashMicros += month.revenueMicros + month.cureMicros - costMicros;
+            instalmentsMicros += month.instalmentsMicros;
+        }
+        return instalmentsMicros == 0 ? Optional.empty() : Optional.of(cashMicros / instalmentsMicros);
+    }
+
+    /** The discounted cash of the GPUs' remaining life at the venue's forward prices; empty if no month is listed. */
+    public Optional<Double> collateralValue() {
+        double monthsLeft = loan.terms.lifeMonths() - (loan.fundedS == 0 ? 0 : (books.nowS - loan.fundedS) / MONTH_S);
+        Settings settings = books.settings;
+        double cost = loan.terms.runningCost().doubleValue();
+        return Market.of(books, loan.model()).flatMap(Market::curve).map(curve -> {
+            double value = 0;
+            for (int month = 1; month - 1 < monthsLeft; month++) {
+                double margin = Math.max(0, settings.soldShare() * curve.inMonth(month) - cost);
+                value += margin
+                        * Math.min(1, monthsLeft - month + 1)
+                        * Math.exp(-settings.discountRate() * (month - 0.5) / 12);
+            }
+            return value * Fleet.MONTH_HOURS * loan.gpus;
+        });
+    }
+}

@@ -1,0 +1,147 @@
+package org.calx.finance.credit;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.calx.finance.api.Lending.CovenantState;
+import org.calx.finance.api.Lending.LoanState;
+import org.calx.finance.api.Lending.LoanTerms;
+import org.calx.finance.deal.Loan;
+import org.calx.finance.state.Books;
+import org.calx.finance.state.Document;
+import org.calx.finance.state.Money;
+import org.calx.finance.state.Pot;
+
+/** A loan on the venue. Its account is the borrower, and its counterparty the lender. */
+public final class Facility extends Document {
+    public LoanTerms terms;
+    public LoanState state = LoanState.REQUESTED;
+    public int gpus;
+    public long fundedS;
+
+    /** The pool that gets its payments; 0 for none. */
+    public long poolId;
+
+    public Claim term = new Claim();
+    public Claim line = new Claim();
+    public List<Draw> draws = new ArrayList<>();
+
+    /** Its months since the first draw; the last one is running. */
+    public List<Month> months = new ArrayList<>();
+
+    /** One for each covenant. */
+    public List<Check> checks = new ArrayList<>();
+
+    /** The lender's cash, for draws and for the hedge line. */
+    public Pot undrawn = new Pot();
+
+    public Pot lineCash = new Pot();
+
+    /** The borrower's cash, kept for the lender. */
+    public Pot reserve = new Pot();
+
+    public Pot swept = new Pot();
+
+    /** The borrower's total revenue when the loan last looked. */
+    public long revenueSeenMicros;
+
+    /** Revenue that is still to be swept. */
+    public long sweepDueMicros;
+
+    /** Whether a collection is in flight. */
+    public boolean collecting;
+
+    /** Daily interest is counted up to here. */
+    public long accruedToS;
+
+    /** Since when it has had arrears without a break; 0 if it has none. */
+    public long arrearsSinceS;
+
+    public long auctionEndsS;
+    public long minBidMicros;
+    public int bidder;
+    public Pot bid = new Pot();
+
+    /** A drawing, with a schedule of its own. */
+    public static final class Draw {
+        public long timeS;
+        public long principalMicros;
+        public long instalmentMicros;
+
+        /** The principal that has not been billed. */
+        public long balanceMicros;
+
+        public int billedMonths;
+
+        /** When its next instalment is due. */
+        public long dueS() {
+            return Books.plusMonths(timeS, billedMonths + 1);
+        }
+    }
+
+    /** What counts for the debt service cover. */
+    public static final class Month {
+        public long revenueMicros;
+        public long instalmentsMicros;
+        public long cureMicros;
+    }
+
+    /** The last test of a covenant. */
+    public static final class Check {
+        public CovenantState state = CovenantState.UNTESTED;
+        public BigDecimal value;
+        public long cureByS;
+
+        boolean isBreached() {
+            return state == CovenantState.BREACHED || state == CovenantState.UNCURED;
+        }
+    }
+
+    @Override
+    public boolean isOpen() {
+        return state.compareTo(LoanState.DEFAULTED) <= 0;
+    }
+
+    /** The GPU model in capitals. */
+    public String model() {
+        return terms.model().toUpperCase(Locale.ROOT);
+    }
+
+    /** The draws that have instalments left. */
+    public Stream<Draw> running() {
+        return draws.stream().filter(draw -> draw.balanceMicros > 0);
+    }
+
+    /** A month's instalments. */
+    public long instalmentMicros() {
+        return running().mapToLong(draw -> draw.instalmentMicros).sum();
+    }
+
+    Loan annuity(long principalMicros) {
+        return new Loan(Money.decimal(principalMicros), terms.rate(), terms.months(), 0, 0);
+    }
+
+    long reserveShortfallMicros() {
+        return Math.max(0, terms.reserveMonths() * instalmentMicros() - reserve.micros());
+    }
+
+    long dueMicros() {
+        return term.due() + line.due();
+    }
+
+    long owedMicros() {
+        return term.owed() + line.owed();
+    }
+
+    /** Whether a covenant's consequence keeps all revenue from the borrower. */
+    boolean isTrapped() {
+        return checks.stream().anyMatch(check -> check.state == CovenantState.UNCURED);
+    }
+
+    /** The lowest bid that its auction accepts. */
+    long nextBidMicros() {
+        return Math.max(minBidMicros, bid.micros() + Money.CENT_MICROS);
+    }
+}

@@ -1,0 +1,228 @@
+package org.calx.finance.credit;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.calx.finance.api.Common.ActWith;
+import org.calx.finance.api.Common.Purpose;
+import org.calx.finance.api.Lending.AuctionView;
+import org.calx.finance.api.Lending.Covenant;
+import org.calx.finance.api.Lending.CovenantState;
+import org.calx.finance.api.Lending.CovenantView;
+import org.calx.finance.api.Lending.LoanState;
+import org.calx.finance.api.Lending.LoanTerms;
+import org.calx.finance.api.Lending.LoanView;
+import org.calx.finance.api.Lending.Ratio;
+import org.calx.finance.api.Lending.RequestLoan;
+import org.calx.finance.delivery.Deliveries;
+import org.calx.finance.state.Books;
+import org.calx.finance.state.Cash;
+import org.calx.finance.state.Market;
+import org.calx.finance.state.Money;
+import org.calx.finance.state.Pot;
+import org.calx.service.method.ApiException;
+
+/** What borrowers and lenders ask for. Each method throws {@link ApiException} if the loan is not the caller's or not in the right state. */
+public record Loans(Books books) {
+    private static final int MAX_DRAWS = 24;
+
+    /** Pledges the GPUs and shows the request to lenders. @param realS the real time, in which grades expire */
+    public long request(int borrower, RequestLoan request, long realS) {
+        LoanTerms terms = request.terms();
+        Money.wholeCents("terms.commitment", terms.commitment());
+        Money.wholeCents("terms.hedge_line", terms.hedgeLine());
+        Money.micros("terms.rate", terms.rate());
+        Money.micros("terms.sweep_share", terms.sweepShare());
+        Money.micros("terms.running_cost", terms.runningCost());
+        Set<Ratio> tested = terms.covenants().stream().map(Covenant::ratio).collect(Collectors.toSet());
+        if (terms.hedgeLots() > 0 != tested.contains(Ratio.HEDGE)) {
+            throw ApiException.invalid("terms.hedge_lots", "and a hedge covenant need each other");
+        }
+        if ((tested.contains(Ratio.HEDGE)
+                        || tested.contains(Ratio.LTV)
+                        || terms.hedgeLine().signum() > 0)
+                && Market.of(books, terms.model()).isEmpty()) {
+            throw ApiException.invalid("terms.model", "is no listed product, so it can be neither valued nor hedged");
+        }
+        Facility loan = new Facility();
+        loan.terms = terms;
+        loan.counterparty = request.lender().orElse(0);
+        terms.covenants().forEach(_ -> loan.checks.add(new Facility.Check()));
+        books.addLimited(loan, borrower);
+        new Titles(books).pledge(loan, realS);
+        return loan.id;
+    }
+
+    /** Withdraws a request, or gives up what is undrawn. */
+    public long cancel(int borrower, long id) {
+        Facility loan = borrowed(borrower, id);
+        Books.require(loan.state == LoanState.REQUESTED || loan.state == LoanState.ACTIVE, "it is in default or over");
+        books.cash.pay(Purpose.RETURN, id, loan.undrawn, loan.counterparty);
+        new Servicing(books).closeIfPaid(loan);
+        return id;
+    }
+
+    /** Holds the whole commitment and hedge line, so that the borrower can rely on both. */
+    public long fund(int lender, long id) {
+        Facility loan = books.get(Facility.class, id, each -> each.counterparty == 0 || each.counterparty == lender);
+        Books.require(loan.state == LoanState.REQUESTED, "it is no longer requested");
+        Books.require(loan.accountId != lender, "an account cannot lend to itself");
+        books.cash.hold(
+                Purpose.FUNDING,
+                id,
+                lender,
+                Money.micros(loan.terms.commitment().add(loan.terms.hedgeLine())),
+                0);
+        return id;
+    }
+
+    /** The first lender whose money arrives gets the loan. */
+    public void onFunding(Cash.Held held) {
+        Facility loan = books.get(Facility.class, held.documentId());
+        if (held.isAccepted() && loan.state == LoanState.REQUESTED) {
+            loan.state = LoanState.ACTIVE;
+            loan.counterparty = held.accountId();
+            loan.fundedS = books.nowS;
+            loan.accruedToS = books.nowS;
+            loan.undrawn = held.pot().take(Money.micros(loan.terms.commitment()));
+            loan.lineCash.add(held.pot());
+        }
+    }
+
+    /** Pays a draw to the borrower, less what the reserve lacks. */
+    public long draw(int borrower, ActWith request) {
+        Facility loan = active(borrower, request.id());
+        long micros = Money.wholeCents("amount", request.amount());
+        Books.require(books.nowS < loan.fundedS + loan.terms.drawDays() * Books.DAY_S, "the time for draws is over");
+        Books.require(micros <= loan.undrawn.micros(), "only " + Money.decimal(loan.undrawn.micros()) + " is undrawn");
+        Books.require(
+                loan.dueMicros() == 0 && loan.checks.stream().noneMatch(Facility.Check::isBreached),
+                "the loan is in arrears or breaches a covenant");
+        Books.require(loan.draws.size() < MAX_DRAWS, "a loan has at most " + MAX_DRAWS + " draws");
+        if (loan.draws.isEmpty()) {
+            loan.months.add(new Facility.Month());
+            loan.revenueSeenMicros = Deliveries.revenueMicros(books, borrower);
+        }
+        Facility.Draw draw = new Facility.Draw();
+        draw.timeS = books.nowS;
+        draw.principalMicros = micros;
+        draw.balanceMicros = micros;
+        draw.instalmentMicros = Money.micros(loan.annuity(micros).instalment());
+        loan.draws.add(draw);
+        loan.term.draw(micros);
+        Pot cash = loan.undrawn.take(micros);
+        loan.reserve.add(cash.take(loan.reserveShortfallMicros()));
+        books.cash.pay(Purpose.DRAW, loan.id, cash, borrower);
+        return loan.id;
+    }
+
+    /** Adds the borrower's cash to the reserve, where it counts for the breached ratio. */
+    public long cure(int borrower, ActWith request) {
+        Facility loan = active(borrower, request.id());
+        Books.require(loan.checks.stream().anyMatch(Facility.Check::isBreached), "no covenant is breached");
+        books.cash.hold(Purpose.CURE, loan.id, borrower, Money.wholeCents("amount", request.amount()), 0);
+        return loan.id;
+    }
+
+    /** Books a cure to the last tested month. */
+    public void onCure(Cash.Held held) {
+        Facility loan = books.get(Facility.class, held.documentId());
+        if (loan.state == LoanState.ACTIVE) {
+            loan.months.get(loan.months.size() - 2).cureMicros += held.pot().micros();
+            loan.reserve.add(held.pot());
+            new Covenants(books, loan).retest();
+        }
+    }
+
+    /** The lender excuses all breaches until the next monthly test. */
+    public long waive(int lender, long id) {
+        Facility loan = books.get(Facility.class, id, each -> each.counterparty == lender);
+        Books.require(loan.state == LoanState.ACTIVE, "it is not active");
+        Books.require(loan.poolId == 0, "it belongs to a pool's investors");
+        loan.checks.stream().filter(Facility.Check::isBreached).forEach(check -> check.state = CovenantState.WAIVED);
+        return id;
+    }
+
+    /** Repays everything, with interest up to now. The reserve and swept cash count towards it. */
+    public long prepay(int borrower, long id) {
+        Facility loan = borrowed(borrower, id);
+        Books.require(loan.state == LoanState.ACTIVE || loan.state == LoanState.DEFAULTED, "it is not running");
+        Servicing servicing = new Servicing(books);
+        long lackingMicros = servicing.payoffMicros(loan) - loan.reserve.micros() - loan.swept.micros();
+        if (lackingMicros > 0) {
+            books.cash.hold(Purpose.PREPAYMENT, id, borrower, lackingMicros, 0);
+        } else {
+            servicing.accelerate(loan);
+        }
+        return id;
+    }
+
+    /** Interest of the moments since the request is collected afterwards, like any amount due. */
+    public void onPrepayment(Cash.Held held) {
+        Facility loan = books.get(Facility.class, held.documentId());
+        if (held.isAccepted() && loan.isOpen()) {
+            loan.swept.add(held.pot());
+            new Servicing(books).accelerate(loan);
+        }
+    }
+
+    private Facility borrowed(int borrower, long id) {
+        return books.get(Facility.class, id, loan -> loan.accountId == borrower);
+    }
+
+    private Facility active(int borrower, long id) {
+        Facility loan = borrowed(borrower, id);
+        Books.require(loan.state == LoanState.ACTIVE, "it is not active");
+        return loan;
+    }
+
+    /** The account's loans, open requests, and loans whose collateral is for sale. */
+    public List<LoanView> list(int accountId) {
+        return books
+                .visible(Facility.class, accountId, loan -> loan.state == LoanState.DEFAULTED || loan.counterparty == 0)
+                .stream()
+                .map(loan -> view(loan.id))
+                .toList();
+    }
+
+    public LoanView view(long id) {
+        Facility loan = books.get(Facility.class, id);
+        List<CovenantView> covenants = IntStream.range(0, loan.checks.size())
+                .mapToObj(index -> {
+                    Facility.Check check = loan.checks.get(index);
+                    return new CovenantView(
+                            loan.terms.covenants().get(index),
+                            check.state,
+                            Optional.ofNullable(check.value),
+                            Optional.of(check.cureByS).filter(_ -> check.isBreached()));
+                })
+                .toList();
+        AuctionView auction = new AuctionView(
+                loan.auctionEndsS,
+                Money.decimal(loan.nextBidMicros()),
+                Optional.of(loan.bid.micros()).filter(micros -> micros > 0).map(Money::decimal));
+        return new LoanView(
+                id,
+                loan.state,
+                loan.accountId,
+                loan.otherSide(),
+                Optional.of(loan.poolId).filter(pool -> pool != 0),
+                loan.terms,
+                loan.gpus,
+                Optional.of(loan)
+                        .filter(Facility::isOpen)
+                        .flatMap(_ -> new Covenants(books, loan).collateralValue())
+                        .map(Money::estimate),
+                Money.decimal(loan.undrawn.micros()),
+                loan.term.view(),
+                loan.line.view(),
+                Money.decimal(loan.instalmentMicros()),
+                loan.running().map(Facility.Draw::dueS).min(Long::compare),
+                Money.decimal(loan.reserve.micros()),
+                Money.decimal(loan.swept.micros()),
+                covenants,
+                Optional.of(auction).filter(_ -> loan.state == LoanState.DEFAULTED));
+    }
+}

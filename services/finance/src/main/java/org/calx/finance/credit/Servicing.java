@@ -1,0 +1,224 @@
+package org.calx.finance.credit;
+
+import java.util.List;
+import org.calx.finance.api.Common.Purpose;
+import org.calx.finance.api.Lending.LoanState;
+import org.calx.finance.deal.Loan;
+import org.calx.finance.delivery.Deliveries;
+import org.calx.finance.pool.Pool;
+import org.calx.finance.state.Books;
+import org.calx.finance.state.Cash;
+import org.calx.finance.state.Money;
+import org.calx.finance.state.Pot;
+
+/** Bills and collects loans. What is due is paid from swept revenue, then from the borrower's withdrawable cash, then from the reserve. */
+public record Servicing(Books books) {
+    private static final int YEAR_DAYS = 360;
+
+    /** Does what is due for every loan. */
+    public void advance() {
+        for (Facility loan : books.open(Facility.class)) {
+            new Titles(books).limitCertification(loan.accountId, loan.model());
+            if (loan.state != LoanState.REQUESTED && !loan.collecting) {
+                advance(loan);
+            }
+        }
+    }
+
+    private void advance(Facility loan) {
+        if (loan.state == LoanState.ACTIVE) {
+            if (books.nowS >= loan.fundedS + loan.terms.drawDays() * Books.DAY_S) {
+                books.cash.pay(Purpose.RETURN, loan.id, loan.undrawn, loan.counterparty);
+            }
+            if (!loan.draws.isEmpty()) {
+                takeRevenue(loan);
+                bill(loan);
+                new Hedge(books, loan).drawLine();
+            }
+        }
+        apply(loan, loan.swept);
+        long roomMicros = (loan.isTrapped() ? loan.owedMicros() : loan.instalmentMicros()) - loan.swept.micros();
+        loan.sweepDueMicros = Math.clamp(roomMicros, 0, loan.sweepDueMicros);
+        loan.collecting = books.cash.collect(
+                Purpose.COLLECTION,
+                loan.id,
+                loan.accountId,
+                loan.dueMicros() + loan.sweepDueMicros + loan.reserveShortfallMicros());
+        if (!loan.collecting) {
+            conclude(loan);
+        }
+    }
+
+    /** Takes what a collection has brought. */
+    public void onCollection(Cash.Held held) {
+        Facility loan = books.get(Facility.class, held.documentId());
+        loan.collecting = false;
+        if (loan.isOpen()) {
+            apply(loan, held.pot());
+            loan.reserve.add(held.pot().take(loan.reserveShortfallMicros()));
+            loan.sweepDueMicros = Math.max(0, loan.sweepDueMicros - held.pot().micros());
+            loan.swept.add(held.pot());
+            conclude(loan);
+        }
+    }
+
+    private void conclude(Facility loan) {
+        apply(loan, loan.reserve);
+        if (closeIfPaid(loan)) {
+            return;
+        }
+        if (loan.state == LoanState.DEFAULTED) {
+            new Foreclosure(books).advance(loan);
+            return;
+        }
+        if (loan.dueMicros() == 0) {
+            loan.arrearsSinceS = 0;
+        } else if (loan.arrearsSinceS == 0) {
+            loan.arrearsSinceS = books.nowS;
+        }
+        Covenants covenants = new Covenants(books, loan);
+        covenants.retest();
+        if (covenants.isInDefault()
+                || loan.arrearsSinceS != 0 && books.nowS >= loan.arrearsSinceS + loan.terms.graceDays() * Books.DAY_S) {
+            new Foreclosure(books).begin(loan);
+        } else if (!loan.isTrapped()) {
+            books.cash.pay(
+                    Purpose.RETURN,
+                    loan.id,
+                    loan.swept.take(loan.swept.micros() - loan.instalmentMicros()),
+                    loan.accountId);
+        }
+    }
+
+    /** The loan's part of the borrower's new revenue is its share of the borrower's GPUs. */
+    private void takeRevenue(Facility loan) {
+        long totalMicros = Deliveries.revenueMicros(books, loan.accountId);
+        if (totalMicros > loan.revenueSeenMicros) {
+            long micros = Money.share(
+                    totalMicros - loan.revenueSeenMicros, loan.gpus, new Titles(books).gpus(loan.accountId));
+            loan.revenueSeenMicros = totalMicros;
+            loan.months.getLast().revenueMicros += micros;
+            loan.sweepDueMicros += loan.isTrapped() ? micros : Money.times(micros, loan.terms.sweepShare());
+        }
+    }
+
+    /** Bills the instalments that have fallen due, and tests the covenants after each month. */
+    private void bill(Facility loan) {
+        accrue(loan);
+        while (true) {
+            long monthEndS = Books.plusMonths(loan.draws.getFirst().timeS, loan.months.size());
+            for (Facility.Draw draw : loan.draws) {
+                while (draw.balanceMicros > 0 && draw.dueS() <= Math.min(monthEndS, books.nowS)) {
+                    bill(loan, draw);
+                }
+            }
+            if (monthEndS > books.nowS) {
+                break;
+            }
+            loan.term.billAccrued();
+            loan.line.billAccrued();
+            new Hedge(books, loan).billLine();
+            loan.months.add(new Facility.Month());
+            new Covenants(books, loan).test();
+        }
+        if (loan.running().findAny().isEmpty()) {
+            makeAllDue(loan);
+        }
+    }
+
+    private static void bill(Facility loan, Facility.Draw draw) {
+        Loan.Instalment instalment =
+                loan.annuity(draw.principalMicros).schedule().get(draw.billedMonths++);
+        draw.balanceMicros = Money.micros(instalment.balance());
+        loan.term.interestDue += Money.micros(instalment.interest());
+        loan.term.principalDue += Money.micros(instalment.redemption());
+        loan.months.getLast().instalmentsMicros += Money.micros(instalment.payment());
+    }
+
+    /** Overdue principal and the hedge line bear the loan's rate for each whole day, until a default. */
+    private void accrue(Facility loan) {
+        long days = Math.max(0, books.nowS - loan.accruedToS) / Books.DAY_S;
+        loan.accruedToS += days * Books.DAY_S;
+        loan.term.accrued += Money.share(Money.times(loan.term.principalDue, loan.terms.rate()), days, YEAR_DAYS);
+        loan.line.accrued += Money.share(Money.times(loan.line.outstanding, loan.terms.rate()), days, YEAR_DAYS);
+    }
+
+    /** What it takes to repay the loan now. */
+    long payoffMicros(Facility loan) {
+        if (loan.state == LoanState.ACTIVE && !loan.draws.isEmpty()) {
+            bill(loan);
+        }
+        return loan.owedMicros() + runningInterestMicros(loan);
+    }
+
+    /** The elapsed part of each draw's current month. */
+    private long runningInterestMicros(Facility loan) {
+        return loan.running()
+                .mapToLong(draw -> {
+                    long fromS = Books.plusMonths(draw.timeS, draw.billedMonths);
+                    return Money.share(
+                            Money.times(draw.balanceMicros, loan.terms.rate()),
+                            Math.max(0, books.nowS - fromS),
+                            12 * (draw.dueS() - fromS));
+                })
+                .sum();
+    }
+
+    /** Makes everything due, ends the lender's commitments, and applies all cash that is kept for the loan. */
+    void accelerate(Facility loan) {
+        loan.term.accrued += runningInterestMicros(loan);
+        loan.draws.forEach(draw -> draw.balanceMicros = 0);
+        makeAllDue(loan);
+        books.cash.pay(Purpose.RETURN, loan.id, loan.undrawn, loan.counterparty);
+        books.cash.pay(Purpose.RETURN, loan.id, loan.lineCash, loan.counterparty);
+        apply(loan, loan.swept);
+        apply(loan, loan.reserve);
+        closeIfPaid(loan);
+    }
+
+    private static void makeAllDue(Facility loan) {
+        for (Claim claim : List.of(loan.term, loan.line)) {
+            claim.billAccrued();
+            claim.principalDue = claim.outstanding;
+        }
+    }
+
+    /** Pays what is due out of a pot: interest first, then the hedge line, then the term loan. */
+    void apply(Facility loan, Pot pot) {
+        books.cash.pay(Purpose.INTEREST, loan.id, loan.line.takeInterest(pot), loan.counterparty);
+        payCreditor(loan, Purpose.INTEREST, loan.term.takeInterest(pot));
+        Pot repaidLine = loan.line.takePrincipal(pot);
+        if (loan.running().findAny().isPresent()) {
+            loan.lineCash.add(repaidLine);
+        }
+        books.cash.pay(Purpose.HEDGE_LINE, loan.id, repaidLine, loan.counterparty);
+        payCreditor(loan, Purpose.PRINCIPAL, loan.term.takePrincipal(pot));
+    }
+
+    private void payCreditor(Facility loan, Purpose purpose, Pot pot) {
+        if (loan.poolId == 0) {
+            books.cash.pay(purpose, loan.id, pot, loan.counterparty);
+        } else if (pot.micros() > 0) {
+            books.get(Pool.class, loan.poolId).collected.add(pot);
+        }
+    }
+
+    /** Closes a loan that has nothing owed or undrawn. @return whether it did */
+    boolean closeIfPaid(Facility loan) {
+        boolean isPaid = loan.owedMicros() == 0 && loan.undrawn.micros() == 0;
+        if (isPaid) {
+            close(loan, loan.draws.isEmpty() ? LoanState.CANCELLED : LoanState.REPAID);
+        }
+        return isPaid;
+    }
+
+    /** Frees the titles that are still pledged, and returns all cash. */
+    void close(Facility loan, LoanState state) {
+        loan.state = state;
+        new Titles(books).pledgedTo(loan).forEach(title -> title.loanId = 0);
+        books.cash.pay(Purpose.RETURN, loan.id, loan.lineCash, loan.counterparty);
+        books.cash.pay(Purpose.RETURN, loan.id, loan.reserve, loan.accountId);
+        books.cash.pay(Purpose.RETURN, loan.id, loan.swept, loan.accountId);
+        books.cash.pay(Purpose.RETURN, loan.id, loan.bid, loan.bidder);
+    }
+}

@@ -1,0 +1,217 @@
+package org.calx.finance.delivery;
+
+import java.util.Optional;
+import org.calx.finance.api.Common.Purpose;
+import org.calx.finance.api.Covering.DealState;
+import org.calx.finance.api.Covering.PolicyQuote;
+import org.calx.finance.api.Covering.PolicyTerms;
+import org.calx.finance.api.Covering.RequestPolicy;
+import org.calx.finance.api.Covering.ResidualPut;
+import org.calx.finance.api.Covering.SupplyCover;
+import org.calx.finance.state.Books;
+import org.calx.finance.state.Cash;
+import org.calx.finance.state.Market;
+import org.calx.finance.state.Money;
+import org.calx.finance.state.Settings;
+import org.calx.model.Currency;
+import org.calx.model.Fixing;
+import org.calx.service.method.ApiException;
+import org.calx.view.InstrumentView;
+
+/** Supply cover and residual-value puts. The insurer deposits the highest possible payout, so a claim never depends on it. */
+public record Policies(Books books) {
+    private static final int MAX_PUT_DAYS = 3_660;
+
+    /** If a put's index is no longer published, its last final fixing counts after this time. */
+    private static final int FALLBACK_DAYS = 45;
+
+    private static final double YEAR_DAYS = 365;
+
+    /** The model's price. @throws ApiException if the account cannot have this cover */
+    public PolicyQuote quote(int holder, PolicyTerms terms) {
+        if (terms.supply().isPresent() == terms.put().isPresent()) {
+            throw ApiException.invalid("supply", "or put must be given, but not both");
+        }
+        return terms.supply()
+                .map(cover -> quote(holder, cover))
+                .orElseGet(() -> quote(terms.put().orElseThrow()));
+    }
+
+    private PolicyQuote quote(int holder, SupplyCover cover) {
+        Delivery delivery = books.get(Delivery.class, cover.deliveryId(), each -> each.counterparty == holder);
+        InstrumentView forward = Deliveries.forward(books, delivery);
+        long hoursLeft = Deliveries.hoursLeft(forward, delivery);
+        Books.require(
+                cover.gpuHours() <= delivery.gpus * hoursLeft,
+                "the delivery has " + delivery.gpus * hoursLeft + " GPU-hours left");
+        Money.micros("penalty", cover.penalty());
+        if (cover.cap().signum() == 0) {
+            throw ApiException.invalid("cap", "must be above 0");
+        }
+        long collateralMicros = Money.total(cover.gpuHours(), Money.micros("cap", cover.cap()));
+        double years = Math.max(1, forward.spec.lastFixingDay() + 1 - hoursLeft / 48.0 - today()) / YEAR_DAYS;
+        double claim = Prices.supplyClaim(
+                (double) indexMicros(delivery) / Currency.MICROS,
+                (double) delivery.priceMicros / Currency.MICROS,
+                books.settings.volatility() * Math.sqrt(years),
+                cover.penalty().doubleValue(),
+                cover.cap().doubleValue());
+        return new PolicyQuote(
+                Money.estimate(Deliveries.shortfallShare(books, delivery.accountId) * cover.gpuHours() * claim),
+                Money.decimal(collateralMicros));
+    }
+
+    private PolicyQuote quote(ResidualPut put) {
+        long indexMicros = Market.of(books, put.index())
+                .filter(_ -> lastFixing(put, Integer.MAX_VALUE).isPresent())
+                .flatMap(Market::indexMicros)
+                .filter(micros -> micros > 0)
+                .orElseThrow(() -> ApiException.invalid(
+                        "index", "is no product with a final fixing in " + books.settings.currency()));
+        long days = put.expiry().toEpochDay() - today();
+        if (days < 1 || days > MAX_PUT_DAYS) {
+            throw ApiException.invalid("expiry", "must be after today and within ten years");
+        }
+        Settings settings = books.settings;
+        double years = days / YEAR_DAYS;
+        double forward = (double) indexMicros / Currency.MICROS * Math.exp(-settings.rentDecay() * years);
+        double price = Prices.residualPut(
+                forward, put.strike().doubleValue(), years, settings.resaleVolatility(), settings.baseRate());
+        return new PolicyQuote(
+                Money.estimate(put.gpus() * price),
+                Money.decimal(Money.total(put.gpus(), Money.micros("strike", put.strike()))));
+    }
+
+    /** Holds the premium, and then shows the request to insurers. */
+    public long request(int holder, RequestPolicy request) {
+        Policy policy = new Policy();
+        policy.terms = request.terms();
+        policy.quote = quote(holder, request.terms());
+        policy.premiumMicros = Money.wholeCents("premium", request.premium());
+        if (policy.premiumMicros == 0) {
+            throw ApiException.invalid("premium", "must be above 0");
+        }
+        books.addLimited(policy, holder);
+        books.cash.hold(Purpose.PREMIUM, policy.id, holder, policy.premiumMicros, 0);
+        return policy.id;
+    }
+
+    public void onPremium(Cash.Held held) {
+        Policy policy = books.get(Policy.class, held.documentId());
+        policy.state = held.isAccepted() ? DealState.OFFERED : DealState.CANCELLED;
+        policy.cash.add(held.pot());
+    }
+
+    /** Withdraws a request, and returns its premium. */
+    public long cancel(int holder, long id) {
+        Policy policy = books.get(Policy.class, id, each -> each.accountId == holder);
+        Books.require(policy.state == DealState.OFFERED, "it is not offered");
+        end(policy, DealState.CANCELLED, holder);
+        return id;
+    }
+
+    /** Holds the insurer's collateral. */
+    public long underwrite(int insurer, long id) {
+        Policy policy = books.get(Policy.class, id);
+        Books.require(isWanted(policy), "it is not offered");
+        Books.require(policy.accountId != insurer, "it is your own");
+        books.cash.hold(Purpose.COLLATERAL, id, insurer, Money.micros(policy.quote.collateral()), 0);
+        return id;
+    }
+
+    private boolean isWanted(Policy policy) {
+        return policy.state == DealState.OFFERED
+                && policy.terms
+                        .supply()
+                        .map(cover -> delivery(cover).running)
+                        .orElseGet(() -> today()
+                                < policy.terms.put().orElseThrow().expiry().toEpochDay());
+    }
+
+    /** Starts the cover, and pays the premium. */
+    public void onCollateral(Cash.Held held) {
+        Policy policy = books.get(Policy.class, held.documentId());
+        if (held.isAccepted() && isWanted(policy)) {
+            policy.state = DealState.ACTIVE;
+            policy.counterparty = held.accountId();
+            books.cash.pay(Purpose.PREMIUM, policy.id, policy.cash, policy.counterparty);
+            policy.cash.add(held.pot());
+            policy.terms
+                    .supply()
+                    .map(this::delivery)
+                    .ifPresent(delivery -> policy.countedGpuHours = delivery.failedGpuHours + delivery.shortGpuHours);
+        }
+    }
+
+    /** Pays claims, and ends the policies whose time is over. */
+    public void advance() {
+        for (Policy policy : books.open(Policy.class)) {
+            if (policy.state == DealState.OFFERED && !isWanted(policy)) {
+                end(policy, DealState.CANCELLED, policy.accountId);
+            } else if (policy.state == DealState.ACTIVE) {
+                policy.terms.supply().ifPresent(cover -> advance(policy, cover));
+                policy.terms.put().ifPresent(put -> advance(policy, put));
+            }
+        }
+    }
+
+    private void advance(Policy policy, SupplyCover cover) {
+        Delivery delivery = delivery(cover);
+        long gpuHours = Math.clamp(
+                delivery.failedGpuHours - policy.countedGpuHours, 0, cover.gpuHours() - policy.claimedGpuHours);
+        policy.countedGpuHours += gpuHours;
+        policy.claimedGpuHours += gpuHours;
+        long excessMicros = Math.max(0, indexMicros(delivery) - delivery.priceMicros);
+        claim(policy, gpuHours * Math.min(Money.micros(cover.cap()), Money.micros(cover.penalty()) + excessMicros));
+        if (!delivery.running || policy.claimedGpuHours == cover.gpuHours()) {
+            end(policy, DealState.ENDED, policy.counterparty);
+        }
+    }
+
+    private void advance(Policy policy, ResidualPut put) {
+        int expiry = (int) put.expiry().toEpochDay();
+        if (today() < expiry) {
+            return;
+        }
+        Market.of(books, put.index())
+                .flatMap(market -> market.product().fixings.finalsBetween(expiry, expiry + FALLBACK_DAYS).stream()
+                        .findFirst())
+                .or(() -> today() > expiry + FALLBACK_DAYS ? lastFixing(put, expiry) : Optional.empty())
+                .ifPresent(fixing -> {
+                    long strikeMicros = Money.micros(put.strike());
+                    claim(policy, put.gpus() * (strikeMicros - Math.clamp(fixing.priceMicros(), 0, strikeMicros)));
+                    end(policy, DealState.ENDED, policy.counterparty);
+                });
+    }
+
+    private Optional<Fixing> lastFixing(ResidualPut put, int untilDay) {
+        return Market.of(books, put.index())
+                .flatMap(market -> market.product().fixings.finalsBetween(0, untilDay).reversed().stream()
+                        .findFirst());
+    }
+
+    private void claim(Policy policy, long micros) {
+        policy.paidMicros += books.cash.pay(Purpose.CLAIM, policy.id, policy.cash.take(micros), policy.accountId);
+    }
+
+    private void end(Policy policy, DealState state, int cashOwner) {
+        policy.state = state;
+        books.cash.pay(Purpose.RETURN, policy.id, policy.cash, cashOwner);
+    }
+
+    private long indexMicros(Delivery delivery) {
+        return books.venue
+                .listings()
+                .productById(delivery.productId)
+                .flatMap(product -> new Market(books, product).indexMicros())
+                .orElse(delivery.priceMicros);
+    }
+
+    private Delivery delivery(SupplyCover cover) {
+        return books.get(Delivery.class, cover.deliveryId());
+    }
+
+    private long today() {
+        return books.nowS / Books.DAY_S;
+    }
+}

@@ -1,0 +1,138 @@
+package org.calx.finance.delivery;
+
+import org.calx.finance.api.Common.Purpose;
+import org.calx.finance.api.Covering.DealState;
+import org.calx.finance.api.Covering.OfferReceivable;
+import org.calx.finance.api.Covering.ReceivableQuote;
+import org.calx.finance.api.Covering.ReceivableTerms;
+import org.calx.finance.api.FinanceErrors;
+import org.calx.finance.state.Books;
+import org.calx.finance.state.Cash;
+import org.calx.finance.state.Money;
+import org.calx.model.Rating;
+import org.calx.view.InstrumentView;
+
+/** Sales of delivery payments. The provider owes the investor what the delivery pays, and nothing for what it never pays. */
+public record Receivables(Books books) {
+
+    /** The model's price. @throws ApiException if the delivery is not the seller's or cannot pay that much any more */
+    public ReceivableQuote quote(int seller, ReceivableTerms terms) {
+        Delivery delivery = books.get(Delivery.class, terms.deliveryId(), each -> each.accountId == seller);
+        InstrumentView forward = Deliveries.forward(books, delivery);
+        long faceMicros = Money.wholeCents("face", terms.face());
+        Books.require(
+                faceMicros <= unpaidMicros(forward, delivery),
+                "the delivery can pay at most " + Money.decimal(unpaidMicros(forward, delivery)) + " more");
+        double earningDays = faceMicros / (24.0 * delivery.gpus * delivery.priceMicros);
+        double waitingDays = Math.max(0, forward.spec.firstFixingDay() - (double) books.nowS / Books.DAY_S);
+        int days = (int) Math.ceil(waitingDays + earningDays / 2)
+                + forward.deliveryTerms().paymentDays();
+        Rating rating = books.venue.accounts().get(delivery.counterparty).risk().rating();
+        double shortfall = Deliveries.shortfallShare(books, seller);
+        double rate = Prices.discountRate(books.settings.baseRate(), rating, shortfall, days);
+        return new ReceivableQuote(
+                rating.name(),
+                Money.ratio(shortfall),
+                days,
+                Money.ratio(rate),
+                Money.estimate(Prices.receivable(terms.face().doubleValue(), rate, days)));
+    }
+
+    private static long unpaidMicros(InstrumentView forward, Delivery delivery) {
+        long gpuHours = delivery.deliveredGpuHours + delivery.gpus * Deliveries.hoursLeft(forward, delivery);
+        return gpuHours * delivery.priceMicros - delivery.paidMicros;
+    }
+
+    /** Shows a receivable to investors. A delivery has one at a time. */
+    public long offer(int seller, OfferReceivable request) {
+        Receivable receivable = new Receivable();
+        receivable.terms = request.terms();
+        receivable.quote = quote(seller, request.terms());
+        receivable.priceMicros = Math.max(
+                Money.CENT_MICROS, Money.wholeCents("price", request.price().orElse(receivable.quote.price())));
+        Books.require(
+                books.owned(Receivable.class, seller).stream()
+                        .noneMatch(other -> other.isOpen()
+                                && other.terms.deliveryId() == request.terms().deliveryId()),
+                "the delivery's next payments are already offered or sold");
+        if (books.cash.allowanceMicros(seller) < receivable.faceMicros()) {
+            throw FinanceErrors.NOT_COVERED.because("allow the service to hold the face value first");
+        }
+        return books.addLimited(receivable, seller).id;
+    }
+
+    /** Withdraws an offer. */
+    public long cancel(int seller, long id) {
+        Receivable receivable = books.get(Receivable.class, id, each -> each.accountId == seller);
+        Books.require(receivable.state == DealState.OFFERED, "it is no longer offered");
+        receivable.state = DealState.CANCELLED;
+        return id;
+    }
+
+    /** Holds the investor's price. */
+    public long buy(int investor, long id) {
+        Receivable receivable = books.get(Receivable.class, id);
+        Books.require(isForSale(receivable), "it is no longer offered");
+        Books.require(receivable.accountId != investor, "it is your own");
+        books.cash.hold(Purpose.RECEIVABLE_PRICE, id, investor, receivable.priceMicros, 0);
+        return id;
+    }
+
+    /** An offer lapses once the delivery cannot pay its face value. */
+    private boolean isForSale(Receivable receivable) {
+        Delivery delivery = books.get(Delivery.class, receivable.terms.deliveryId());
+        return receivable.state == DealState.OFFERED
+                && delivery.running
+                && books.venue
+                        .listings()
+                        .byId(delivery.instrumentId)
+                        .filter(forward -> unpaidMicros(forward, delivery) >= receivable.faceMicros())
+                        .isPresent();
+    }
+
+    /** Pays the price to the provider. */
+    public void onPrice(Cash.Held held) {
+        Receivable receivable = books.get(Receivable.class, held.documentId());
+        if (held.isAccepted() && isForSale(receivable)) {
+            receivable.state = DealState.ACTIVE;
+            receivable.counterparty = held.accountId();
+            receivable.paidBeforeMicros = books.get(Delivery.class, receivable.terms.deliveryId()).paidMicros;
+            books.cash.pay(Purpose.RECEIVABLE_PRICE, receivable.id, held.pot(), receivable.accountId);
+        }
+    }
+
+    /** Collects what the deliveries have paid. */
+    public void advance() {
+        for (Receivable receivable : books.open(Receivable.class)) {
+            if (receivable.state == DealState.OFFERED) {
+                receivable.state = isForSale(receivable) ? DealState.OFFERED : DealState.CANCELLED;
+            } else if (!receivable.collecting) {
+                Delivery delivery = books.get(Delivery.class, receivable.terms.deliveryId());
+                receivable.earnedMicros =
+                        Math.min(receivable.faceMicros(), delivery.paidMicros - receivable.paidBeforeMicros);
+                receivable.writtenOffMicros = delivery.isOpen() ? 0 : receivable.faceMicros() - receivable.earnedMicros;
+                receivable.collecting = books.cash.collect(
+                        Purpose.RECEIVABLE_PAYMENT,
+                        receivable.id,
+                        receivable.accountId,
+                        receivable.earnedMicros - receivable.collectedMicros);
+                endIfSettled(receivable);
+            }
+        }
+    }
+
+    /** Passes a collection on to the investor. */
+    public void onPayment(Cash.Held held) {
+        Receivable receivable = books.get(Receivable.class, held.documentId());
+        receivable.collecting = false;
+        receivable.collectedMicros +=
+                books.cash.pay(Purpose.RECEIVABLE_PAYMENT, receivable.id, held.pot(), receivable.counterparty);
+        endIfSettled(receivable);
+    }
+
+    private static void endIfSettled(Receivable receivable) {
+        if (receivable.collectedMicros + receivable.writtenOffMicros == receivable.faceMicros()) {
+            receivable.state = DealState.ENDED;
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package org.calx.finance.fund;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import org.calx.finance.api.Investing.FundDay;
+import org.calx.finance.state.Document;
+import org.calx.finance.state.Pot;
+import org.calx.model.Currency;
+
+/** A fund's state. Its account is the one that holds the futures. */
+public final class Fund extends Document {
+    static final long FIRST_NAV_MICROS = 25 * Currency.MICROS;
+
+    public long securityId;
+
+    /** The business date of the last NAV, in days since 1970-01-01; 0 before the first. */
+    public int day;
+
+    public long navMicros = FIRST_NAV_MICROS;
+
+    /** A unit's value without costs, as a multiple of the first NAV. */
+    public double benchmark = 1;
+
+    /** What it holds until the next settlement, by symbol. */
+    public TreeMap<String, Leg> legs = new TreeMap<>();
+
+    public List<Order> orders = new ArrayList<>();
+
+    /** Unpaid redemptions in micros, by account. */
+    public TreeMap<Integer, Long> owed = new TreeMap<>();
+
+    public long feeOwedMicros;
+    public List<FundDay> history = new ArrayList<>();
+
+    /** @param weight its share of the exposure @param priceMicros the settlement price that it was sized at */
+    public record Leg(double weight, long priceMicros, long targetLots) {}
+
+    /** A creation with cash, or a redemption of units. @param day the first business date whose NAV it may get */
+    public record Order(int accountId, int day, Pot cash, long units) {}
+
+    long redemptionsMicros() {
+        return owed.values().stream().mapToLong(Long::longValue).sum();
+    }
+}

@@ -1,0 +1,214 @@
+package org.calx.finance.fund;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.calx.api.client.OrderRequest;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.finance.api.Common.Purpose;
+import org.calx.finance.api.FinanceErrors;
+import org.calx.finance.api.Investing.CreateUnits;
+import org.calx.finance.api.Investing.FundView;
+import org.calx.finance.api.Investing.Holding;
+import org.calx.finance.api.Investing.RedeemUnits;
+import org.calx.finance.state.Books;
+import org.calx.finance.state.Cash;
+import org.calx.finance.state.Market;
+import org.calx.finance.state.Money;
+import org.calx.finance.state.Pot;
+import org.calx.finance.state.Settings;
+import org.calx.finance.units.Security;
+import org.calx.finance.units.Units;
+
+/** Investors' orders, and what they see of the funds. */
+public record Funds(Books books) {
+    private static final int MAX_ORDERS_PER_ACCOUNT = 20;
+
+    /** Stores the configured funds that are new. @throws UserError if one with investors is missing, or has another account */
+    public void open() {
+        List<Fund> stored = books.open(Fund.class);
+        Set<String> known = new HashSet<>();
+        for (Fund fund : stored) {
+            Security security = security(fund);
+            known.add(security.symbol);
+            Optional<Settings.FundTerms> terms = terms(fund);
+            if (terms.isPresent()
+                    ? terms.get().accountId() != fund.accountId
+                    : security.issued > 0 || !fund.orders.isEmpty() || !fund.owed.isEmpty()) {
+                throw new UserError(
+                        ExitCode.CONFLICT,
+                        "funds." + security.symbol + " must stay in the configuration with account " + fund.accountId);
+            }
+        }
+        for (Settings.FundTerms terms : books.settings.funds()) {
+            if (!known.contains(terms.symbol())) {
+                Fund fund = new Fund();
+                fund.securityId = new Units(books).create(terms.symbol(), terms.accountId()).id;
+                books.add(fund, terms.accountId());
+            }
+        }
+    }
+
+    /** Deals the orders and pays the debts of each fund. @return the orders that would bring the funds to their targets */
+    public List<OrderRequest> advance() {
+        List<OrderRequest> orders = new ArrayList<>();
+        for (Fund fund : books.open(Fund.class)) {
+            dealing(fund)
+                    .filter(_ -> !books.cash.isMoving(fund.accountId))
+                    .ifPresent(dealing -> orders.addAll(dealing.advance()));
+        }
+        return orders;
+    }
+
+    /** Empty while the venue lacks the fund's product, accounts or sender. */
+    private Optional<Dealing> dealing(Fund fund) {
+        return terms(fund)
+                .filter(terms -> FundTrader.isRegistered(books.venue, terms)
+                        && books.venue.accounts().find(terms.managerId()).isPresent())
+                .flatMap(terms ->
+                        Market.of(books, terms.product()).map(market -> new Dealing(books, terms, fund, market)));
+    }
+
+    /** The configured funds that cannot work yet. */
+    public List<String> incomplete() {
+        return books.open(Fund.class).stream()
+                .filter(fund -> terms(fund).isPresent() && dealing(fund).isEmpty())
+                .map(fund -> security(fund).symbol)
+                .toList();
+    }
+
+    /** Holds an investor's cash until the next settlement. */
+    public long create(int investor, CreateUnits request) {
+        Dealing dealing = forOrder(investor, request.symbol());
+        Fund fund = dealing.fund();
+        long micros = Money.wholeCents("amount", request.amount());
+        Books.require(fund.navMicros > 0, "the fund has lost its assets");
+        long roomMicros = dealing.terms().maxAssetsMicros()
+                - fund.navMicros * security(fund).issued
+                - fund.orders.stream().mapToLong(order -> order.cash().micros()).sum();
+        if (micros > roomMicros) {
+            throw FinanceErrors.LIMIT_REACHED.because(
+                    "the fund takes at most " + Money.decimal(Math.max(0, roomMicros)) + " more");
+        }
+        books.cash.hold(Purpose.CREATION, fund.id, investor, micros, dealing.dealingDay());
+        return fund.id;
+    }
+
+    /** Queues a creation whose cash is held. */
+    public void onCreation(Cash.Held held) {
+        if (held.isAccepted()) {
+            books.get(Fund.class, held.documentId())
+                    .orders
+                    .add(new Fund.Order(
+                            held.accountId(), (int) held.units(), held.pot().take(Long.MAX_VALUE), 0));
+        }
+    }
+
+    /** Locks an investor's units until the next settlement. */
+    public long redeem(int investor, RedeemUnits request) {
+        Dealing dealing = forOrder(investor, request.symbol());
+        Security security = security(dealing.fund());
+        new Units(books).requireFree(security, investor, request.units());
+        security.lock(investor, request.units());
+        dealing.fund().orders.add(new Fund.Order(investor, dealing.dealingDay(), new Pot(), request.units()));
+        return dealing.fund().id;
+    }
+
+    private Dealing forOrder(int investor, String symbol) {
+        Security security = new Units(books).named(symbol);
+        Fund fund = books.open(Fund.class).stream()
+                .filter(each -> each.securityId == security.id)
+                .findFirst()
+                .orElseThrow(() -> FinanceErrors.NOT_FOUND.because("it is a tranche, not a fund"));
+        Books.require(investor != fund.accountId, "a fund cannot hold its own units");
+        if (fund.orders.stream().filter(order -> order.accountId() == investor).count() >= MAX_ORDERS_PER_ACCOUNT) {
+            throw FinanceErrors.LIMIT_REACHED.because(
+                    "an account may have " + MAX_ORDERS_PER_ACCOUNT + " orders for one settlement");
+        }
+        return dealing(fund).orElseThrow(() -> FinanceErrors.WRONG_STATE.because("the fund is not set up"));
+    }
+
+    /** Pays redemptions in proportion to what is owed, and then the fee, out of cash taken from the fund's account. */
+    public void onPayout(Cash.Held held) {
+        Fund fund = books.get(Fund.class, held.documentId());
+        long owedLeft = fund.redemptionsMicros();
+        Pot redemptions = held.pot().take(owedLeft);
+        for (Map.Entry<Integer, Long> debt : fund.owed.entrySet()) {
+            Pot share = redemptions.take(Money.share(redemptions.micros(), debt.getValue(), owedLeft));
+            owedLeft -= debt.getValue();
+            debt.setValue(debt.getValue() - books.cash.pay(Purpose.REDEMPTION, fund.id, share, debt.getKey()));
+        }
+        fund.owed.values().removeIf(micros -> micros == 0);
+        terms(fund)
+                .ifPresent(terms -> fund.feeOwedMicros -=
+                        books.cash.pay(Purpose.FEE, fund.id, held.pot().take(fund.feeOwedMicros), terms.managerId()));
+    }
+
+    /** An account's units of funds and tranches, with its waiting orders. */
+    public List<Holding> holdings(int accountId) {
+        Map<Long, Fund> funds =
+                books.open(Fund.class).stream().collect(Collectors.toMap(fund -> fund.securityId, fund -> fund));
+        List<Holding> holdings = new ArrayList<>();
+        for (Security security : books.open(Security.class)) {
+            Fund fund = funds.getOrDefault(security.id, new Fund());
+            long investing = fund.orders.stream()
+                    .filter(order -> order.accountId() == accountId)
+                    .mapToLong(order -> order.cash().micros())
+                    .sum();
+            long owed = fund.owed.getOrDefault(accountId, 0L);
+            if (security.held(accountId) > 0 || investing > 0 || owed > 0) {
+                holdings.add(new Holding(
+                        security.symbol,
+                        security.held(accountId),
+                        security.locked.getOrDefault(accountId, 0L),
+                        Money.decimal(investing),
+                        Money.decimal(owed)));
+            }
+        }
+        return holdings;
+    }
+
+    /** The configured funds. */
+    public List<FundView> list() {
+        return books.open(Fund.class).stream()
+                .filter(fund -> terms(fund).isPresent())
+                .map(fund -> view(fund.id))
+                .toList();
+    }
+
+    public FundView view(long id) {
+        Fund fund = books.get(Fund.class, id);
+        Settings.FundTerms terms = terms(fund).orElseThrow(() -> FinanceErrors.NOT_FOUND.because("the fund is closed"));
+        Map<String, Long> positions = new TreeMap<>();
+        Dealing.positions(books, fund)
+                .forEach(position -> positions.put(position.instrument().spec.symbol(), position.lots()));
+        return new FundView(
+                id,
+                terms.symbol(),
+                terms.product(),
+                terms.leverage(),
+                terms.fee(),
+                terms.dealingFee(),
+                Money.decimal(fund.navMicros),
+                security(fund).issued,
+                Money.ratio((double) fund.navMicros / Fund.FIRST_NAV_MICROS - fund.benchmark),
+                positions,
+                fund.history);
+    }
+
+    private Optional<Settings.FundTerms> terms(Fund fund) {
+        return books.settings.funds().stream()
+                .filter(terms -> terms.symbol().equals(security(fund).symbol))
+                .findFirst();
+    }
+
+    private Security security(Fund fund) {
+        return books.get(Security.class, fund.securityId);
+    }
+}

@@ -1,0 +1,196 @@
+package org.calx.finance.pool;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.calx.finance.api.Common.Purpose;
+import org.calx.finance.api.Investing.ClassReport;
+import org.calx.finance.api.Investing.CreatePool;
+import org.calx.finance.api.Investing.PoolReport;
+import org.calx.finance.api.Investing.PoolTerms;
+import org.calx.finance.api.Investing.Tranche;
+import org.calx.finance.api.Lending.LoanState;
+import org.calx.finance.credit.Covenants;
+import org.calx.finance.credit.Facility;
+import org.calx.finance.deal.Fleet;
+import org.calx.finance.state.Books;
+import org.calx.finance.state.Market;
+import org.calx.finance.state.Money;
+import org.calx.finance.state.Settings;
+import org.calx.finance.units.Security;
+import org.calx.finance.units.Units;
+import org.calx.model.Currency;
+import org.calx.service.method.ApiException;
+
+/** Creates pools, and pays and reports each of them monthly. */
+public record Pools(Books books) {
+    /** Enough for a standard error of about one percentage point, and quick enough for the service's thread. */
+    private static final int PATHS = 1_000;
+
+    /** The income value falls by half when rents fall by 30 %. */
+    private static final double COLLATERAL_BETA = 2;
+
+    private static final double FORCED_SALE_SHARE = 0.65;
+    private static final long MAX_POOL_MICROS = 100 * Money.MAX_MICROS;
+
+    /** Moves the sponsor's loans into a pool, and gives it all units: one for each unit of currency in a class. */
+    public long create(int sponsor, CreatePool request) {
+        PoolTerms terms = request.terms();
+        List<Tranche> tranches = terms.tranches();
+        if (tranches.stream().anyMatch(tranche -> Money.micros("terms.tranches", tranche.share()) == 0)
+                || tranches.stream()
+                                .map(Tranche::share)
+                                .reduce(BigDecimal.ZERO, BigDecimal::add)
+                                .compareTo(BigDecimal.ONE)
+                        != 0) {
+            throw ApiException.invalid("terms.tranches", "must have shares above 0 that add up to 1");
+        }
+        tranches.forEach(tranche -> Money.micros("terms.tranches", tranche.rate()));
+        Money.micros("terms.fee", terms.fee());
+        Money.micros("terms.sequential_loss", terms.sequentialLoss());
+        Money.micros("terms.enforcement_loss", terms.enforcementLoss());
+        Pool pool = new Pool();
+        pool.terms = terms;
+        pool.loanIds = request.loanIds();
+        pool.createdS = books.nowS;
+        books.addLimited(pool, sponsor);
+        long principal = 0;
+        for (long id : pool.loanIds) {
+            Facility loan = books.get(Facility.class, id, each -> each.counterparty == sponsor);
+            Books.require(loan.poolId == 0, "loan " + id + " is in a pool already");
+            Books.require(
+                    loan.state == LoanState.ACTIVE
+                            && loan.term.due() == 0
+                            && loan.term.outstanding > 0
+                            && loan.undrawn.micros() == 0,
+                    "loan " + id + " is not performing, or can still be drawn");
+            loan.poolId = pool.id;
+            principal += loan.term.outstanding;
+        }
+        Books.require(principal <= MAX_POOL_MICROS, "a pool may hold at most 100,000,000,000");
+        pool.waterfall = Waterfall.of(terms, principal);
+        for (long balance : pool.waterfall.balances) {
+            Security security =
+                    new Units(books).create("POOL" + pool.id + "-" + (char) ('A' + pool.securityIds.size()), sponsor);
+            security.issue(sponsor, Math.max(1, balance / Currency.MICROS));
+            pool.securityIds.add(security.id);
+        }
+        report(pool, 0, new Waterfall.Payout(0, new long[tranches.size()], new long[tranches.size()], 0));
+        return pool.id;
+    }
+
+    /** Pays the pools whose month has ended, once the instalments that are being collected have arrived. */
+    public void advance() {
+        for (Pool pool : books.open(Pool.class)) {
+            if (books.nowS >= Books.plusMonths(pool.createdS, pool.reports.size())
+                    && loans(pool)
+                            .noneMatch(loan -> loan.collecting && loan.arrearsSinceS == 0 && loan.term.due() > 0)) {
+                pay(pool);
+            }
+        }
+    }
+
+    private void pay(Pool pool) {
+        long collected = pool.collected.micros();
+        Waterfall.Payout payout = pool.waterfall.pay(
+                collected,
+                performing(pool).mapToLong(loan -> loan.term.outstanding).sum(),
+                losses(pool));
+        books.cash.pay(Purpose.FEE, pool.id, pool.collected.take(payout.fee()), pool.accountId);
+        pool.ended = loans(pool).noneMatch(Facility::isOpen);
+        Units units = new Units(books);
+        for (int i = 0; i < pool.securityIds.size(); i++) {
+            Security security = books.get(Security.class, pool.securityIds.get(i));
+            units.distribute(
+                    security,
+                    pool.id,
+                    pool.collected.take(payout.interest()[i] + payout.principal()[i] + residual(payout, i)));
+            units.cancelOffers(security);
+            security.retired = pool.ended;
+        }
+        report(pool, collected, payout);
+    }
+
+    private static long residual(Waterfall.Payout payout, int index) {
+        return index == payout.interest().length - 1 ? payout.residual() : 0;
+    }
+
+    private void report(Pool pool, long collected, Waterfall.Payout payout) {
+        Waterfall waterfall = pool.waterfall;
+        Settings settings = books.settings;
+        List<PoolSimulation.Credit> credits = loans(pool)
+                .filter(loan -> loan.isOpen() && loan.term.outstanding > 0)
+                .map(this::credit)
+                .toList();
+        double[] expectedLoss = new PoolSimulation(
+                        settings.volatility(),
+                        settings.rentDecay(),
+                        settings.correlation(),
+                        COLLATERAL_BETA,
+                        PATHS,
+                        pool.id)
+                .run(
+                        credits,
+                        waterfall,
+                        loans(pool).mapToLong(loan -> loan.term.writtenOff).sum())
+                .expectedLoss();
+        List<ClassReport> classes = IntStream.range(0, expectedLoss.length)
+                .mapToObj(i -> new ClassReport(
+                        books.get(Security.class, pool.securityIds.get(i)).symbol,
+                        Money.decimal(payout.interest()[i]),
+                        Money.decimal(payout.principal()[i]),
+                        Money.decimal(residual(payout, i)),
+                        Money.decimal(waterfall.balances[i]),
+                        Money.decimal(waterfall.interestDue[i]),
+                        Money.ratio(expectedLoss[i])))
+                .toList();
+        pool.reports.add(new PoolReport(
+                pool.reports.size(),
+                waterfall.regime,
+                Money.decimal(collected),
+                Money.decimal(payout.fee()),
+                Money.decimal(waterfall.performing),
+                Money.decimal(
+                        performing(pool).mapToLong(loan -> loan.term.due()).sum()),
+                Money.decimal(losses(pool)),
+                classes));
+    }
+
+    /** A loan that is in default, or whose model has no price, defaults in the first simulated month. */
+    private PoolSimulation.Credit credit(Facility loan) {
+        double neededRent = (Money.decimal(loan.instalmentMicros()).doubleValue() / loan.gpus / Fleet.MONTH_HOURS
+                        + loan.terms.runningCost().doubleValue())
+                / books.settings.soldShare();
+        double breakEven = Market.of(books, loan.model())
+                .flatMap(Market::curve)
+                .filter(curve -> loan.state == LoanState.ACTIVE && curve.rent() > 0)
+                .map(curve -> neededRent / curve.rent())
+                .orElse(Double.POSITIVE_INFINITY);
+        return new PoolSimulation.Credit(
+                Money.decimal(loan.term.outstanding).doubleValue(),
+                loan.terms.rate().doubleValue(),
+                loan.running()
+                        .mapToInt(draw -> loan.terms.months() - draw.billedMonths)
+                        .max()
+                        .orElse(1),
+                breakEven,
+                FORCED_SALE_SHARE * new Covenants(books, loan).collateralValue().orElse(0.0)
+                        + Money.decimal(loan.reserve.micros()).doubleValue());
+    }
+
+    private long losses(Pool pool) {
+        return loans(pool)
+                .mapToLong(
+                        loan -> loan.term.writtenOff + (loan.state == LoanState.DEFAULTED ? loan.term.outstanding : 0))
+                .sum();
+    }
+
+    private Stream<Facility> performing(Pool pool) {
+        return loans(pool).filter(loan -> loan.state == LoanState.ACTIVE);
+    }
+
+    private Stream<Facility> loans(Pool pool) {
+        return pool.loanIds.stream().map(id -> books.get(Facility.class, id));
+    }
+}

@@ -1,0 +1,220 @@
+package org.calx.finance.state;
+
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.calx.finance.api.FinanceErrors;
+import org.calx.service.ServiceRuntime;
+import org.calx.service.method.ApiException;
+import org.calx.service.method.ApiJson;
+import org.calx.service.store.Transaction;
+import org.calx.view.VenueMirror;
+
+/** One transaction's view of the store. It reads each document once, and {@link #save} writes those that have changed. */
+public final class Books {
+    /** Never edit one; append. */
+    public static final List<String> MIGRATIONS = List.of("""
+        CREATE TABLE document (kind TEXT, id BIGINT, account INTEGER NOT NULL, counterparty INTEGER NOT NULL,
+            is_open BOOLEAN NOT NULL, body TEXT NOT NULL, PRIMARY KEY (kind, id));
+        CREATE INDEX document_open ON document (kind, is_open, id);
+        CREATE INDEX document_account ON document (kind, account, id);
+        CREATE INDEX document_counterparty ON document (kind, counterparty, id);
+        CREATE TABLE request (account INTEGER, request_id TEXT, method TEXT NOT NULL, document BIGINT NOT NULL,
+            PRIMARY KEY (account, request_id));
+        CREATE TABLE movement (id BIGINT PRIMARY KEY, purpose TEXT NOT NULL, document BIGINT NOT NULL, account INTEGER NOT NULL,
+            to_account INTEGER NOT NULL, micros BIGINT NOT NULL, units BIGINT NOT NULL, time_s BIGINT NOT NULL, state TEXT NOT NULL,
+            reason TEXT);
+        CREATE INDEX movement_state ON movement (state, to_account);
+        CREATE INDEX movement_account ON movement (account, id);
+        CREATE INDEX movement_payee ON movement (to_account, id);
+        CREATE TABLE gpu (uuid TEXT PRIMARY KEY, title BIGINT NOT NULL);
+        CREATE TABLE symbol (name TEXT PRIMARY KEY, security BIGINT NOT NULL);
+        CREATE TABLE revenue (account INTEGER PRIMARY KEY, micros BIGINT NOT NULL);
+        """);
+
+    public static final long DAY_S = 86_400;
+
+    private static final int MAX_LISTED = 200;
+    private static final int MAX_OPEN_PER_ACCOUNT = 100;
+
+    public final ServiceRuntime runtime;
+    public final VenueMirror venue;
+    public final Settings settings;
+    public final Transaction sql;
+
+    /** Venue time, which stands still within the transaction. */
+    public final long nowS;
+
+    public final Cash cash = new Cash(this);
+
+    private final Map<Key, Loaded> loaded = new LinkedHashMap<>();
+
+    private record Key(Class<?> type, long id) {}
+
+    private record Loaded(Document document, String json) {}
+
+    public Books(ServiceRuntime runtime, Settings settings, Transaction sql, long nowS) {
+        this.runtime = runtime;
+        this.venue = runtime.venue();
+        this.settings = settings;
+        this.sql = sql;
+        this.nowS = nowS;
+    }
+
+    /** The same day and time so many months later; in a shorter month, its last day. */
+    public static long plusMonths(long timeS, int months) {
+        return Instant.ofEpochSecond(timeS)
+                .atOffset(ZoneOffset.UTC)
+                .plusMonths(months)
+                .toEpochSecond();
+    }
+
+    /** Stores a new document, and numbers it unless it has a number. */
+    public <T extends Document> T add(T document, int accountId) {
+        String kind = document.getClass().getSimpleName();
+        document.accountId = accountId;
+        if (document.id == 0) {
+            document.id = sql.number("SELECT MAX(id) FROM document WHERE kind = ?", kind) + 1;
+        }
+        String json = ApiJson.MAPPER.writeValueAsString(document);
+        sql.update(
+                "INSERT INTO document VALUES (?, ?, ?, ?, ?, ?)",
+                kind,
+                document.id,
+                accountId,
+                document.counterparty,
+                document.isOpen(),
+                json);
+        loaded.put(new Key(document.getClass(), document.id), new Loaded(document, json));
+        return document;
+    }
+
+    /** Stores a document that a customer asks for. @throws ApiException if the account has 100 open ones of its kind */
+    public <T extends Document> T addLimited(T document, int accountId) {
+        if (sql.number(
+                        "SELECT COUNT(*) FROM document WHERE kind = ? AND account = ? AND is_open = ?",
+                        document.getClass().getSimpleName(),
+                        accountId,
+                        true)
+                >= MAX_OPEN_PER_ACCOUNT) {
+            throw FinanceErrors.LIMIT_REACHED.because(
+                    "an account may have " + MAX_OPEN_PER_ACCOUNT + " open ones at a time");
+        }
+        return add(document, accountId);
+    }
+
+    public <T extends Document> Optional<T> find(Class<T> type, long id) {
+        Loaded known = loaded.get(new Key(type, id));
+        return known != null
+                ? Optional.of(type.cast(known.document))
+                : select(type, "id = ?", id).stream().findFirst();
+    }
+
+    /** @throws ApiException if there is none */
+    public <T extends Document> T get(Class<T> type, long id) {
+        return get(type, id, _ -> true);
+    }
+
+    /** @throws ApiException if there is none that the caller may use */
+    public <T extends Document> T get(Class<T> type, long id, Predicate<T> isPermitted) {
+        return find(type, id)
+                .filter(isPermitted)
+                .orElseThrow(() -> FinanceErrors.NOT_FOUND.because(
+                        "you have no " + type.getSimpleName().toLowerCase(Locale.ROOT) + " " + id));
+    }
+
+    /** The open documents, oldest first. */
+    public <T extends Document> List<T> open(Class<T> type) {
+        return select(type, "is_open = ? ORDER BY id", true).stream()
+                .filter(Document::isOpen)
+                .toList();
+    }
+
+    /** All documents that an account owned when the transaction began, and still owns; oldest first. */
+    public <T extends Document> List<T> owned(Class<T> type, int accountId) {
+        return select(type, "account = ? ORDER BY id", accountId).stream()
+                .filter(document -> document.accountId == accountId)
+                .toList();
+    }
+
+    /** An account's latest 200 documents and the latest 200 of others that it may act on, newest first. */
+    public <T extends Document> List<T> visible(Class<T> type, int accountId, Predicate<T> isOffered) {
+        return Stream.concat(
+                        select(
+                                type,
+                                "(account = ? OR counterparty = ?) ORDER BY is_open DESC, id DESC LIMIT ?",
+                                accountId,
+                                accountId,
+                                MAX_LISTED)
+                                .stream(),
+                        open(type).reversed().stream().filter(isOffered).limit(MAX_LISTED))
+                .distinct()
+                .sorted(Comparator.comparingLong(document -> -document.id))
+                .toList();
+    }
+
+    private <T extends Document> List<T> select(Class<T> type, String condition, Object... arguments) {
+        return sql.query(
+                "SELECT id, body FROM document WHERE kind = '" + type.getSimpleName() + "' AND " + condition,
+                row -> {
+                    String json = row.getString(2);
+                    return type.cast(loaded.computeIfAbsent(
+                                    new Key(type, row.getLong(1)),
+                                    _ -> new Loaded(ApiJson.MAPPER.readValue(json, type), json))
+                            .document);
+                },
+                arguments);
+    }
+
+    /** Runs a customer's request unless it has run before. @return the id that it returned then, or returns now */
+    public long once(int accountId, String requestId, String method, LongSupplier action) {
+        Optional<Map.Entry<String, Long>> earlier = sql.first(
+                "SELECT method, document FROM request WHERE account = ? AND request_id = ?",
+                row -> Map.entry(row.getString(1), row.getLong(2)),
+                accountId,
+                requestId);
+        if (earlier.isPresent()) {
+            if (!earlier.get().getKey().equals(method)) {
+                throw ApiException.invalid(
+                        "request_id", "was already used for " + earlier.get().getKey());
+            }
+            return earlier.get().getValue();
+        }
+        long id = action.getAsLong();
+        sql.update("INSERT INTO request VALUES (?, ?, ?, ?)", accountId, requestId, method, id);
+        return id;
+    }
+
+    /** @throws ApiException with the reason unless the condition holds */
+    public static void require(boolean condition, String reason) {
+        if (!condition) {
+            throw FinanceErrors.WRONG_STATE.because(reason);
+        }
+    }
+
+    /** Writes the documents that have changed. Call it once, at the end. */
+    public void save() {
+        loaded.forEach((key, was) -> {
+            Document document = was.document;
+            String json = ApiJson.MAPPER.writeValueAsString(document);
+            if (!json.equals(was.json)) {
+                sql.update(
+                        "UPDATE document SET account = ?, counterparty = ?, is_open = ?, body = ? WHERE kind = ? AND id = ?",
+                        document.accountId,
+                        document.counterparty,
+                        document.isOpen(),
+                        json,
+                        key.type.getSimpleName(),
+                        key.id);
+            }
+        });
+    }
+}

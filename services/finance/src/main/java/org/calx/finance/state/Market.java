@@ -1,0 +1,55 @@
+package org.calx.finance.state;
+
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.calx.finance.deal.RentCurve;
+import org.calx.model.Currency;
+import org.calx.view.InstrumentView;
+import org.calx.view.ProductView;
+
+/** What the venue's prices say about a product. */
+public record Market(Books books, ProductView product) {
+
+    /** The product with this code, if it settles in the service's currency. */
+    public static Optional<Market> of(Books books, String code) {
+        return books.venue
+                .listings()
+                .productByCode(code)
+                .filter(product -> product.spec.currency() == books.settings.currency())
+                .map(product -> new Market(books, product));
+    }
+
+    /** Its cash-settled month futures that have not expired, nearest first. */
+    public List<InstrumentView> months() {
+        return books.venue.listings().live().stream()
+                .filter(future -> future.product == product && future.isWholeMonth() && future.deliveryTerms() == null)
+                .sorted(Comparator.comparingInt(future -> future.spec.firstFixingDay()))
+                .toList();
+    }
+
+    /** The last settlement prices, month by month from now. An unlisted month has the price of the next listed one. */
+    public Optional<RentCurve> curve() {
+        YearMonth now = YearMonth.from(LocalDate.ofEpochDay(books.nowS / Books.DAY_S));
+        List<Double> prices = new ArrayList<>();
+        for (InstrumentView future : months()) {
+            long ahead =
+                    now.until(YearMonth.from(LocalDate.ofEpochDay(future.spec.firstFixingDay())), ChronoUnit.MONTHS);
+            while (prices.size() <= ahead) {
+                prices.add((double) future.lastSettlementMicros() / Currency.MICROS);
+            }
+        }
+        return prices.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new RentCurve(prices, prices.getFirst(), books.settings.rentDecay()));
+    }
+
+    /** The latest value of its index. */
+    public Optional<Long> indexMicros() {
+        return product.fixings.last().map(published -> published.fixing().priceMicros());
+    }
+}

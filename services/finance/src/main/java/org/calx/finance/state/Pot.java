@@ -1,0 +1,35 @@
+package org.calx.finance.state;
+
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Cash that the exchange holds for one purpose. It remembers from whose hold each part must be paid. */
+public final class Pot {
+    /** Micros by account. */
+    public TreeMap<Integer, Long> holds = new TreeMap<>();
+
+    public long micros() {
+        return holds.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** Removes this much, or all if it has less. */
+    public Pot take(long micros) {
+        Pot taken = new Pot();
+        for (long left = micros; left > 0 && !holds.isEmpty(); ) {
+            Map.Entry<Integer, Long> first = holds.pollFirstEntry();
+            long part = Math.min(left, first.getValue());
+            taken.holds.put(first.getKey(), part);
+            if (part < first.getValue()) {
+                holds.put(first.getKey(), first.getValue() - part);
+            }
+            left -= part;
+        }
+        return taken;
+    }
+
+    /** Empties another pot into this one. */
+    public void add(Pot other) {
+        other.holds.forEach((account, micros) -> holds.merge(account, micros, Math::addExact));
+        other.holds.clear();
+    }
+}

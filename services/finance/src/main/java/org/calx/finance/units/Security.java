@@ -1,0 +1,54 @@
+package org.calx.finance.units;
+
+import java.util.Map;
+import java.util.TreeMap;
+import org.calx.finance.state.Document;
+
+/** The units of one fund or tranche. */
+public final class Security extends Document {
+    public String symbol;
+    public long issued;
+    public TreeMap<Integer, Long> holders = new TreeMap<>();
+
+    /** Units that wait for redemption, and cannot be sold. */
+    public TreeMap<Integer, Long> locked = new TreeMap<>();
+
+    /** Whether it will pay nothing more. */
+    public boolean retired;
+
+    @Override
+    public boolean isOpen() {
+        return !retired;
+    }
+
+    public long held(int account) {
+        return holders.getOrDefault(account, 0L);
+    }
+
+    /** What an account can sell or redeem. */
+    public long free(int account) {
+        return retired ? 0 : held(account) - locked.getOrDefault(account, 0L);
+    }
+
+    /** Issues units to an account; a negative number cancels them. */
+    public void issue(int account, long units) {
+        issued += units;
+        add(holders, account, units);
+    }
+
+    /** Locks an account's units; a negative number unlocks them. */
+    public void lock(int account, long units) {
+        add(locked, account, units);
+    }
+
+    void transfer(int from, int to, long units) {
+        add(holders, from, -units);
+        add(holders, to, units);
+    }
+
+    private static void add(Map<Integer, Long> counts, int account, long units) {
+        if (counts.merge(account, units, Math::addExact) == 0) {
+            counts.remove(account);
+        }
+    }
+}

@@ -1,0 +1,130 @@
+package org.calx.finance.units;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.calx.finance.api.Common.Purpose;
+import org.calx.finance.api.FinanceErrors;
+import org.calx.finance.api.Investing.BuyUnits;
+import org.calx.finance.api.Investing.OfferUnits;
+import org.calx.finance.api.Investing.OfferView;
+import org.calx.finance.state.Books;
+import org.calx.finance.state.Cash;
+import org.calx.finance.state.Money;
+import org.calx.finance.state.Pot;
+import org.calx.service.method.ApiException;
+
+/** Issues securities, pays their holders, and settles sales of units against cash. */
+public record Units(Books books) {
+
+    /** Registers a security without units. */
+    public Security create(String symbol, int issuer) {
+        Security security = new Security();
+        security.symbol = symbol;
+        books.add(security, issuer);
+        books.sql.update("INSERT INTO symbol VALUES (?, ?)", symbol, security.id);
+        return security;
+    }
+
+    /** @throws ApiException if there is none */
+    public Security named(String symbol) {
+        return books.find(
+                        Security.class,
+                        books.sql.number("SELECT security FROM symbol WHERE name = ?", symbol.toUpperCase(Locale.ROOT)))
+                .orElseThrow(() -> FinanceErrors.NOT_FOUND.because("there is no such fund or tranche"));
+    }
+
+    /** @throws ApiException unless the account can part with these units */
+    public void requireFree(Security security, int accountId, long units) {
+        Books.require(books.cash.isActive(accountId), "the account is restricted or frozen");
+        if (units > security.free(accountId)) {
+            throw FinanceErrors.NOT_COVERED.because("the account has " + security.free(accountId) + " free units");
+        }
+    }
+
+    /** Pays out a whole pot in proportion to the units. Each share is taken of what is left, so no micro remains. */
+    public void distribute(Security security, long documentId, Pot pot) {
+        long unitsLeft = security.issued;
+        for (Map.Entry<Integer, Long> holder : security.holders.entrySet()) {
+            books.cash.pay(
+                    Purpose.DISTRIBUTION,
+                    documentId,
+                    pot.take(Money.share(pot.micros(), holder.getValue(), unitsLeft)),
+                    holder.getKey());
+            unitsLeft -= holder.getValue();
+        }
+    }
+
+    /** Cancels a security's offers, whose prices are stale once it has paid principal or has a new NAV. */
+    public void cancelOffers(Security security) {
+        books.open(Offer.class).stream()
+                .filter(offer -> offer.securityId == security.id)
+                .forEach(offer -> offer.units = 0);
+    }
+
+    /** Offers units to everyone. */
+    public long offer(int seller, OfferUnits request) {
+        Security security = named(request.symbol());
+        requireFree(security, seller, request.units());
+        Offer offer = new Offer();
+        offer.securityId = security.id;
+        offer.units = request.units();
+        offer.priceMicros = Money.micros("price", request.price());
+        if (offer.priceMicros == 0) {
+            throw ApiException.invalid("price", "must be above 0");
+        }
+        return books.addLimited(offer, seller).id;
+    }
+
+    /** Withdraws an offer. */
+    public long cancel(int seller, long id) {
+        books.get(Offer.class, id, offer -> offer.accountId == seller).units = 0;
+        return id;
+    }
+
+    /** Holds the buyer's cash. */
+    public long buy(int buyer, BuyUnits request) {
+        Offer offer = books.get(Offer.class, request.id());
+        Books.require(offer.accountId != buyer, "it is your own offer");
+        Books.require(request.units() <= available(offer), "the offer has " + available(offer) + " units left");
+        books.cash.hold(
+                Purpose.UNITS, offer.id, buyer, Money.total(request.units(), offer.priceMicros), request.units());
+        return offer.id;
+    }
+
+    /** Delivers the units that are still there, against their price. */
+    public void onPrice(Cash.Held held) {
+        Offer offer = books.get(Offer.class, held.documentId());
+        long units = held.isAccepted() ? Math.min(held.units(), available(offer)) : 0;
+        offer.units -= units;
+        books.get(Security.class, offer.securityId).transfer(offer.accountId, held.accountId(), units);
+        books.cash.pay(Purpose.UNITS, offer.id, held.pot().take(units * offer.priceMicros), offer.accountId);
+    }
+
+    private long available(Offer offer) {
+        return books.cash.isActive(offer.accountId)
+                ? Math.min(
+                        offer.units, books.get(Security.class, offer.securityId).free(offer.accountId))
+                : 0;
+    }
+
+    /** The offers that can be taken, cheapest first for each symbol. */
+    public List<OfferView> offers() {
+        return books.open(Offer.class).stream()
+                .map(offer -> view(offer.id))
+                .filter(offer -> offer.units() > 0)
+                .sorted(Comparator.comparing(OfferView::symbol).thenComparing(OfferView::price))
+                .toList();
+    }
+
+    public OfferView view(long id) {
+        Offer offer = books.get(Offer.class, id);
+        return new OfferView(
+                id,
+                books.get(Security.class, offer.securityId).symbol,
+                offer.accountId,
+                available(offer),
+                Money.decimal(offer.priceMicros));
+    }
+}

@@ -1,0 +1,105 @@
+package org.calx.finance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+import static org.calx.finance.Venue.CUSTOMER;
+import static org.calx.finance.Venue.FEBRUARY;
+import static org.calx.finance.Venue.INVESTOR;
+import static org.calx.finance.Venue.MARCH;
+
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.calx.api.client.CommandOutcome;
+import org.calx.api.client.OrderRequest;
+import org.calx.finance.api.Investing.FundView;
+import org.calx.finance.api.Investing.Holding;
+import org.calx.model.ClearingOrder.SetSettlementPrice;
+import org.calx.model.MarketPhase;
+import org.calx.model.Side;
+import org.junit.jupiter.api.Test;
+
+/** A 2x fund whose fee is a basis point a day, in a market without fees or spreads. */
+class FundsTest extends VenueTestBase {
+
+    static void settle(Venue venue, long ticks) {
+        venue.phase(MarketPhase.CLOSED);
+        for (int month : List.of(FEBRUARY, MARCH)) {
+            venue.done(venue.operator.order(new SetSettlementPrice(month, venue.today(), ticks * 10_000)));
+            venue.done(venue.operator.settleInstrument(month, venue.today()));
+            venue.done(venue.operator.setMark(month, ticks * 10_000));
+        }
+    }
+
+    /** Settles both months, and opens the next day with a maker who takes the fund's trades at that price. */
+    private FundView nextDay(long ticks) {
+        settle(venue, ticks);
+        venue.minute();
+        venue.pass(Duration.ofDays(1));
+        venue.phase(MarketPhase.OPEN);
+        for (Side side : Side.values()) {
+            for (int month : List.of(FEBRUARY, MARCH)) {
+                venue.done(venue.operator.setMark(month, ticks * 10_000));
+                CompletableFuture<CommandOutcome> quote =
+                        venue.operator.submitOrder(OrderRequest.limit(Venue.MAKER, month, side, ticks, 400));
+                venue.done(quote);
+                venue.minute();
+                venue.done(venue.operator.cancelOrder(Venue.MAKER, quote.join().reference()));
+            }
+        }
+        venue.minute();
+        return venue.list(0, "get_funds", FundView.class).getFirst();
+    }
+
+    @Test
+    void itHoldsTwiceItsAssetsAndResetsEachDay() {
+        venue.act(INVESTOR, "create_units", "'symbol': 'H100-2X', 'amount': 182700");
+        FundView fund = nextDay(250);
+        assertThat(fund.units()).as("at 25.025 each").isEqualTo(7_300);
+        assertThat(venue.gain(INVESTOR)).isEqualByComparingTo("-182682.50");
+        assertThat(fund.positions()).isEqualTo(Map.of("H100-26FEB27", 200L));
+        fund = nextDay(275);
+        assertThat(fund.nav().doubleValue()).isCloseTo((182_682.5 + 200 * 730 * 0.25) * 0.9999 / 7_300, within(1e-6));
+        assertThat(fund.history().getLast().benchmark()).isEqualByComparingTo("30");
+        assertThat(fund.positions()).isEqualTo(Map.of("H100-26FEB27", 218L));
+        assertThat(venue.cash(Venue.MANAGER)).isEqualByComparingTo("21.91825");
+        venue.act(INVESTOR, "redeem_units", "'symbol': 'H100-2X', 'units': 7300");
+        assertThatThrownBy(() -> venue.act(INVESTOR, "offer_units", "'symbol': 'H100-2X', 'units': 1, 'price': 1"))
+                .hasMessageContaining("0 free units");
+        fund = nextDay(275);
+        assertThat(fund.positions()).isEmpty();
+        assertThat(venue.gain(INVESTOR).doubleValue())
+                .isCloseTo(fund.nav().doubleValue() * 0.999 * 7_300 - 182_682.5, within(0.01));
+    }
+
+    @Test
+    void itRollsBeforeTheMonthBegins() {
+        venue.act(INVESTOR, "create_units", "'symbol': 'H100-2X', 'amount': 100000");
+        Set<Set<String>> held = new LinkedHashSet<>();
+        while (venue.today() < LocalDate.of(2027, 1, 30).toEpochDay()) {
+            held.add(nextDay(250).positions().keySet());
+        }
+        assertThat(held)
+                .containsExactly(
+                        Set.of("H100-26FEB27"), Set.of("H100-26FEB27", "H100-31MAR27"), Set.of("H100-31MAR27"));
+    }
+
+    @Test
+    void anOrderInTheSettlementWindowWaitsADayAndUnitsTradeAgainstCash() {
+        venue.phase(MarketPhase.CLOSING);
+        venue.act(INVESTOR, "create_units", "'symbol': 'H100-2X', 'amount': 2510");
+        assertThat(nextDay(250).units()).isZero();
+        assertThat(nextDay(250).units()).isEqualTo(100);
+        venue.act(INVESTOR, "offer_units", "'symbol': 'H100-2X', 'units': 100, 'price': 26");
+        venue.send(CUSTOMER, "buy_units", "'id': 1, 'units': 70");
+        venue.send(Venue.LENDER, "buy_units", "'id': 1, 'units': 70");
+        assertThat(venue.gain(CUSTOMER)).isEqualByComparingTo("-1820");
+        assertThat(venue.gain(Venue.LENDER)).isEqualByComparingTo("-780");
+        assertThat(venue.list(INVESTOR, "get_holdings", Holding.class)).isEmpty();
+    }
+}

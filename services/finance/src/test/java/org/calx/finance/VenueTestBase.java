@@ -1,0 +1,127 @@
+package org.calx.finance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.calx.finance.credit.Claim;
+import org.calx.finance.credit.Facility;
+import org.calx.finance.credit.Title;
+import org.calx.finance.delivery.Policy;
+import org.calx.finance.fund.Fund;
+import org.calx.finance.pool.Pool;
+import org.calx.finance.state.Books;
+import org.calx.finance.state.Document;
+import org.calx.finance.state.Money;
+import org.calx.finance.state.Pot;
+import org.calx.finance.units.Security;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Gives each test a venue, and audits the books after it. */
+abstract class VenueTestBase {
+    Venue venue;
+
+    @BeforeEach
+    void open(@TempDir Path folder) throws IOException {
+        venue = new Venue(folder);
+    }
+
+    @AfterEach
+    void close() {
+        try {
+            audit();
+        } finally {
+            venue.close();
+        }
+    }
+
+    /** Checks the service's documents against each other, against its payments and against the exchange's holds. */
+    void audit() {
+        venue.work();
+        ((FinanceService) venue.finance.service).transact(books -> {
+            Pot all = new Pot();
+            Consumer<Pot> count =
+                    pot -> pot.holds.forEach((account, micros) -> all.holds.merge(account, micros, Long::sum));
+            every(books, Facility.class).forEach(loan -> {
+                Stream.of(loan.undrawn, loan.lineCash, loan.reserve, loan.swept, loan.bid)
+                        .forEach(count);
+                audit(books, loan);
+            });
+            every(books, Policy.class).forEach(policy -> count.accept(policy.cash));
+            every(books, Fund.class).forEach(fund -> fund.orders.forEach(order -> count.accept(order.cash())));
+            every(books, Pool.class).forEach(pool -> {
+                count.accept(pool.collected);
+                audit(books, pool);
+            });
+            every(books, Security.class).forEach(security -> {
+                assertThat(security.holders.values().stream()
+                                .mapToLong(Long::longValue)
+                                .sum())
+                        .isEqualTo(security.issued);
+                security.holders.keySet().forEach(account -> assertThat(security.free(account))
+                        .isNotNegative());
+            });
+            for (int account = Venue.BORROWER; account <= Venue.FUND; account++) {
+                assertThat(venue.heldMicros(account))
+                        .as("held of account %d", account)
+                        .isEqualTo(all.holds.getOrDefault(account, 0L));
+            }
+            assertThat(
+                            books.sql.number(
+                                    "SELECT COUNT(*) FROM movement WHERE state = 'SENT' OR state = 'REJECTED' AND to_account > 0"))
+                    .isZero();
+            return null;
+        });
+    }
+
+    private static void audit(Books books, Facility loan) {
+        for (Claim claim : List.of(loan.term, loan.line)) {
+            assertThat(claim.drawn).isEqualTo(claim.repaid + claim.writtenOff + claim.outstanding);
+            assertThat(claim.principalDue).isBetween(0L, claim.outstanding);
+        }
+        if (loan.poolId == 0) {
+            assertThat(paid(books, loan.id, "'PRINCIPAL'")).isEqualTo(loan.term.repaid);
+            assertThat(paid(books, loan.id, "'INTEREST'")).isEqualTo(loan.term.interestPaid + loan.line.interestPaid);
+        }
+        long pledged = every(books, Title.class)
+                .filter(title -> title.loanId == loan.id)
+                .mapToLong(title -> title.uuids.size())
+                .sum();
+        assertThat(pledged).isEqualTo(loan.isOpen() ? loan.gpus : 0);
+    }
+
+    private static void audit(Books books, Pool pool) {
+        long received = pool.loanIds.stream()
+                .map(id -> books.get(Facility.class, id))
+                .mapToLong(loan -> loan.term.repaid
+                        + loan.term.interestPaid
+                        + loan.line.interestPaid
+                        - paid(books, loan.id, "'PRINCIPAL', 'INTEREST'"))
+                .sum();
+        long fees = pool.reports.stream()
+                .mapToLong(report -> Money.micros(report.fee()))
+                .sum();
+        assertThat(fees + paid(books, pool.id, "'DISTRIBUTION'") + pool.collected.micros())
+                .isEqualTo(received);
+        assertThat(pool.ended && pool.collected.micros() > 0).isFalse();
+    }
+
+    private static long paid(Books books, long id, String purposes) {
+        return books.sql.number(
+                "SELECT SUM(micros) FROM movement WHERE document = ? AND purpose IN (" + purposes + ")", id);
+    }
+
+    static <T extends Document> Stream<T> every(Books books, Class<T> type) {
+        return LongStream.iterate(1, id -> id + 1)
+                .mapToObj(id -> books.find(type, id))
+                .takeWhile(Optional::isPresent)
+                .map(Optional::orElseThrow);
+    }
+}

@@ -1,0 +1,85 @@
+import { useState } from 'react';
+import { readDecimal } from '../../../format/readNumber';
+import { useFormat } from '../../../format/useFormat';
+import { useTranslated } from '../../../sections/section';
+import type { Instrument } from '../../../services/instruments/Instrument';
+import { num } from '../../../services/wire';
+import { useChains } from '../../options/useChains';
+import { LineChart } from '../../shared/LineChart';
+import { Table } from '../../shared/Table';
+import { hoursOf } from '../plan';
+import type { Plan } from '../usePlan';
+import css from './structured.module.css';
+import { MOVES, rangeOf, recommend, structuresOf, type Month, type Structure } from './structures';
+import { TEXTS } from './texts';
+import { useAnswers } from './useAnswers';
+
+/** Strikes are the listed ones nearest to this far out of the money. */
+const DISTANCE = 0.03;
+
+/** The plan's months with their prices; empty until every future has one. */
+function useMonths({ planned, product, side }: Plan): (Month & { month: string })[] {
+  const chains = useChains(product);
+  const futures = useAnswers('public/ticker', planned.map(({ instrument }) => instrument.name));
+  const chosen = planned.map((each) => {
+    const ticker = futures[each.instrument.name];
+    const forward = num(ticker?.[side === 'buy' ? 'best_ask_price' : 'best_bid_price']) || num(ticker?.mark_price) || 0;
+    const strikes = chains?.find((chain) => chain.month === each.instrument.contract && !chain.intoFuture)?.strikes ?? [];
+    const near = (price: number) => [...strikes].sort((a, b) => Math.abs(a.strike - price) - Math.abs(b.strike - price))[0];
+    return { month: each.month, hours: hoursOf(each), forward, call: near(forward * (1 + DISTANCE))?.call, put: near(forward * (1 - DISTANCE))?.put };
+  });
+  const quotes = useAnswers('public/ticker', chosen.flatMap(({ call, put, forward }) => (forward ? [call, put].flatMap((option) => option?.name ?? []) : [])));
+  const priced = (option?: Instrument | null) =>
+    option ? { name: option.name, strike: option.strike ?? 0, bid: num(quotes[option.name]?.best_bid_price) || null, ask: num(quotes[option.name]?.best_ask_price) || null } : null;
+  return chosen.every(({ forward }) => forward > 0) ? chosen.map((each) => ({ ...each, call: priced(each.call), put: priced(each.put) })) : [];
+}
+
+/** Every hedge of the planned months in one picture, with a recommendation. */
+export function Comparison({ plan }: { plan: Plan }) {
+  const t = useTranslated(TEXTS);
+  const format = useFormat();
+  const months = useMonths(plan);
+  const [form, setForm] = useState({ limit: '', used: '100', mayBeCalled: true });
+  if (months.length === 0) return <p className="muted">{t.noQuotes}</p>;
+
+  const price = (value: number) => format.decimal(value, 2);
+  const structures = structuresOf(months, plan.side);
+  const index = (move: number) => structures[0]!.price(move, 1);
+  const usual = index(plan.side === 'buy' ? 1.1 : 0.9);
+  const used = Math.min(100, Math.max(10, readDecimal(form.used) ?? 100)) / 100;
+  const wishes = { side: plan.side, limit: readDecimal(form.limit) ?? usual, used, mayBeCalled: form.mayBeCalled };
+  const { structure, keepsLimit } = recommend(structures, wishes);
+  const { worst, best } = rangeOf(structure, wishes);
+  const hours = months.reduce((sum, month) => sum + month.hours, 0);
+  const unquoted = months.filter(({ call, put }) => !call?.ask || !put?.ask).map(({ month }) => month);
+  const cells: ((row: Structure) => string)[] = [
+    ({ kind }) => t.kinds[kind],
+    (row) => price(rangeOf(row, wishes).worst),
+    (row) => price(rangeOf(row, wishes).best),
+    ({ premium }) => price(premium * hours),
+    ({ kind, legs }) => (kind in t.how ? t.how[kind as keyof typeof t.how] : legs.map(({ name, sign }) => `${sign > 0 ? t.buy : t.sell} ${name}`).join(', ')),
+  ];
+  return (
+    <div className={css.part}>
+      <div className={css.fields}>
+        <label>
+          {t.limit[plan.side]}
+          <input type="text" value={form.limit} placeholder={price(usual)} onChange={({ target }) => setForm({ ...form, limit: target.value })} />
+        </label>
+        <label>
+          {t.used}
+          <input type="text" value={form.used} onChange={({ target }) => setForm({ ...form, used: target.value })} />
+        </label>
+        <label>
+          <input type="checkbox" checked={form.mayBeCalled} onChange={({ target }) => setForm({ ...form, mayBeCalled: target.checked })} /> {t.mayBeCalled}
+        </label>
+      </div>
+      <p>
+        <b>{keepsLimit ? t.keeps(t.kinds[structure.kind], price(worst), price(best)) : t.nearest(t.kinds[structure.kind], price(worst))}</b>
+      </p>
+      <LineChart label={t.picture} number={price} ticks={MOVES.map((move) => price(index(move)))} lines={structures.map((each) => ({ name: t.kinds[each.kind], values: MOVES.map((move) => each.price(move, used)) }))} />
+      <Table label={t.compare} rows={structures} rowKey={({ kind }) => kind} columns={cells.map((cell, at) => ({ key: String(at), head: t.heads[at]!, cell, start: at % 4 === 0 }))} />
+      {unquoted.length > 0 && <p className="muted">{t.noOptions(unquoted.join(', '))}</p>}
+    </div>
+  );
+}

@@ -1,0 +1,8 @@
+import type { Section } from '../section';
+
+export default {
+  order: 17,
+  title: { en: 'Finance', zh: '金融' },
+  service: 'finance',
+  load: async () => (await import('./FinanceView')).FinanceView,
+} satisfies Section;
