@@ -9,6 +9,7 @@ import { Explained } from './Explained';
 import { OfferPanel } from './OfferPanel';
 import { RentChart } from './RentChart';
 import { Sentence } from './Sentence';
+import { Structured } from './structured/Structured';
 import { usePaper } from './usePaper';
 import { usePlan } from './usePlan';
 import { useQuote } from './useQuote';
@@ -55,6 +56,7 @@ export function HedgeDoor() {
           <RentChart product={plan.product} quote={quote} />
         </section>
       )}
+      <Structured plan={plan} className={css.more} />
     </main>
   );
 }

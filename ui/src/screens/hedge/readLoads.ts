@@ -44,7 +44,7 @@ export function readLoads(text: string): Loads {
 const readHours = (cell: string): number | null => readWhole(cell) ?? readDecimal(cell);
 
 /** Cells of a line; a separator within quotes is part of its cell. */
-function cellsOf(line: string, separator: string): string[] {
+export function cellsOf(line: string, separator: string): string[] {
   const cells = [''];
   let quoted = false;
   for (const sign of line) {

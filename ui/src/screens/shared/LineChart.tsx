@@ -42,7 +42,12 @@ export function LineChart({ label, ticks, lines, number }: LineChartProps) {
           );
         })}
         {lines.map(({ name, values }, line) => (
-          <polyline key={name} fill="none" {...stroke(line)} points={values.map((value, at) => `${x(at)},${y((value - low) / span)}`).join(' ')} />
+          <polyline
+            key={name}
+            fill="none"
+            {...stroke(line)}
+            points={values.map((value, at) => `${x(at)},${y((value - low) / span)}`).join(' ')}
+          />
         ))}
       </svg>
       <figcaption>

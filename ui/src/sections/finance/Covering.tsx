@@ -33,12 +33,18 @@ export function Receivables() {
         arrears: (row) => money(row.arrears),
         losses: (row) => money(row.written_off),
       }}
-      actions={({ id, state, seller, price }) => state === 'offered' && (seller === me ? button('cancel', () => send('cancel_receivable', { id })) : button('buy', () => send('buy_receivable', { id }, price)))}
+      actions={({ id, state, seller, price }) =>
+        state === 'offered' &&
+        (seller === me
+          ? button('cancel', () => send('cancel_receivable', { id }))
+          : button('buy', () => send('buy_receivable', { id }, price)))
+      }
     >
       {form('sell', { delivery: '', face: '' }, async ({ number }) => {
         const terms = { delivery_id: number('delivery'), face: number('face') };
         const { price } = await api.call<{ price: number }>('private/finance.quote_receivable', terms);
-        if (window.confirm(`${t.proceed} ${money(price)}`)) await send('offer_receivable', { terms, price }, terms.face);
+        if (window.confirm(`${t.proceed} ${money(price)}`))
+          await send('offer_receivable', { terms, price }, terms.face);
       })}
       {fault}
     </List>
@@ -49,7 +55,10 @@ interface Policy {
   id: number;
   state: Word;
   holder: number;
-  terms: { supply?: { delivery_id: number; gpu_hours: number }; put?: { index: string; gpus: number; strike: number; expiry: string } };
+  terms: {
+    supply?: { delivery_id: number; gpu_hours: number };
+    put?: { index: string; gpus: number; strike: number; expiry: string };
+  };
   quote: { premium: number; collateral: number };
   premium: number;
   paid: number;
@@ -60,7 +69,8 @@ export function Policies() {
   const policies = usePolled<Policy[]>('private/finance.get_policies');
   const request = async (terms: object, premium: number) => {
     const quote = await api.call<Policy['quote']>('private/finance.quote_policy', terms);
-    if (window.confirm(`${t.proceed} ${money(premium)} (${t.modelPrice}: ${money(quote.premium)})`)) await send('request_policy', { terms, premium }, premium);
+    if (window.confirm(`${t.proceed} ${money(premium)} (${t.modelPrice}: ${money(quote.premium)})`))
+      await send('request_policy', { terms, premium }, premium);
   };
   return (
     <List
@@ -69,19 +79,40 @@ export function Policies() {
       columns={{
         id: (row) => row.id,
         state: (row) => t[row.state],
-        cover: ({ terms: { supply, put } }) => (put ? `${put.gpus} × ${put.index}, ${t.strike} ${money(put.strike)}, ${put.expiry}` : `${t.delivery} ${supply?.delivery_id}, ${supply?.gpu_hours} ${t.gpuHours}`),
+        cover: ({ terms: { supply, put } }) =>
+          put
+            ? `${put.gpus} × ${put.index}, ${t.strike} ${money(put.strike)}, ${put.expiry}`
+            : `${t.delivery} ${supply?.delivery_id}, ${supply?.gpu_hours} ${t.gpuHours}`,
         collateral: (row) => money(row.quote.collateral),
         modelPrice: (row) => money(row.quote.premium),
         premium: (row) => money(row.premium),
         paid: (row) => money(row.paid),
       }}
-      actions={({ id, state, holder, quote }) => state === 'offered' && (holder === me ? button('cancel', () => send('cancel_policy', { id })) : button('underwrite', () => send('underwrite', { id }, quote.collateral)))}
+      actions={({ id, state, holder, quote }) =>
+        state === 'offered' &&
+        (holder === me
+          ? button('cancel', () => send('cancel_policy', { id }))
+          : button('underwrite', () => send('underwrite', { id }, quote.collateral)))
+      }
     >
       {form('supply', { delivery: '', gpuHours: '', penalty: '0.50', cap: '2', premium: '' }, ({ number, decimal }) =>
-        request({ supply: { delivery_id: number('delivery'), gpu_hours: number('gpuHours'), penalty: decimal('penalty'), cap: decimal('cap') } }, number('premium')),
+        request(
+          {
+            supply: {
+              delivery_id: number('delivery'),
+              gpu_hours: number('gpuHours'),
+              penalty: decimal('penalty'),
+              cap: decimal('cap'),
+            },
+          },
+          number('premium'),
+        ),
       )}
       {form('put', { index: '', gpus: '', strike: '', expiry: 'YYYY-MM-DD', premium: '' }, ({ text, number }) =>
-        request({ put: { index: text('index'), gpus: number('gpus'), strike: number('strike'), expiry: text('expiry') } }, number('premium')),
+        request(
+          { put: { index: text('index'), gpus: number('gpus'), strike: number('strike'), expiry: text('expiry') } },
+          number('premium'),
+        ),
       )}
       {fault}
     </List>

@@ -9,7 +9,14 @@ import { Funds, Pools, Units } from './Investing';
 import { Loans, Movements, Titles } from './Lending';
 import { TEXTS } from './texts';
 
-const TABS = { funds: [Units], loans: [Loans, Titles], pools: [Pools, Units], receivables: [Receivables], policies: [Policies], movements: [Movements] };
+const TABS = {
+  funds: [Units],
+  loans: [Loans, Titles],
+  pools: [Pools, Units],
+  receivables: [Receivables],
+  policies: [Policies],
+  movements: [Movements],
+};
 type Tab = keyof typeof TABS;
 
 /** Funds for everybody, and the other products for accounts. */
@@ -19,7 +26,12 @@ export function FinanceView() {
   const [tab, setTab] = useState<Tab>('funds');
   return (
     <main className={css.main}>
-      <Segmented label={t.view} value={tab} onChange={setTab} options={(Object.keys(TABS) as Tab[]).map((value) => ({ value, text: t[value] }))} />
+      <Segmented
+        label={t.view}
+        value={tab}
+        onChange={setTab}
+        options={(Object.keys(TABS) as Tab[]).map((value) => ({ value, text: t[value] }))}
+      />
       {tab === 'funds' && <Funds />}
       {signedIn ? TABS[tab].map((Part, at) => <Part key={tab + at} />) : <Empty>{t.signIn}</Empty>}
     </main>

@@ -32,18 +32,36 @@ export function Funds() {
         units: (fund) => format.lots(fund.units),
         fee: (fund) => percent(fund.fee),
         tracking: (fund) => percent(fund.tracking_difference),
-        futures: (fund) => Object.entries(fund.positions).map(([name, lots]) => `${format.signedLots(lots)} ${name}`).join(', '),
+        futures: (fund) =>
+          Object.entries(fund.positions)
+            .map(([name, lots]) => `${format.signedLots(lots)} ${name}`)
+            .join(', '),
       }}
-      actions={({ symbol }) => asking('invest', 'amount', 10_000, (amount) => send('create_units', { symbol, amount }, amount))}
+      actions={({ symbol }) =>
+        asking('invest', 'amount', 10_000, (amount) => send('create_units', { symbol, amount }, amount))
+      }
     >
       <p className="muted">{t.dealing}</p>
       {fault}
       {shown && shown.history.length > 1 && (
         <>
           <div>
-            <Segmented label={t.symbol} value={shown.symbol} onChange={setChosen} options={funds.value!.map(({ symbol }) => ({ value: symbol, text: symbol }))} />
+            <Segmented
+              label={t.symbol}
+              value={shown.symbol}
+              onChange={setChosen}
+              options={funds.value!.map(({ symbol }) => ({ value: symbol, text: symbol }))}
+            />
           </div>
-          <LineChart label={shown.symbol} number={money} ticks={shown.history.map(({ date }) => date)} lines={(['benchmark', 'nav'] as const).map((key) => ({ name: t[key], values: shown.history.map((day) => day[key]) }))} />
+          <LineChart
+            label={shown.symbol}
+            number={money}
+            ticks={shown.history.map(({ date }) => date)}
+            lines={(['benchmark', 'nav'] as const).map((key) => ({
+              name: t[key],
+              values: shown.history.map((day) => day[key]),
+            }))}
+          />
         </>
       )}
     </List>
@@ -53,8 +71,14 @@ export function Funds() {
 /** The account's units of funds and tranches, and everybody's offers. */
 export function Units() {
   const { format, money, me, asking, button, form, send, fault } = useFinance();
-  const holdings = usePolled<{ symbol: string; units: number; redeeming: number; investing: number; owed: number }[]>('private/finance.get_holdings');
-  const offers = usePolled<{ id: number; symbol: string; seller: number; units: number; price: number }[]>('private/finance.get_offers');
+  const holdings =
+    usePolled<{ symbol: string; units: number; redeeming: number; investing: number; owed: number }[]>(
+      'private/finance.get_holdings',
+    );
+  const offers =
+    usePolled<{ id: number; symbol: string; seller: number; units: number; price: number }[]>(
+      'private/finance.get_offers',
+    );
   const symbols = holdings.value?.filter(({ units }) => units > 0).map(({ symbol }) => symbol) ?? [];
   return (
     <>
@@ -62,16 +86,37 @@ export function Units() {
       <List
         title="holdings"
         answer={holdings}
-        columns={{ symbol: (row) => row.symbol, units: (row) => format.lots(row.units), redeeming: (row) => format.lots(row.redeeming), investing: (row) => money(row.investing), owed: (row) => money(row.owed) }}
-        actions={({ symbol, units: held, redeeming }) => !symbol.startsWith('POOL') && held > redeeming && asking('redeem', 'units', held - redeeming, (units) => send('redeem_units', { symbol, units }))}
+        columns={{
+          symbol: (row) => row.symbol,
+          units: (row) => format.lots(row.units),
+          redeeming: (row) => format.lots(row.redeeming),
+          investing: (row) => money(row.investing),
+          owed: (row) => money(row.owed),
+        }}
+        actions={({ symbol, units: held, redeeming }) =>
+          !symbol.startsWith('POOL') &&
+          held > redeeming &&
+          asking('redeem', 'units', held - redeeming, (units) => send('redeem_units', { symbol, units }))
+        }
       >
-        {symbols.length > 0 && form('sell', { symbol: symbols, units: '', price: '' }, ({ text, number, decimal }) => send('offer_units', { symbol: text('symbol'), units: number('units'), price: decimal('price') }))}
+        {symbols.length > 0 &&
+          form('sell', { symbol: symbols, units: '', price: '' }, ({ text, number, decimal }) =>
+            send('offer_units', { symbol: text('symbol'), units: number('units'), price: decimal('price') }),
+          )}
       </List>
       <List
         title="offers"
         answer={offers}
-        columns={{ symbol: (row) => row.symbol, units: (row) => format.lots(row.units), price: (row) => format.decimal(row.price, 4) }}
-        actions={({ id, seller, units: left, price }) => (seller === me ? button('cancel', () => send('cancel_offer', { id })) : asking('buy', 'units', left, (units) => send('buy_units', { id, units }, units * price)))}
+        columns={{
+          symbol: (row) => row.symbol,
+          units: (row) => format.lots(row.units),
+          price: (row) => format.decimal(row.price, 4),
+        }}
+        actions={({ id, seller, units: left, price }) =>
+          seller === me
+            ? button('cancel', () => send('cancel_offer', { id }))
+            : asking('buy', 'units', left, (units) => send('buy_units', { id, units }, units * price))
+        }
       />
     </>
   );
@@ -79,7 +124,13 @@ export function Units() {
 
 interface Pool {
   ended: boolean;
-  report: { month: number; regime: Word; collected: number; losses: number; classes: { symbol: string; interest: number; principal: number; balance: number; expected_loss: number }[] };
+  report: {
+    month: number;
+    regime: Word;
+    collected: number;
+    losses: number;
+    classes: { symbol: string; interest: number; principal: number; balance: number; expected_loss: number }[];
+  };
 }
 
 /** Each class with its pool's latest report. */
@@ -105,8 +156,15 @@ export function Pools() {
     >
       {form('securitise', { loanIds: '', senior: '80', rate: '6' }, ({ text, share }) =>
         send('create_pool', {
-          loan_ids: text('loanIds').split(/[\s,;，]+/).map(Number),
-          terms: { tranches: [{ share: share('senior'), rate: share('rate') }, { share: Number((1 - share('senior')).toFixed(6)), rate: 0 }] },
+          loan_ids: text('loanIds')
+            .split(/[\s,;，]+/)
+            .map(Number),
+          terms: {
+            tranches: [
+              { share: share('senior'), rate: share('rate') },
+              { share: Number((1 - share('senior')).toFixed(6)), rate: 0 },
+            ],
+          },
         }),
       )}
       {fault}

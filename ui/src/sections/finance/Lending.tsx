@@ -26,7 +26,8 @@ export function Loans() {
   const { t, format, money, percent, me, asking, button, form, send, fault } = useFinance();
   const loans = usePolled<Loan[]>('private/finance.get_loans');
   const actions = ({ id, state, borrower, lender, terms, undrawn, covenants, auction, instalment }: Loan) => {
-    const isBreached = state === 'active' && covenants.some((test) => test.state === 'breached' || test.state === 'uncured');
+    const isBreached =
+      state === 'active' && covenants.some((test) => test.state === 'breached' || test.state === 'uncured');
     // A draw allows its principal and an upper bound of its interest.
     const repayment = (amount: number) => amount * (1 + (terms.rate * (terms.months + 1)) / 12) + terms.hedge_line;
     return borrower === me ? (
@@ -44,7 +45,19 @@ export function Loans() {
       </>
     );
   };
-  const fields = { model: 'H100', gpus: '8', commitment: '', rate: '10', months: '36', runningCost: '0.55', reserveMonths: '2', sweep: '50', minCover: '1.15', hedgeLots: '0', line: '0' };
+  const fields = {
+    model: 'H100',
+    gpus: '8',
+    commitment: '',
+    rate: '10',
+    months: '36',
+    runningCost: '0.55',
+    reserveMonths: '2',
+    sweep: '50',
+    minCover: '1.15',
+    hedgeLots: '0',
+    line: '0',
+  };
   return (
     <List
       title="loans"
@@ -63,7 +76,9 @@ export function Loans() {
         arrears: ({ loan, line }) => money(loan.arrears + line.arrears),
         covenants: (loan) =>
           loan.covenants.map(({ covenant, state, value }, at) => (
-            <div key={at}>{`${covenant.ratio.toUpperCase()} ${format.decimal(value ?? null, 2)} (${covenant.ratio === 'ltv' ? '≤' : '≥'} ${covenant.limit}): ${t[state]}`}</div>
+            <div
+              key={at}
+            >{`${covenant.ratio.toUpperCase()} ${format.decimal(value ?? null, 2)} (${covenant.ratio === 'ltv' ? '≤' : '≥'} ${covenant.limit}): ${t[state]}`}</div>
           )),
       }}
     >
@@ -80,7 +95,10 @@ export function Loans() {
             sweep_share: share('sweep'),
             hedge_lots: number('hedgeLots'),
             hedge_line: number('line'),
-            covenants: [{ ratio: 'dscr', limit: decimal('minCover') }, ...(number('hedgeLots') > 0 ? [{ ratio: 'hedge', limit: 1 }] : [])],
+            covenants: [
+              { ratio: 'dscr', limit: decimal('minCover') },
+              ...(number('hedgeLots') > 0 ? [{ ratio: 'hedge', limit: 1 }] : []),
+            ],
           },
         }),
       )}
@@ -93,10 +111,23 @@ export function Titles() {
   const { t, api } = useFinance();
   const { run, fault } = useAction();
   const isProvider = useVisitor().roles.includes('provider');
-  const titles = usePolled<{ title_id: number; model: string; gpus: number; grade: string; simulated: boolean; loan_id?: number }[]>('private/finance.get_titles');
-  const register = async () => api.call('private/finance.register_titles', await api.call<object>('private/grid.get_title_statement', {}));
+  const titles =
+    usePolled<{ title_id: number; model: string; gpus: number; grade: string; simulated: boolean; loan_id?: number }[]>(
+      'private/finance.get_titles',
+    );
+  const register = async () =>
+    api.call('private/finance.register_titles', await api.call<object>('private/grid.get_title_statement', {}));
   return (
-    <List title="titles" answer={titles} columns={{ id: (row) => row.title_id, gpus: (row) => `${row.gpus} ${row.model}${row.simulated ? ` (${t.simulated})` : ''}`, grade: (row) => row.grade, pledged: (row) => row.loan_id }}>
+    <List
+      title="titles"
+      answer={titles}
+      columns={{
+        id: (row) => row.title_id,
+        gpus: (row) => `${row.gpus} ${row.model}${row.simulated ? ` (${t.simulated})` : ''}`,
+        grade: (row) => row.grade,
+        pledged: (row) => row.loan_id,
+      }}
+    >
       <p>{isProvider && <RowButton text={t.register} onClick={() => run(register)} />}</p>
       {fault}
     </List>
@@ -105,7 +136,18 @@ export function Titles() {
 
 export function Movements() {
   const { t, money } = useFinance();
-  const movements = usePolled<{ purpose: string; document_id: number; from_account: number; to_account?: number; amount: number; time_s: number; state: Word; reason?: string }[]>('private/finance.get_movements');
+  const movements = usePolled<
+    {
+      purpose: string;
+      document_id: number;
+      from_account: number;
+      to_account?: number;
+      amount: number;
+      time_s: number;
+      state: Word;
+      reason?: string;
+    }[]
+  >('private/finance.get_movements');
   return (
     <List
       title="movements"

@@ -23,6 +23,8 @@ interface Typed {
   text: (name: Word) => string;
   /** Throws unless it is a number. */
   number: (name: Word) => number;
+  /** The same for a price or ratio, in which `1.150` is no thousand. */
+  decimal: (name: Word) => number;
   /** A percentage as a fraction. */
   share: (name: Word) => number;
 }
@@ -35,10 +37,11 @@ export function useFinance() {
   const { run, busy, fault } = useAction();
   const { roles } = useVisitor();
   const mayTrade = roles.includes('trade');
-  const me = usePolled<{ account_id: number }>('private/finance.get_account', roles.length > 0 ? {} : null).value?.account_id;
+  const me = usePolled<{ account_id: number }>('private/finance.get_account', roles.length > 0 ? {} : null).value
+    ?.account_id;
 
-  const number = (name: Word, text: string) => {
-    const value = (/^0[.,]/.test(text) ? null : readWhole(text)) ?? readDecimal(text);
+  const number = (name: Word, text: string, read = readWhole) => {
+    const value = read(text) ?? readDecimal(text);
     if (value === null) throw new Error(`${t[name]} ${t.notNumber}`);
     return value;
   };
@@ -50,13 +53,19 @@ export function useFinance() {
       if (change === 0) return;
       const holds = await api.call<(Info & { allowance: number })[]>('private/calx.get_holds', {});
       const now = holds.find((hold) => hold.agent_id === agent_id && hold.currency === currency)?.allowance ?? 0;
-      await api.call('private/calx.set_allowance', { agent_id, currency, amount: Math.max(0, Number((now + change).toFixed(6))) });
+      await api.call('private/calx.set_allowance', {
+        agent_id,
+        currency,
+        amount: Math.max(0, Number((now + change).toFixed(6))),
+      });
     };
     await allow(Math.ceil(cost));
-    await api.call(`private/finance.${method}`, { request_id: requestId(), ...params }).catch(async (failure: unknown) => {
-      await allow(-Math.ceil(cost));
-      throw failure;
-    });
+    await api
+      .call(`private/finance.${method}`, { request_id: requestId(), ...params })
+      .catch(async (failure: unknown) => {
+        await allow(-Math.ceil(cost));
+        throw failure;
+      });
   };
 
   return {
@@ -69,7 +78,8 @@ export function useFinance() {
     money: (value?: number) => format.decimal(value ?? null, 2),
     percent: (share: number) => `${format.decimal(100 * share, 2)} %`,
     /** A row's button, which asks before it acts. */
-    button: (word: Word, action: () => Promise<unknown>) => mayTrade && <RowButton text={t[word]} confirm={`${t[word]}?`} onClick={() => run(action)} />,
+    button: (word: Word, action: () => Promise<unknown>) =>
+      mayTrade && <RowButton text={t[word]} confirm={`${t[word]}?`} onClick={() => run(action)} />,
     /** A row's button that asks for a number. */
     asking: (word: Word, field: Word, proposal: number, action: (value: number) => Promise<unknown>) =>
       mayTrade && (
@@ -82,7 +92,11 @@ export function useFinance() {
         />
       ),
     /** A form. A field's value is its default, or the list of its choices. */
-    form: (submit: Word, fields: Partial<Record<Word, string | string[]>>, action: (typed: Typed) => Promise<unknown>) =>
+    form: (
+      submit: Word,
+      fields: Partial<Record<Word, string | string[]>>,
+      action: (typed: Typed) => Promise<unknown>,
+    ) =>
       mayTrade && (
         <Form
           submit={t[submit]}
@@ -90,14 +104,17 @@ export function useFinance() {
           fields={(Object.entries(fields) as [Word, string | string[]][]).map(([name, value]) => ({
             name,
             label: t[name],
-            ...(Array.isArray(value) ? { options: Object.fromEntries(value.map((each) => [each, each])) } : { defaultValue: value }),
+            ...(Array.isArray(value)
+              ? { options: Object.fromEntries(value.map((each) => [each, each])) }
+              : { defaultValue: value }),
           }))}
           onSubmit={(values) =>
             run(async () =>
               action({
                 text: (name) => values[name].trim(),
                 number: (name) => number(name, values[name]),
-                share: (name) => Number(((readDecimal(values[name]) ?? number(name, values[name])) / 100).toFixed(6)),
+                decimal: (name) => number(name, values[name], readDecimal),
+                share: (name) => Number((number(name, values[name], readDecimal) / 100).toFixed(6)),
               }),
             )
           }
@@ -118,11 +135,21 @@ interface ListProps<Row> {
 export function List<Row>({ title, answer, columns, actions, children }: ListProps<Row>) {
   const t = useTranslated(TEXTS);
   const rows = answer.value ?? [];
-  const named = (Object.entries(columns) as [Word, (row: Row) => ReactNode][]).map(([key, cell], at) => ({ key, head: t[key], cell, start: at === 0 }));
+  const named = (Object.entries(columns) as [Word, (row: Row) => ReactNode][]).map(([key, cell], at) => ({
+    key,
+    head: t[key],
+    cell,
+    start: at === 0,
+  }));
   return (
     <Panel title={t[title]}>
       {rows.length > 0 ? (
-        <Table label={t[title]} rows={rows} rowKey={(row) => String(rows.indexOf(row))} columns={actions ? [...named, { key: 'actions', head: '', cell: actions, sticky: true }] : named} />
+        <Table
+          label={t[title]}
+          rows={rows}
+          rowKey={(row) => String(rows.indexOf(row))}
+          columns={actions ? [...named, { key: 'actions', head: '', cell: actions, sticky: true }] : named}
+        />
       ) : (
         <Empty>{answer.error ?? (answer.value ? t.none : t.loading)}</Empty>
       )}

@@ -121,6 +121,7 @@ const BOTH = {
 
 export type Word = keyof typeof BOTH;
 
-const language = (at: 0 | 1) => Object.fromEntries(Object.entries(BOTH).map(([key, texts]) => [key, texts[at]])) as Record<Word, string>;
+const language = (at: 0 | 1) =>
+  Object.fromEntries(Object.entries(BOTH).map(([key, texts]) => [key, texts[at]])) as Record<Word, string>;
 
 export const TEXTS = { en: language(0), zh: language(1) };

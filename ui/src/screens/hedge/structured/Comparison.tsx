@@ -20,18 +20,41 @@ const DISTANCE = 0.03;
 /** The plan's months with their prices; empty until every future has one. */
 function useMonths({ planned, product, side }: Plan): (Month & { month: string })[] {
   const chains = useChains(product);
-  const futures = useAnswers('public/ticker', planned.map(({ instrument }) => instrument.name));
+  const futures = useAnswers(
+    'public/ticker',
+    planned.map(({ instrument }) => instrument.name),
+  );
   const chosen = planned.map((each) => {
     const ticker = futures[each.instrument.name];
     const forward = num(ticker?.[side === 'buy' ? 'best_ask_price' : 'best_bid_price']) || num(ticker?.mark_price) || 0;
-    const strikes = chains?.find((chain) => chain.month === each.instrument.contract && !chain.intoFuture)?.strikes ?? [];
-    const near = (price: number) => [...strikes].sort((a, b) => Math.abs(a.strike - price) - Math.abs(b.strike - price))[0];
-    return { month: each.month, hours: hoursOf(each), forward, call: near(forward * (1 + DISTANCE))?.call, put: near(forward * (1 - DISTANCE))?.put };
+    const strikes =
+      chains?.find((chain) => chain.month === each.instrument.contract && !chain.intoFuture)?.strikes ?? [];
+    const near = (price: number) =>
+      [...strikes].sort((a, b) => Math.abs(a.strike - price) - Math.abs(b.strike - price))[0];
+    return {
+      month: each.month,
+      hours: hoursOf(each),
+      forward,
+      call: near(forward * (1 + DISTANCE))?.call,
+      put: near(forward * (1 - DISTANCE))?.put,
+    };
   });
-  const quotes = useAnswers('public/ticker', chosen.flatMap(({ call, put, forward }) => (forward ? [call, put].flatMap((option) => option?.name ?? []) : [])));
+  const quotes = useAnswers(
+    'public/ticker',
+    chosen.flatMap(({ call, put, forward }) => (forward ? [call, put].flatMap((option) => option?.name ?? []) : [])),
+  );
   const priced = (option?: Instrument | null) =>
-    option ? { name: option.name, strike: option.strike ?? 0, bid: num(quotes[option.name]?.best_bid_price) || null, ask: num(quotes[option.name]?.best_ask_price) || null } : null;
-  return chosen.every(({ forward }) => forward > 0) ? chosen.map((each) => ({ ...each, call: priced(each.call), put: priced(each.put) })) : [];
+    option
+      ? {
+          name: option.name,
+          strike: option.strike ?? 0,
+          bid: num(quotes[option.name]?.best_bid_price) || null,
+          ask: num(quotes[option.name]?.best_ask_price) || null,
+        }
+      : null;
+  return chosen.every(({ forward }) => forward > 0)
+    ? chosen.map((each) => ({ ...each, call: priced(each.call), put: priced(each.put) }))
+    : [];
 }
 
 /** Every hedge of the planned months in one picture, with a recommendation. */
@@ -57,28 +80,58 @@ export function Comparison({ plan }: { plan: Plan }) {
     (row) => price(rangeOf(row, wishes).worst),
     (row) => price(rangeOf(row, wishes).best),
     ({ premium }) => price(premium * hours),
-    ({ kind, legs }) => (kind in t.how ? t.how[kind as keyof typeof t.how] : legs.map(({ name, sign }) => `${sign > 0 ? t.buy : t.sell} ${name}`).join(', ')),
+    ({ kind, legs }) =>
+      kind in t.how
+        ? t.how[kind as keyof typeof t.how]
+        : legs.map(({ name, sign }) => `${sign > 0 ? t.buy : t.sell} ${name}`).join(', '),
   ];
   return (
     <div className={css.part}>
       <div className={css.fields}>
         <label>
           {t.limit[plan.side]}
-          <input type="text" value={form.limit} placeholder={price(usual)} onChange={({ target }) => setForm({ ...form, limit: target.value })} />
+          <input
+            type="text"
+            value={form.limit}
+            placeholder={price(usual)}
+            onChange={({ target }) => setForm({ ...form, limit: target.value })}
+          />
         </label>
         <label>
           {t.used}
           <input type="text" value={form.used} onChange={({ target }) => setForm({ ...form, used: target.value })} />
         </label>
         <label>
-          <input type="checkbox" checked={form.mayBeCalled} onChange={({ target }) => setForm({ ...form, mayBeCalled: target.checked })} /> {t.mayBeCalled}
+          <input
+            type="checkbox"
+            checked={form.mayBeCalled}
+            onChange={({ target }) => setForm({ ...form, mayBeCalled: target.checked })}
+          />{' '}
+          {t.mayBeCalled}
         </label>
       </div>
       <p>
-        <b>{keepsLimit ? t.keeps(t.kinds[structure.kind], price(worst), price(best)) : t.nearest(t.kinds[structure.kind], price(worst))}</b>
+        <b>
+          {keepsLimit
+            ? t.keeps(t.kinds[structure.kind], price(worst), price(best))
+            : t.nearest(t.kinds[structure.kind], price(worst))}
+        </b>
       </p>
-      <LineChart label={t.picture} number={price} ticks={MOVES.map((move) => price(index(move)))} lines={structures.map((each) => ({ name: t.kinds[each.kind], values: MOVES.map((move) => each.price(move, used)) }))} />
-      <Table label={t.compare} rows={structures} rowKey={({ kind }) => kind} columns={cells.map((cell, at) => ({ key: String(at), head: t.heads[at]!, cell, start: at % 4 === 0 }))} />
+      <LineChart
+        label={t.picture}
+        number={price}
+        ticks={MOVES.map((move) => price(index(move)))}
+        lines={structures.map((each) => ({
+          name: t.kinds[each.kind],
+          values: MOVES.map((move) => each.price(move, used)),
+        }))}
+      />
+      <Table
+        label={t.compare}
+        rows={structures}
+        rowKey={({ kind }) => kind}
+        columns={cells.map((cell, at) => ({ key: String(at), head: t.heads[at]!, cell, start: at % 4 === 0 }))}
+      />
       {unquoted.length > 0 && <p className="muted">{t.noOptions(unquoted.join(', '))}</p>}
     </div>
   );

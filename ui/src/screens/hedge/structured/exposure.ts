@@ -22,7 +22,11 @@ export type Read = { entries: Entry[] } | { line: number; column: string };
 
 /** The whole file, or its first fault: a partial book would give wrong totals. */
 export function readExposure(text: string): Read {
-  const lines = text.replace(/^\uFEFF/, '').split(/\r\n?|\n/).map((line, at) => ({ line, number: at + 1 })).filter(({ line }) => /[^\s,;"]/.test(line) && !/^(#|sep=)/.test(line));
+  const lines = text
+    .replace(/^\uFEFF/, '')
+    .split(/\r\n?|\n/)
+    .map((line, at) => ({ line, number: at + 1 }))
+    .filter(({ line }) => /[^\s,;"]/.test(line) && !/^(#|sep=)/.test(line));
   const [head = { line: '', number: 1 }, ...rows] = lines;
   const separator = ['\t', ';'].find((sign) => head.line.includes(sign)) ?? ',';
   const names = cellsOf(head.line.toLowerCase(), separator);
@@ -46,7 +50,8 @@ function readEntry(cell: (name: string) => string): Entry | string {
   const digits = cell('quantity').replace(/^[-−+]/, '');
   const size = readWhole(digits) ?? readDecimal(digits);
   const price = type === 'physical' && cell('price') === '' ? 0 : readDecimal(cell('price'));
-  const volatility = (readDecimal(cell('volatility').replace(/ ?%$/, '')) ?? 0) / (cell('volatility').endsWith('%') ? 100 : 1);
+  const volatility =
+    (readDecimal(cell('volatility').replace(/ ?%$/, '')) ?? 0) / (cell('volatility').endsWith('%') ? 100 : 1);
   const isOption = type === 'call' || type === 'put';
   if (!cell('product')) return 'product';
   if (!month) return 'month';
@@ -54,7 +59,14 @@ function readEntry(cell: (name: string) => string): Entry | string {
   if (size === null) return 'quantity';
   if (price === null || (isOption && price === 0)) return 'price';
   if (isOption && !(volatility > 0 && volatility <= 5)) return 'volatility';
-  return { product: cell('product').toUpperCase(), month, type, quantity: /^[-−]/.test(cell('quantity')) ? -size : size, price, volatility };
+  return {
+    product: cell('product').toUpperCase(),
+    month,
+    type,
+    quantity: /^[-−]/.test(cell('quantity')) ? -size : size,
+    price,
+    volatility,
+  };
 }
 
 /** An entry with its market. */
@@ -66,7 +78,10 @@ export interface Holding extends Omit<Entry, 'month'> {
 /** Abramowitz and Stegun 26.2.17, within 7.5e-8. */
 function normal(x: number): number {
   const t = 1 / (1 + 0.2316419 * Math.abs(x));
-  const tail = (Math.exp((-x * x) / 2) / Math.sqrt(2 * Math.PI)) * t * (0.31938153 + t * (-0.356563782 + t * (1.781477937 + t * (-1.821255978 + t * 1.330274429))));
+  const tail =
+    (Math.exp((-x * x) / 2) / Math.sqrt(2 * Math.PI)) *
+    t *
+    (0.31938153 + t * (-0.356563782 + t * (1.781477937 + t * (-1.821255978 + t * 1.330274429))));
   return x > 0 ? 1 - tail : tail;
 }
 
@@ -103,13 +118,24 @@ export function averagingYears(month: string, nowMs: number): number {
 
 /** The change of value if all forwards move by a share and all volatilities by an amount. */
 export const scenario = (book: Holding[], move: number, shift = 0): number =>
-  book.reduce((sum, each) => sum + valueOf({ ...each, forward: each.forward * (1 + move), volatility: Math.max(0, each.volatility + shift) }) - valueOf(each), 0);
+  book.reduce(
+    (sum, each) =>
+      sum +
+      valueOf({ ...each, forward: each.forward * (1 + move), volatility: Math.max(0, each.volatility + shift) }) -
+      valueOf(each),
+    0,
+  );
 
 /** Delta and gamma are for a unit of price, vega for a point of volatility, and theta for a day. */
 export function greeksOf(book: Holding[]) {
-  const total = (change: (each: Holding) => Partial<Holding>) => book.reduce((sum, each) => sum + valueOf({ ...each, ...change(each) }), 0);
+  const total = (change: (each: Holding) => Partial<Holding>) =>
+    book.reduce((sum, each) => sum + valueOf({ ...each, ...change(each) }), 0);
   const step = 0.005;
-  const [down, value, up] = [-step, 0, step].map((by) => total(({ forward }) => ({ forward: forward + by }))) as [number, number, number];
+  const [down, value, up] = [-step, 0, step].map((by) => total(({ forward }) => ({ forward: forward + by }))) as [
+    number,
+    number,
+    number,
+  ];
   return {
     value,
     delta: (up - down) / (2 * step),

@@ -36,7 +36,8 @@ export const MOVES = Array.from({ length: 21 }, (_, step) => 0.5 + step / 20);
 /** The structures that the market allows. One with options needs a quote for each of them in every month. */
 export function structuresOf(months: Month[], side: Side): Structure[] {
   const hours = months.reduce((sum, month) => sum + month.hours, 0);
-  const mean = (of: (month: Month) => number) => months.reduce((sum, month) => sum + of(month) * month.hours, 0) / hours;
+  const mean = (of: (month: Month) => number) =>
+    months.reduce((sum, month) => sum + of(month) * month.hours, 0) / hours;
   const forward = mean((month) => month.forward);
   const pays = side === 'buy' ? 1 : -1;
   const linear = { premium: 0, legs: [] };
@@ -47,10 +48,16 @@ export function structuresOf(months: Month[], side: Side): Structure[] {
         { option: month.put, sign: puts, up: -1 },
       ].filter(({ sign }) => sign !== 0);
     const total = (of: (option: Priced, sign: number, up: number, month: Month) => number) =>
-      mean((month) => legs(month).reduce((sum, { option, sign, up }) => sum + (option ? sign * of(option, sign, up, month) : Number.NaN), 0));
+      mean((month) =>
+        legs(month).reduce(
+          (sum, { option, sign, up }) => sum + (option ? sign * of(option, sign, up, month) : Number.NaN),
+          0,
+        ),
+      );
     const premium = total((option, sign) => (sign > 0 ? option.ask : option.bid) ?? Number.NaN);
     if (Number.isNaN(premium)) return [];
-    const payoff = (move: number) => total(({ strike }, _, up, month) => Math.max(0, up * (month.forward * move - strike)));
+    const payoff = (move: number) =>
+      total(({ strike }, _, up, month) => Math.max(0, up * (month.forward * move - strike)));
     return [
       {
         kind,
@@ -63,7 +70,12 @@ export function structuresOf(months: Month[], side: Side): Structure[] {
   };
   return [
     { ...linear, kind: 'none', margined: false, price: (move) => forward * move },
-    { ...linear, kind: 'difference', margined: true, price: (move, used) => forward * move + (forward * (1 - move)) / used },
+    {
+      ...linear,
+      kind: 'difference',
+      margined: true,
+      price: (move, used) => forward * move + (forward * (1 - move)) / used,
+    },
     { ...linear, kind: 'swap', margined: true, price: () => forward },
     ...(side === 'buy' ? options('cap', 1, 0) : options('floor', 0, 1)),
     ...options('collar', pays, -pays),
@@ -83,13 +95,16 @@ export interface Wishes {
 export function rangeOf({ price }: Structure, { side, used }: Wishes): { worst: number; best: number } {
   const prices = MOVES.flatMap((move) => [price(move, 1), price(move, used)]);
   const whole = MOVES.map((move) => price(move, 1));
-  return side === 'buy' ? { worst: Math.max(...prices), best: Math.min(...whole) } : { worst: Math.min(...prices), best: Math.max(...whole) };
+  return side === 'buy'
+    ? { worst: Math.max(...prices), best: Math.min(...whole) }
+    : { worst: Math.min(...prices), best: Math.max(...whole) };
 }
 
 /** Of the structures that keep the limit, the one with the best good case; if none does, the one that comes nearest. */
 export function recommend(structures: Structure[], wishes: Wishes): { structure: Structure; keepsLimit: boolean } {
   const pays = wishes.side === 'buy' ? 1 : -1;
-  const cost = (structure: Structure, of: 'worst' | 'best') => Number((pays * rangeOf(structure, wishes)[of]).toFixed(9));
+  const cost = (structure: Structure, of: 'worst' | 'best') =>
+    Number((pays * rangeOf(structure, wishes)[of]).toFixed(9));
   const possible = structures.filter(({ margined }) => wishes.mayBeCalled || !margined);
   const safe = possible.filter((structure) => cost(structure, 'worst') <= pays * wishes.limit);
   const by = safe.length > 0 ? 'best' : 'worst';

@@ -4,18 +4,35 @@ const en = {
   used: 'Fewest hours you may use, %',
   mayBeCalled: 'We can pay margin calls',
   noQuotes: 'Waiting for prices of these months.',
-  noOptions: (months: string) => `Options are not quoted for ${months}. Choose nearer months to see a cap, floor or collar.`,
+  noOptions: (months: string) =>
+    `Options are not quoted for ${months}. Choose nearer months to see a cap, floor or collar.`,
   picture: 'Your price of a GPU-hour, by where the index ends',
-  kinds: { none: 'No hedge', difference: 'Contract for difference', swap: 'Revenue swap', cap: 'Cap', floor: 'Floor', collar: 'Collar' },
-  how: { none: '', difference: 'The offer above: futures on the planned hours', swap: 'Follows the hours used; agreed bilaterally, so its price is indicative' },
+  kinds: {
+    none: 'No hedge',
+    difference: 'Contract for difference',
+    swap: 'Revenue swap',
+    cap: 'Cap',
+    floor: 'Floor',
+    collar: 'Collar',
+  },
+  how: {
+    none: '',
+    difference: 'The offer above: futures on the planned hours',
+    swap: 'Follows the hours used; agreed bilaterally, so its price is indicative',
+  },
   heads: ['Hedge', 'Worst price', 'Best price', 'Paid now', 'How'],
   buy: 'buy',
   sell: 'sell',
-  keeps: (kind: string, worst: string, best: string) => `${kind} is recommended: its worst price of ${worst} keeps your limit, and of the choices that do, it gains most from a good market (${best}).`,
-  nearest: (kind: string, worst: string) => `Nothing keeps your limit. ${kind} comes nearest, with a worst price of ${worst}.`,
+  keeps: (kind: string, worst: string, best: string) =>
+    `${kind} is recommended: its worst price of ${worst} keeps your limit, and of the choices that do, it gains most from a good market (${best}).`,
+  nearest: (kind: string, worst: string) =>
+    `Nothing keeps your limit. ${kind} comes nearest, with a worst price of ${worst}.`,
   exposure: 'Your whole exposure',
   file: 'Load a CSV file with the columns product, month, type (physical, swap, call, put), quantity, price and volatility. It stays in your browser.',
-  fault: (line: number, column: string) => (column ? `Line ${line}: ${column} is missing or invalid.` : `Line ${line}: too many cells, or more than 5,000 rows.`),
+  fault: (line: number, column: string) =>
+    column
+      ? `Line ${line}: ${column} is missing or invalid.`
+      : `Line ${line}: too many cells, or more than 5,000 rows.`,
   unpriced: (what: string) => `Left out, because there is no price: ${what}.`,
   greeks: { value: 'Value', delta: 'Delta', gamma: 'Gamma', vega: 'Vega', theta: 'Theta' },
   parts: { file: 'From the file', listed: 'Listed positions', total: 'Together' },
@@ -36,11 +53,13 @@ const zh: typeof en = {
   heads: ['方案', '最差价格', '最佳价格', '现在支付', '做法'],
   buy: '买入',
   sell: '卖出',
-  keeps: (kind, worst, best) => `建议选择${kind}：最差价格 ${worst} 在您的限度内，且在符合限度的方案中，行情有利时获益最多（${best}）。`,
+  keeps: (kind, worst, best) =>
+    `建议选择${kind}：最差价格 ${worst} 在您的限度内，且在符合限度的方案中，行情有利时获益最多（${best}）。`,
   nearest: (kind, worst) => `没有方案能守住您的限度。${kind}最接近，最差价格为 ${worst}。`,
   exposure: '您的全部敞口',
   file: '载入 CSV 文件，列为 product、month、type（physical、swap、call、put）、quantity、price 和 volatility。文件只留在浏览器中。',
-  fault: (line, column) => (column ? `第 ${line} 行：${column} 缺失或无效。` : `第 ${line} 行：单元格过多，或超过 5,000 行。`),
+  fault: (line, column) =>
+    column ? `第 ${line} 行：${column} 缺失或无效。` : `第 ${line} 行：单元格过多，或超过 5,000 行。`,
   unpriced: (what) => `因没有价格而未计入：${what}。`,
   greeks: { value: '价值', delta: 'Delta', gamma: 'Gamma', vega: 'Vega', theta: 'Theta' },
   parts: { file: '文件', listed: '场内持仓', total: '合计' },

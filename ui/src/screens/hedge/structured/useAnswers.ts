@@ -11,8 +11,12 @@ export function useAnswers(method: string, names: string[]): Record<string, Wire
   const [answers, setAnswers] = useState<Record<string, Wire | undefined>>({});
   useEffect(() => {
     let current = true;
-    const one = async (name: string) => [name, await api.call<Wire>(method, { instrument_name: name }).catch(() => undefined)] as const;
-    const ask = () => void Promise.all(key.split(' ').filter(Boolean).map(one)).then((all) => current && setAnswers(Object.fromEntries(all)));
+    const one = async (name: string) =>
+      [name, await api.call<Wire>(method, { instrument_name: name }).catch(() => undefined)] as const;
+    const ask = () =>
+      void Promise.all(key.split(' ').filter(Boolean).map(one)).then(
+        (all) => current && setAnswers(Object.fromEntries(all)),
+      );
     ask();
     const timer = setInterval(ask, POLL_MS);
     return () => {

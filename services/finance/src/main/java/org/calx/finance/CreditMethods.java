@@ -8,6 +8,7 @@ import static org.calx.service.method.Access.READ;
 
 import java.util.List;
 import java.util.Optional;
+import org.calx.finance.api.Common.Account;
 import org.calx.finance.api.Common.Info;
 import org.calx.finance.api.Common.Paging;
 import org.calx.finance.api.Covering.DealState;
@@ -29,6 +30,7 @@ import org.calx.finance.delivery.Policy;
 import org.calx.finance.delivery.Receivable;
 import org.calx.finance.delivery.Receivables;
 import org.calx.finance.state.Books;
+import org.calx.finance.state.Money;
 import org.calx.service.method.Access;
 
 /** The methods of titles, loans, receivables and insurance. */
@@ -51,6 +53,16 @@ record CreditMethods(FinanceService service, Methods methods) {
                 new Paging(Optional.empty()),
                 Examples.MOVEMENT,
                 (books, account, page) -> books.cash.of(account, page.beforeId().orElse(Long.MAX_VALUE)));
+        methods.query(
+                READ,
+                "get_account",
+                "Returns what the service could take from the account.",
+                NONE,
+                new Account(12, Examples.ZERO, Examples.ZERO),
+                (books, account, _) -> new Account(
+                        account,
+                        Money.decimal(books.cash.allowanceMicros(account)),
+                        Money.decimal(books.cash.freeMicros(account))));
         titles();
         loans();
         receivables();

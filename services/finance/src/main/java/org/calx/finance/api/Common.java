@@ -7,6 +7,7 @@ import org.calx.service.method.Field;
 /** Types that several methods share. */
 public interface Common {
 
+    /** What an allowance must name. */
     record Info(
             @Field("The service's id in `private/calx.set_allowance`.")
             int agentId,
@@ -33,8 +34,18 @@ public interface Common {
             BigDecimal amount)
             implements Request {}
 
+    /** What the service could take from an account. */
+    record Account(
+            @Field("The caller's account.") int accountId,
+            @Field("How much more the service may hold.") BigDecimal allowance,
+
+            @Field("The cash that it could take now, whatever the allowance.")
+            BigDecimal withdrawable) {}
+
+    /** Names a document. */
     record Id(@Field(value = "Its number.", min = 1) long id) {}
 
+    /** Pages backwards through a list. */
     record Paging(
             @Field(value = "Lists only lower ids.", min = 1) Optional<Long> beforeId) {}
 
@@ -62,12 +73,14 @@ public interface Common {
         RETURN
     }
 
+    /** The exchange's answer to a movement. */
     enum MovementState {
         SENT,
         DONE,
         REJECTED
     }
 
+    /** A hold, or a payment out of one. */
     record Movement(
             @Field("Its number.") long id,
             @Field("Why the cash moves.") Purpose purpose,

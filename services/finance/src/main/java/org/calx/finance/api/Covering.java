@@ -8,6 +8,7 @@ import org.calx.service.method.Field;
 /** Receivables and insurance. */
 public interface Covering {
 
+    /** A part of a delivery's payments. */
     record ReceivableTerms(
             @Field(value = "A running delivery of which the caller is the seller.", min = 1)
             long deliveryId,
@@ -15,6 +16,7 @@ public interface Covering {
             @Field(value = "How much of its next payments is sold.", min = 1, max = 1_000_000_000)
             BigDecimal face) {}
 
+    /** Offers a receivable to investors. */
     record OfferReceivable(
             @Field(value = "The caller's id of this request; a repeat changes nothing.", min = 1, max = 64)
             String requestId,
@@ -25,6 +27,7 @@ public interface Covering {
             Optional<BigDecimal> price)
             implements Request {}
 
+    /** The model's price, with its inputs. */
     record ReceivableQuote(
             @Field("The rating of the delivery's buyer.") String buyerRating,
 
@@ -35,6 +38,7 @@ public interface Covering {
             @Field("The yearly discount rate.") BigDecimal rate,
             @Field("The price.") BigDecimal price) {}
 
+    /** The state of a receivable or policy. The first three are open; the order is relied on. */
     enum DealState {
         /** Its premium is being held. */
         PENDING,
@@ -44,6 +48,7 @@ public interface Covering {
         CANCELLED
     }
 
+    /** A receivable with what it has paid. */
     record ReceivableView(
             @Field("Its number.") long id,
             @Field("Its state.") DealState state,
@@ -59,6 +64,7 @@ public interface Covering {
 
             @Field("What the delivery never paid.") BigDecimal writtenOff) {}
 
+    /** Insurance against undelivered hours. */
     record SupplyCover(
             @Field(value = "A running delivery of which the caller is the buyer.", min = 1)
             long deliveryId,
@@ -72,6 +78,7 @@ public interface Covering {
             @Field(value = "The most that is paid for each.", min = 0, max = 10_000)
             BigDecimal cap) {}
 
+    /** A guarantee of the resale price. */
     record ResidualPut(
             @Field(value = "The product whose index is the resale price of one GPU.", min = 1, max = 30)
             String index,
@@ -90,6 +97,7 @@ public interface Covering {
             @Field("Cover against a delivery's shortfalls.") Optional<SupplyCover> supply,
             @Field("A put on the resale price.") Optional<ResidualPut> put) {}
 
+    /** Offers a premium to insurers. */
     record RequestPolicy(
             @Field(value = "The caller's id of this request; a repeat changes nothing.", min = 1, max = 64)
             String requestId,
@@ -100,6 +108,7 @@ public interface Covering {
             BigDecimal premium)
             implements Request {}
 
+    /** The model's price, and what an insurer must deposit. */
     record PolicyQuote(
             @Field("The expected payout, without any loading.")
             BigDecimal premium,
@@ -107,6 +116,7 @@ public interface Covering {
             @Field("The highest possible payout, which the insurer deposits.")
             BigDecimal collateral) {}
 
+    /** A policy with what it has paid. */
     record PolicyView(
             @Field("Its number.") long id,
             @Field("Its state.") DealState state,

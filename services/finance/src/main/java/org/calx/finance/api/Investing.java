@@ -9,6 +9,7 @@ import org.calx.service.method.Field;
 /** Pools, funds and their units. */
 public interface Investing {
 
+    /** One class of a pool. */
     record Tranche(
             @Field(value = "Its share of the pool.", min = 0, max = 1)
             BigDecimal share,
@@ -16,6 +17,7 @@ public interface Investing {
             @Field(value = "Its yearly coupon.", min = 0, max = 1)
             BigDecimal rate) {}
 
+    /** The classes, fee and triggers of a waterfall. */
     record PoolTerms(
             @Field(value = "The classes A, B, ..., senior first. The last also gets what is left.", min = 1, max = 8)
             List<Tranche> tranches,
@@ -37,6 +39,7 @@ public interface Investing {
                     byDefault = "0.15")
             BigDecimal enforcementLoss) {}
 
+    /** Securitises loans. */
     record CreatePool(
             @Field(value = "The caller's id of this request; a repeat changes nothing.", min = 1, max = 64)
             String requestId,
@@ -54,6 +57,7 @@ public interface Investing {
         ENFORCED
     }
 
+    /** One class's month. */
     record ClassReport(
             @Field("The symbol of its units.") String symbol,
             @Field("Interest paid.") BigDecimal interest,
@@ -68,6 +72,7 @@ public interface Investing {
             @Field("The simulated loss as a share of the balance.")
             BigDecimal expectedLoss) {}
 
+    /** An investor report. */
     record PoolReport(
             @Field("The pool's month; 0 at its creation.") int month,
             @Field("The order of payments.") Regime regime,
@@ -81,6 +86,7 @@ public interface Investing {
             @Field("Principal in default or written off.") BigDecimal losses,
             @Field("The classes, senior first.") List<ClassReport> classes) {}
 
+    /** A pool with its latest report. */
     record PoolView(
             @Field("Its number.") long id,
             @Field("The sponsor's account.") int sponsor,
@@ -89,6 +95,7 @@ public interface Investing {
             @Field("Whether it has paid for the last time.") boolean ended,
             @Field("The latest investor report.") PoolReport report) {}
 
+    /** A fund after one settlement. */
     record FundDay(
             @Field("The business date.") LocalDate date,
             @Field("The net asset value of a unit.") BigDecimal nav,
@@ -96,6 +103,7 @@ public interface Investing {
             @Field("What a unit would be worth without costs and with exact daily resets.")
             BigDecimal benchmark) {}
 
+    /** A fund's terms, futures and record. */
     record FundView(
             @Field("Its number.") long id,
             @Field("The symbol of its units.") String symbol,
@@ -122,6 +130,7 @@ public interface Investing {
 
             @Field("The last 400 settlements.") List<FundDay> history) {}
 
+    /** An order for new units. */
     record CreateUnits(
             @Field(value = "The caller's id of this request; a repeat changes nothing.", min = 1, max = 64)
             String requestId,
@@ -132,6 +141,7 @@ public interface Investing {
             BigDecimal amount)
             implements Request {}
 
+    /** An order to cash in units. */
     record RedeemUnits(
             @Field(value = "The caller's id of this request; a repeat changes nothing.", min = 1, max = 64)
             String requestId,
@@ -140,6 +150,7 @@ public interface Investing {
             @Field(value = "Units to redeem.", min = 1) long units)
             implements Request {}
 
+    /** An account's stake in a fund or tranche. */
     record Holding(
             @Field("The fund or tranche.") String symbol,
             @Field("Units held.") long units,
@@ -153,6 +164,7 @@ public interface Investing {
             @Field("What the fund still owes for redeemed units.")
             BigDecimal owed) {}
 
+    /** Offers units to other accounts. */
     record OfferUnits(
             @Field(value = "The caller's id of this request; a repeat changes nothing.", min = 1, max = 64)
             String requestId,
@@ -166,6 +178,7 @@ public interface Investing {
             BigDecimal price)
             implements Request {}
 
+    /** Takes all or part of an offer. */
     record BuyUnits(
             @Field(value = "The caller's id of this request; a repeat changes nothing.", min = 1, max = 64)
             String requestId,
@@ -174,6 +187,7 @@ public interface Investing {
             @Field(value = "Units to buy.", min = 1) long units)
             implements Request {}
 
+    /** Units for sale. */
     record OfferView(
             @Field("Its number.") long id,
             @Field("The fund or tranche.") String symbol,

@@ -8,12 +8,14 @@ import org.calx.service.method.Field;
 /** Titles and loans. */
 public interface Lending {
 
+    /** The compute market's signed word on an account's GPUs. */
     record RegisterTitles(
             @Field(value = "The text from `private/grid.get_title_statement`.", max = 1_000_000)
             String statement,
 
             @Field(value = "Its signature.", max = 200) String signature) {}
 
+    /** Gives a title away. */
     record TransferTitle(
             @Field(value = "The title.", min = 1) long titleId,
             @Field(value = "The new owner.", min = 1) int toAccount,
@@ -21,6 +23,7 @@ public interface Lending {
             @Field(value = "A text for the new owner.", max = 100)
             String reference) {}
 
+    /** The ownership of one node's GPUs. */
     record TitleView(
             @Field("Its number.") long titleId,
             @Field("The GPU model.") String model,
@@ -32,6 +35,7 @@ public interface Lending {
             @Field("The previous owner.") Optional<Integer> fromAccount,
             @Field("The text of the last transfer.") Optional<String> reference) {}
 
+    /** What a covenant tests. */
     enum Ratio {
         /** Cash for debt service divided by the instalments; must not be below the limit. */
         DSCR,
@@ -41,11 +45,13 @@ public interface Lending {
         HEDGE
     }
 
+    /** What follows a breach that is not cured in time. */
     enum Consequence {
         TRAP_CASH,
         DEFAULT
     }
 
+    /** A test that the borrower must pass each month. */
     record Covenant(
             @Field("What is tested, after each month of the loan.")
             Ratio ratio,
@@ -65,6 +71,7 @@ public interface Lending {
             @Field(value = "What follows an uncured breach.", byDefault = "trap_cash")
             Consequence consequence) {}
 
+    /** What both parties agree to. It never changes. */
     record LoanTerms(
             @Field(value = "The GPU model, which is also the product whose curve values it.", min = 1, max = 30)
             String model,
@@ -120,6 +127,7 @@ public interface Lending {
 
             @Field(value = "The tests.", max = 10) List<Covenant> covenants) {}
 
+    /** Offers terms to lenders. */
     record RequestLoan(
             @Field(value = "The caller's id of this request; a repeat changes nothing.", min = 1, max = 64)
             String requestId,
@@ -130,6 +138,7 @@ public interface Lending {
             Optional<Integer> lender)
             implements Request {}
 
+    /** The first three are open; the order is relied on. */
     enum LoanState {
         REQUESTED,
         ACTIVE,
@@ -139,6 +148,7 @@ public interface Lending {
         CANCELLED
     }
 
+    /** The outcome of the last test. */
     enum CovenantState {
         UNTESTED,
         MET,
@@ -147,6 +157,7 @@ public interface Lending {
         WAIVED
     }
 
+    /** A covenant with its last test. */
     record CovenantView(
             @Field("The test.") Covenant covenant,
             @Field("Its outcome.") CovenantState state,
@@ -155,6 +166,7 @@ public interface Lending {
             @Field(value = "When the cure period of a breach ends.", unit = "s")
             Optional<Long> cureByS) {}
 
+    /** Drawn equals repaid plus written off plus outstanding. */
     record ClaimView(
             @Field("All that was drawn.") BigDecimal drawn,
             @Field("Principal repaid.") BigDecimal repaid,
@@ -165,11 +177,13 @@ public interface Lending {
             @Field("Interest and principal that are due and unpaid.")
             BigDecimal arrears) {}
 
+    /** The sale of a defaulter's titles. */
     record AuctionView(
             @Field(value = "When it ends.", unit = "s") long endsS,
             @Field("The lowest bid that it accepts now.") BigDecimal minBid,
             @Field("The highest bid.") Optional<BigDecimal> bestBid) {}
 
+    /** A loan as its parties and bidders see it. */
     record LoanView(
             @Field("Its number.") long id,
             @Field("Its state.") LoanState state,

@@ -187,6 +187,7 @@ public record Loans(Books books) {
                 .toList();
     }
 
+    /** A loan with its collateral's value now. */
     public LoanView view(long id) {
         Facility loan = books.get(Facility.class, id);
         List<CovenantView> covenants = IntStream.range(0, loan.checks.size())

@@ -20,6 +20,7 @@ public final class Deliveries {
     private int holdAgent;
     private long paidMicros;
 
+    /** Counts payments in the service's currency. */
     public Deliveries(Settings settings) {
         this.settings = settings;
     }

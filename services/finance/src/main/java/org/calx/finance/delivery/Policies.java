@@ -96,6 +96,7 @@ public record Policies(Books books) {
         return policy.id;
     }
 
+    /** Offers the policy if its premium is held. */
     public void onPremium(Cash.Held held) {
         Policy policy = books.get(Policy.class, held.documentId());
         policy.state = held.isAccepted() ? DealState.OFFERED : DealState.CANCELLED;

@@ -30,6 +30,7 @@ public final class FundTrader {
     private Standby standby;
     private CompletableFuture<CommandOutcome> last;
 
+    /** It connects once the venue has its sender. */
     public FundTrader(ServiceRuntime runtime, Settings.FundTerms terms, Currency currency) {
         this.runtime = runtime;
         this.terms = terms;
@@ -86,6 +87,7 @@ public final class FundTrader {
                 .forEach(order -> last = client.submitOrder(order));
     }
 
+    /** The fund's account. */
     public int accountId() {
         return terms.accountId();
     }

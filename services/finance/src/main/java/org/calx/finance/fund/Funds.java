@@ -182,6 +182,7 @@ public record Funds(Books books) {
                 .toList();
     }
 
+    /** A fund with its positions now. */
     public FundView view(long id) {
         Fund fund = books.get(Fund.class, id);
         Settings.FundTerms terms = terms(fund).orElseThrow(() -> FinanceErrors.NOT_FOUND.because("the fund is closed"));

@@ -61,6 +61,7 @@ public final class Books {
 
     private record Loaded(Document document, String json) {}
 
+    /** @param nowS venue time */
     public Books(ServiceRuntime runtime, Settings settings, Transaction sql, long nowS) {
         this.runtime = runtime;
         this.venue = runtime.venue();
@@ -111,6 +112,7 @@ public final class Books {
         return add(document, accountId);
     }
 
+    /** A document, open or not. */
     public <T extends Document> Optional<T> find(Class<T> type, long id) {
         Loaded known = loaded.get(new Key(type, id));
         return known != null

@@ -169,6 +169,7 @@ public final class Cash {
         }
     }
 
+    /** The payments that wait to be sent again. */
     public List<Movement> rejectedPayments() {
         return select("state = 'REJECTED' AND to_account > ? ORDER BY id", 0);
     }

@@ -8,6 +8,7 @@ public final class Pot {
     /** Micros by account. */
     public TreeMap<Integer, Long> holds = new TreeMap<>();
 
+    /** All that it has. */
     public long micros() {
         return holds.values().stream().mapToLong(Long::longValue).sum();
     }

@@ -21,6 +21,7 @@ public final class Security extends Document {
         return !retired;
     }
 
+    /** An account's units, locked or not. */
     public long held(int account) {
         return holders.getOrDefault(account, 0L);
     }

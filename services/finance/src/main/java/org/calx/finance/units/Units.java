@@ -118,6 +118,7 @@ public record Units(Books books) {
                 .toList();
     }
 
+    /** An offer with the units that its seller still has. */
     public OfferView view(long id) {
         Offer offer = books.get(Offer.class, id);
         return new OfferView(
