@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The books of all usable venues as one, best net price first.
  *
- * @param sequence increases with each change, and is the same after a restart
+ * @param sequence increases with each change, also across restarts
  */
 public record BookView(String instrument, long sequence, long timestampNs, List<Level> bids, List<Level> asks) {
     /**

@@ -33,7 +33,7 @@ public interface ClientPort {
     /**
      * Changes an order's total quantity and limit. Both ids name the order afterwards, and they may be equal.
      *
-     * @param limitPriceMicros 0 for a market order
+     * @param limitPriceMicros 0 only if it is a market order
      */
     CompletableFuture<OrderView> replace(
             String client, String clientOrderId, String newClientOrderId, long lots, long limitPriceMicros);

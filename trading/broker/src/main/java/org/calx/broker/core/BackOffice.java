@@ -1,0 +1,189 @@
+package org.calx.broker.core;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.calx.broker.client.BrokerException;
+import org.calx.broker.client.Instrument;
+import org.calx.broker.client.OrderRequest;
+import org.calx.broker.client.Payment;
+import org.calx.broker.money.Amounts;
+import org.calx.broker.money.Segregation;
+import org.calx.broker.money.Statement;
+import org.calx.model.Side;
+
+/** Payments, the freeze, the house's hedges and the end of the day. */
+final class BackOffice {
+    private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
+    private static final long MAX_AMOUNT_MICROS = 1_000_000_000_000L * Amounts.MILLION / 10;
+    private static final int KEPT_STATEMENTS = 31;
+
+    private final State state;
+    private final Credit credit;
+    private final Intake intake;
+
+    BackOffice(State state, Credit credit, Intake intake) {
+        this.state = state;
+        this.credit = credit;
+        this.intake = intake;
+    }
+
+    void pay(Input.Pay payment) {
+        Client client = state.client(payment.client());
+        String currency = payment.currency();
+        long amount = payment.amountMicros();
+        State.require(currency != null && state.rateNanos.containsKey(currency), "the currency must be one of " + state.rateNanos.keySet());
+        String key = "pay " + client.name() + " " + payment.reference();
+        if (isRepeated(key, payment.reference(), amount)) {
+            return;
+        }
+        State.require(Math.abs(state.bankMicros.getOrDefault(currency, 0L) + amount) <= MAX_AMOUNT_MICROS, "the bank balance would be too large");
+        if (amount < 0) {
+            long free = credit.availableMicros(client) - client.terms.creditLineMicros() + state.toBase(currency, amount);
+            boolean segregated = client != state.house()
+                    || segregation().stream().noneMatch(row -> row.currency().equals(currency) && row.excessMicros() < -amount);
+            if (free < 0 || client.account.cashMicros().getOrDefault(currency, 0L) < -amount || !segregated) {
+                throw new BrokerException(BrokerException.Reason.INSUFFICIENT_CREDIT, client.name() + " does not have that much free");
+            }
+        }
+        state.references.put(key, amount);
+        state.bankMicros.merge(currency, amount, Long::sum);
+        client.account.post(state.nowNs, Statement.Kind.PAYMENT, payment.reference(), currency, amount);
+        state.feed.payments().add(new Payment(++state.sequence, state.nowNs, client.name(), currency, amount, payment.reference()));
+    }
+
+    void transfer(Input.Transfer transfer) {
+        Route route = state.route(transfer.venue());
+        String key = "transfer " + route.name() + " " + transfer.reference();
+        if (!isRepeated(key, transfer.reference(), transfer.amountMicros())) {
+            state.references.put(key, transfer.amountMicros());
+            state.bankMicros.merge(route.venue.currency(), -transfer.amountMicros(), Long::sum);
+            route.cashMicros += transfer.amountMicros();
+            route.askedNs = 0;
+        }
+    }
+
+    private boolean isRepeated(String key, String reference, long amountMicros) {
+        Intake.checkId(reference);
+        State.require(
+                amountMicros != 0 && amountMicros >= -MAX_AMOUNT_MICROS && amountMicros <= MAX_AMOUNT_MICROS,
+                "the amount must not be zero, or more than 100,000,000,000");
+        Long earlier = state.references.get(key);
+        if (earlier != null && earlier != amountMicros) {
+            throw new BrokerException(BrokerException.Reason.DUPLICATE_ID, "the reference " + reference + " has another amount");
+        }
+        return earlier != null;
+    }
+
+    void takeOver(Client client, Market market) {
+        long lots = client.account.lots(market.name());
+        State.require(lots != 0 && client != state.house(), client.name() + " has no position to take over");
+        State.require(client.open.stream().noneMatch(open -> open.market == market), "cancel the client's orders first");
+        move(client, market, -lots, market.markMicros, "taken over");
+        move(state.house(), market, lots, market.markMicros, "taken over from " + client.name());
+    }
+
+    void settle(Market market, long priceMicros) {
+        State.require(priceMicros > 0 && priceMicros / 10 <= market.markMicros, "the price must be positive, and at most ten times the mark");
+        State.require(market.open.isEmpty(), "cancel the instrument's orders first");
+        state.clients.values().forEach(client -> move(client, market, -client.account.lots(market.name()), priceMicros, "settled"));
+        for (Listing listing : market.listings) {
+            listing.route.cashMicros += venueValueMicros(listing, priceMicros);
+            listing.positionLots = 0;
+        }
+    }
+
+    private long venueValueMicros(Listing listing, long priceMicros) {
+        Instrument instrument = listing.market.instrument();
+        return state.convert(Amounts.value(instrument, listing.positionLots, priceMicros), instrument.currency(), listing.route.venue.currency());
+    }
+
+    private void move(Client client, Market market, long signedLots, long priceMicros, String reference) {
+        long lots = Math.abs(signedLots);
+        if (lots > 0) {
+            Side side = signedLots > 0 ? Side.BUY : Side.SELL;
+            client.account.trade(state.nowNs, reference, market.instrument(), side, lots, Amounts.value(market.instrument(), lots, priceMicros));
+        }
+    }
+
+    /** A frozen account keeps only the orders that reduce its positions. */
+    void setFrozen(Client client, boolean frozen) {
+        client.frozen = frozen;
+        for (Parent open : client.open) {
+            if (frozen && Credit.worstLots(client, open.market, open.side) > 0) {
+                open.stop("the account is frozen");
+            }
+        }
+    }
+
+    void onTime() {
+        for (Client client : state.clients.values()) {
+            long loss = -client.account.floatingMicros(state);
+            if (loss > 0 && !client.frozen && client != state.house()) {
+                long cash = client.account.cashMicros(state);
+                long funds = cash > 0 ? cash : client.terms.creditLineMicros();
+                if (loss >= Amounts.ceil(funds, state.policy().freezePpm(), Amounts.MILLION)) {
+                    setFrozen(client, true);
+                }
+            }
+        }
+        state.markets.values().forEach(this::hedge);
+        if (today() <= state.day) {
+            return;
+        }
+        state.segregation.addAll(segregation());
+        for (Client client : state.clients.values()) {
+            client.statements.add(client.account.statement(date(), state));
+            client.statements.subList(0, Math.max(0, client.statements.size() - KEPT_STATEMENTS)).clear();
+            client.account.openDay();
+        }
+        state.day = today();
+    }
+
+    private void hedge(Market market) {
+        Client house = state.house();
+        long lots = house.account.lots(market.name());
+        long limit = market.product.hedgeLimitLots();
+        if (limit >= 0 && Math.abs(lots) > limit && house.open.stream().noneMatch(open -> open.market == market)) {
+            Side side = lots > 0 ? Side.SELL : Side.BUY;
+            try {
+                intake.submit(house, new OrderRequest("hedge-" + state.lastId, market.name(), side, Math.abs(lots), 0, "", Map.of()));
+            } catch (BrokerException _) {
+                // There is no price or no venue yet; the next tick tries again.
+            }
+        }
+    }
+
+    /** The business date, which is that of the day's end, in days since the epoch. */
+    long today() {
+        return Math.floorDiv(state.nowNs - state.policy().dayEndNs(), DAY_NS) + (state.policy().dayEndNs() == 0 ? 0 : 1);
+    }
+
+    String date() {
+        return LocalDate.ofEpochDay(state.day).toString();
+    }
+
+    /** Now, by currency. A venue counts with the equity that it last reported, or else with the broker's own books. */
+    List<Segregation> segregation() {
+        Map<String, Long> held = new TreeMap<>(state.bankMicros);
+        for (Route route : state.routes.values()) {
+            held.merge(route.venue.currency(), route.account == null ? bookEquityMicros(route) : route.account.equityMicros(), Long::sum);
+        }
+        Map<String, List<Statement.Balance>> balances = state.clients.values().stream()
+                .filter(client -> client != state.house())
+                .flatMap(client -> client.account.statement(date(), state).balances().stream())
+                .collect(Collectors.groupingBy(Statement.Balance::currency));
+        return state.rateNanos.keySet().stream()
+                .map(currency -> Segregation.of(date(), currency, held.getOrDefault(currency, 0L), balances.getOrDefault(currency, List.of())))
+                .toList();
+    }
+
+    /** What the broker's books say that it has at a venue, at the broker's marks. */
+    long bookEquityMicros(Route route) {
+        return route.cashMicros
+                + route.listings.values().stream().mapToLong(listing -> venueValueMicros(listing, listing.market.markMicros)).sum();
+    }
+}

@@ -1,0 +1,68 @@
+package org.calx.broker.core;
+
+import java.util.HashSet;
+import java.util.Set;
+import org.calx.broker.venue.ChildOrder;
+
+/** An order at a venue. Lots are the broker's; {@link #order} has the venue's. */
+final class Child {
+    enum Status {
+        /** Waiting for its moment in a timed sweep. */
+        HELD,
+        PENDING,
+        WORKING,
+        CANCELLING,
+        UNKNOWN,
+        DONE
+    }
+
+    final Parent parent;
+    final Listing listing;
+    final ChildOrder order;
+    final Conversion conversion;
+    final long lotSize;
+    final long lots;
+    final Set<String> executionIds = new HashSet<>();
+    Status status = Status.HELD;
+    /** When the venue's next word is overdue. */
+    long deadlineNs = Long.MAX_VALUE;
+    /** When the venue first showed that it has the order, or 0. */
+    long acknowledgedNs;
+
+    long filledLots;
+    long valueMicros;
+    /** The total that the venue reported with a final status, or -1. Its fills may still be on their way. */
+    long finalLots = -1;
+
+    boolean cancelWanted;
+    String reason = "";
+
+    Child(Parent parent, Listing listing, ChildOrder order) {
+        this.parent = parent;
+        this.listing = listing;
+        this.order = order;
+        conversion = listing.conversion;
+        lotSize = listing.contract.lotSize();
+        lots = order.lots() * lotSize;
+    }
+
+    /** The lots that may still fill. */
+    long openLots() {
+        return status == Status.DONE ? 0 : Math.max(0, (finalLots < 0 ? lots : finalLots) - filledLots);
+    }
+
+    long shownLots() {
+        if (order.type() != ChildOrder.Type.LIMIT || acknowledgedNs == 0 || finalLots >= 0) {
+            return 0;
+        }
+        return order.displayLots() == 0 ? openLots() : Math.min(openLots(), order.displayLots() * lotSize);
+    }
+
+    boolean rests() {
+        return order.type() == ChildOrder.Type.LIMIT || order.type() == ChildOrder.Type.AT_CLOSE;
+    }
+
+    long priceMicros() {
+        return conversion.toCommon(order.priceMicros());
+    }
+}

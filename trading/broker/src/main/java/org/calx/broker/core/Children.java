@@ -1,0 +1,196 @@
+package org.calx.broker.core;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.calx.broker.routing.Strategy;
+import org.calx.broker.venue.ChildOrder;
+import org.calx.broker.venue.ChildReport;
+import org.calx.broker.venue.VenueFill;
+
+/** The life of child orders: sending, cancelling, and what venues say about them. */
+final class Children {
+    private static final long REJECT_PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long RETRY_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final int MAX_REJECTS = 5;
+
+    private final State state;
+    private final Booking booking;
+
+    Children(State state, Booking booking) {
+        this.state = state;
+        this.booking = booking;
+    }
+
+    /** Commits the lots now, and sends the order at its {@code sentNs}. */
+    Child place(Parent parent, Listing listing, ChildOrder order) {
+        Child child = new Child(parent, listing, order);
+        if (parent.filledLots + parent.committedLots() + child.lots > parent.lots) {
+            throw new IllegalStateException("child " + order.id() + " would overfill order " + parent.id);
+        }
+        state.children.put(order.id(), child);
+        parent.children.add(child);
+        parent.live.add(child);
+        listing.live.add(child);
+        listing.route.live.add(child);
+        listing.route.activity++;
+        if (order.quoteId().isEmpty() && order.type() != ChildOrder.Type.AT_CLOSE) {
+            listing.deplete(order.side(), order.priceMicros(), child.lots);
+        }
+        release(child);
+        return child;
+    }
+
+    private void release(Child child) {
+        if (child.order.sentNs() > state.nowNs) {
+            state.wakeAt(child.order.sentNs());
+        } else if (child.listing.route.status != Route.Status.READY) {
+            close(child);
+        } else {
+            await(child, Child.Status.PENDING);
+            state.call(child.listing.route, port -> port.send(child.order));
+        }
+    }
+
+    void cancel(Child child) {
+        child.cancelWanted = true;
+        if (child.status == Child.Status.HELD) {
+            close(child);
+        } else if (child.rests() && child.finalLots < 0 && child.status == Child.Status.WORKING) {
+            await(child, Child.Status.CANCELLING);
+            state.call(child.listing.route, port -> port.cancel(child.order));
+        }
+    }
+
+    void cancelAll(List<Child> live) {
+        List.copyOf(live).forEach(this::cancel);
+    }
+
+    private void await(Child child, Child.Status status) {
+        child.status = status;
+        child.deadlineNs = state.nowNs + state.policy().timeoutNs();
+    }
+
+    /** Sends held children, and makes overdue ones unknown. @return whether any was overdue */
+    boolean onTime(Route route) {
+        boolean overdue = false;
+        for (Child child : List.copyOf(route.live)) {
+            if (child.status == Child.Status.HELD) {
+                release(child);
+            } else if (state.nowNs >= child.deadlineNs) {
+                lose(child);
+                overdue = true;
+            }
+        }
+        return overdue;
+    }
+
+    /** Its lots stay committed until the venue says what became of them. */
+    void lose(Child child) {
+        if (child.status == Child.Status.HELD) {
+            close(child);
+        } else {
+            child.status = Child.Status.UNKNOWN;
+            child.deadlineNs = Long.MAX_VALUE;
+        }
+    }
+
+    /** @return the child, or null if the broker did not send it to this venue */
+    Child onReport(Route route, ChildReport report) {
+        Child child = find(route, report.childId());
+        if (child == null || child.status == Child.Status.DONE) {
+            if (report.status() == ChildReport.Status.WORKING && (child == null || child.acknowledgedNs == 0)) {
+                route.flag("order " + report.childId(), "is open at the venue, but not at the broker");
+            }
+            return child;
+        }
+        acknowledge(child, report.status() != ChildReport.Status.REJECTED);
+        if (report.status() != ChildReport.Status.WORKING) {
+            end(child, report);
+        } else if (child.finalLots < 0 && child.status != Child.Status.CANCELLING) {
+            await(child, Child.Status.WORKING);
+            child.deadlineNs = child.rests() ? Long.MAX_VALUE : child.deadlineNs;
+            if (child.cancelWanted) {
+                cancel(child);
+            }
+        }
+        return child;
+    }
+
+    private void acknowledge(Child child, boolean accepted) {
+        child.acknowledgedNs = child.acknowledgedNs == 0 ? state.nowNs : child.acknowledgedNs;
+        if (accepted) {
+            child.parent.rejectsInARow = 0;
+            if (child.listing.status == Listing.Status.PROBING) {
+                child.listing.status = Listing.Status.OPEN;
+                child.listing.reason = "";
+            }
+        }
+    }
+
+    private void end(Child child, ChildReport report) {
+        Parent parent = child.parent;
+        if (child.finalLots < 0 && child.status != Child.Status.UNKNOWN) {
+            await(child, child.status);
+        }
+        child.finalLots = Math.max(child.finalLots, Math.clamp(report.filledLots(), 0, child.order.lots()) * child.lotSize);
+        child.reason = report.reason() == null ? "" : report.reason();
+        if (report.status() == ChildReport.Status.REJECTED) {
+            child.listing.rejectedUntilNs = state.nowNs + REJECT_PAUSE_NS;
+            if (++parent.rejectsInARow >= MAX_REJECTS) {
+                parent.stop("rejected by " + child.listing.route.name() + ": " + child.reason);
+            }
+        } else if (child.rests() && !child.cancelWanted && child.finalLots < child.lots) {
+            parent.notBeforeNs = state.nowNs + RETRY_PAUSE_NS;
+        }
+        closeIfComplete(child);
+    }
+
+    /** @return the child, or null if the broker did not send it to this venue */
+    Child onFill(Route route, VenueFill fill) {
+        Child child = find(route, fill.childId());
+        if (child == null || !isPlausible(child, fill)) {
+            route.flag("fill " + fill.executionId(), "of order " + fill.childId() + " could not be booked");
+            return null;
+        }
+        if (child.executionIds.add(fill.executionId())) {
+            route.activity++;
+            acknowledge(child, true);
+            booking.fill(child, fill);
+            closeIfComplete(child);
+        }
+        return child;
+    }
+
+    private static boolean isPlausible(Child child, VenueFill fill) {
+        return fill.lots() > 0
+                && fill.lots() <= child.order.lots()
+                && fill.priceMicros() > 0
+                && fill.priceMicros() / 10 <= child.order.priceMicros();
+    }
+
+    private Child find(Route route, long id) {
+        Child child = state.children.get(id);
+        return child != null && child.listing.route == route ? child : null;
+    }
+
+    private void closeIfComplete(Child child) {
+        if (child.status != Child.Status.DONE && child.openLots() == 0) {
+            if (!child.rests()) {
+                child.listing.countAttempt(Math.min(child.filledLots, child.lots), child.lots);
+            }
+            if (child.parent.how() == Strategy.How.SLICES && child.filledLots > 0) {
+                child.parent.notBeforeNs = state.nowNs + Placement.vary(RETRY_PAUSE_NS, child.order.id());
+            }
+            close(child);
+        }
+    }
+
+    /** Frees the child's unfilled lots. */
+    void close(Child child) {
+        child.status = Child.Status.DONE;
+        child.parent.live.remove(child);
+        child.listing.live.remove(child);
+        child.listing.route.live.remove(child);
+        child.listing.route.breaks.remove("order " + child.order.id());
+    }
+}

@@ -1,0 +1,119 @@
+package org.calx.broker.core;
+
+import java.util.HashSet;
+import java.util.Set;
+import org.calx.broker.client.BrokerException;
+import org.calx.broker.client.Instrument;
+import org.calx.broker.money.Amounts;
+import org.calx.broker.setup.Setup;
+import org.calx.model.Decimals;
+import org.calx.model.Side;
+
+/** Pre-trade limits and credit. */
+final class Credit {
+    private final State state;
+    private final Booking booking;
+
+    Credit(State state, Booking booking) {
+        this.state = state;
+        this.booking = booking;
+    }
+
+    /** Fat-finger checks of an order's terms. */
+    void checkTerms(Parent parent, long lots, long limitMicros) {
+        Setup.Limits limits = parent.client.terms.limits();
+        Instrument instrument = parent.market.instrument();
+        long mark = parent.market.markMicros;
+        if (lots > limits.orderLots()) {
+            throw new BrokerException(BrokerException.Reason.ORDER_SIZE_LIMIT, "an order may have at most " + limits.orderLots() + " lots");
+        }
+        if (limitMicros > 0 && parent.side.sign() * (limitMicros - Intake.worstMicros(parent, 0)) > 0) {
+            throw new BrokerException(BrokerException.Reason.PRICE_LIMIT, "the limit is too far through the mark of " + amount(mark));
+        }
+        long maxValue = state.convert(limits.orderValueMicros(), state.setup.currency(), instrument.currency());
+        if (Math.max(mark, limitMicros) > maxValue / instrument.unitsPerLot() / lots) {
+            throw new BrokerException(
+                    BrokerException.Reason.ORDER_SIZE_LIMIT,
+                    "an order may be worth at most " + amount(limits.orderValueMicros()) + " " + state.setup.currency());
+        }
+    }
+
+    /** Checks an account whose open orders already include this one. An order that can only reduce always passes. */
+    void checkAccount(Client owner, Parent parent) {
+        Setup.Limits limits = owner.terms.limits();
+        if (owner.open.size() > limits.openOrders()) {
+            throw new BrokerException(BrokerException.Reason.OPEN_ORDER_LIMIT, owner.name() + " may have at most " + limits.openOrders() + " open orders");
+        }
+        long worstLots = worstLots(owner, parent.market, parent.side);
+        if (worstLots <= 0) {
+            return;
+        }
+        if (owner.frozen) {
+            throw new BrokerException(BrokerException.Reason.ACCOUNT_FROZEN, owner.name() + " is frozen, and may only reduce its positions");
+        }
+        if (worstLots > limits.positionLots()) {
+            throw new BrokerException(BrokerException.Reason.POSITION_LIMIT, owner.name() + " may hold at most " + limits.positionLots() + " lots");
+        }
+        long available = availableMicros(owner);
+        if (available < 0) {
+            throw new BrokerException(
+                    BrokerException.Reason.INSUFFICIENT_CREDIT,
+                    owner.name() + " needs " + amount(-available) + " " + state.setup.currency() + " more");
+        }
+    }
+
+    /** The position in the direction of a side, if all open orders of that side fill. */
+    static long worstLots(Client owner, Market market, Side side) {
+        long lots = side.sign() * owner.account.lots(market.name());
+        for (Parent open : owner.open) {
+            lots += open.market == market && open.side == side ? open.unbookedLots(owner) : 0;
+        }
+        return lots;
+    }
+
+    /** Equity plus the credit line, less margin and the reserve. */
+    long availableMicros(Client owner) {
+        return owner.account.cashMicros(state)
+                + owner.account.floatingMicros(state)
+                + owner.terms.creditLineMicros()
+                - marginMicros(owner)
+                - reserveMicros(owner);
+    }
+
+    long marginMicros(Client owner) {
+        long sum = 0;
+        for (String held : owner.account.positions().keySet()) {
+            Instrument instrument = state.instrument(held);
+            sum += state.toBase(instrument.currency(), Math.abs(owner.account.lots(held)) * instrument.marginMicros());
+        }
+        return sum;
+    }
+
+    /** What open orders can add: margin on the larger side, commission, and the loss of a fill at the worst price. */
+    long reserveMicros(Client owner) {
+        long sum = 0;
+        Set<Market> counted = new HashSet<>();
+        for (Parent open : owner.open) {
+            Market market = open.market;
+            Instrument instrument = market.instrument();
+            long lots = open.unbookedLots(owner);
+            long worst = open.worstMicros;
+            if (open.replacement != null) {
+                long next = Intake.worstMicros(open, open.replacement.limitMicros());
+                worst = open.cap(worst, next) == worst ? next : worst;
+            }
+            long own = Amounts.value(instrument, lots, Math.max(0, open.side.sign() * (worst - market.markMicros)))
+                    + booking.commissionMicros(open, lots, Amounts.value(instrument, lots, worst));
+            if (counted.add(market)) {
+                long worstLots = Math.max(worstLots(owner, market, Side.BUY), worstLots(owner, market, Side.SELL));
+                own += (worstLots - Math.abs(owner.account.lots(market.name()))) * instrument.marginMicros();
+            }
+            sum += state.toBase(instrument.currency(), own);
+        }
+        return sum;
+    }
+
+    static String amount(long micros) {
+        return Decimals.format(micros, 6);
+    }
+}

@@ -1,0 +1,77 @@
+package org.calx.broker.core;
+
+import org.calx.broker.client.OrderRequest;
+import org.calx.broker.setup.Setup;
+import org.calx.broker.venue.ChildReport;
+import org.calx.broker.venue.VenueBook;
+import org.calx.broker.venue.VenueFill;
+import org.calx.broker.venue.VenueState;
+
+/** Whatever can change the broker. The journal stores these by name, and their components in order. */
+public sealed interface Input {
+    /** A process has become active, with this configuration. Every venue is disconnected. */
+    record Start(Setup setup) implements Input {}
+
+    /** The first input of every journal file but the first. */
+    record Resume(Checkpoint checkpoint) implements Input {}
+
+    /** Only time has passed. */
+    record Tick() implements Input {}
+
+    /** A request of a client or an operator. Only these can be rejected, which changes nothing. */
+    sealed interface Request extends Input {}
+
+    record Submit(String client, OrderRequest order) implements Request {}
+
+    record Cancel(String client, String clientOrderId) implements Request {}
+
+    record Replace(String client, String clientOrderId, String newClientOrderId, long lots, long limitPriceMicros)
+            implements Request {}
+
+    /** A deposit, or a withdrawal if negative. Repeating the reference repeats nothing. */
+    record Pay(String client, String currency, long amountMicros, String reference) implements Request {}
+
+    /** Money has moved from the broker's bank to a venue, or back if negative. */
+    record Transfer(String venue, long amountMicros, String reference) implements Request {}
+
+    record SetRate(String currency, long rateNanos) implements Request {}
+
+    record SetFrozen(String client, boolean frozen) implements Request {}
+
+    /** The house takes over a client's position at the mark. */
+    record TakeOver(String client, String instrument) implements Request {}
+
+    /** An instrument has expired at this price, at every venue. */
+    record Settle(String instrument, long priceMicros) implements Request {}
+
+    /** An operator has learnt from the venue that an unknown child will not fill any further. */
+    record Resolve(long childId) implements Request {}
+
+    /** An operator has dealt with a venue's breaks. */
+    record ClearBreaks(String venue) implements Request {}
+
+    /** What a venue said; see {@link VenueListener}. */
+    sealed interface FromVenue extends Input {
+        String venue();
+    }
+
+    record Connected(String venue) implements FromVenue {}
+
+    record Disconnected(String venue, String reason) implements FromVenue {}
+
+    record Book(String venue, VenueBook book) implements FromVenue {}
+
+    record Gap(String venue, String symbol) implements FromVenue {}
+
+    record Trade(String venue, String symbol, long priceMicros, long lots) implements FromVenue {}
+
+    record Mark(String venue, String symbol, long priceMicros) implements FromVenue {}
+
+    record Report(String venue, ChildReport report) implements FromVenue {}
+
+    record Fill(String venue, VenueFill fill) implements FromVenue {}
+
+    record Quote(String venue, long requestId, String quoteId, long priceMicros, long lots) implements FromVenue {}
+
+    record Reconciled(String venue, long requestId, VenueState state) implements FromVenue {}
+}

@@ -1,0 +1,207 @@
+package org.calx.broker.core;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.calx.broker.client.BrokerException;
+import org.calx.broker.client.Execution;
+import org.calx.broker.client.OrderRequest;
+import org.calx.broker.client.OrderView;
+import org.calx.broker.money.Amounts;
+import org.calx.broker.routing.Parameters;
+import org.calx.broker.routing.Strategy;
+
+/** Accepts, cancels and replaces clients' orders. A rejection changes nothing. */
+final class Intake {
+    private static final int MAX_ID_LENGTH = 64;
+
+    private final State state;
+    private final Credit credit;
+    private final Booking booking;
+    private final Router router;
+
+    Intake(State state, Credit credit, Booking booking, Router router) {
+        this.state = state;
+        this.credit = credit;
+        this.booking = booking;
+        this.router = router;
+    }
+
+    OrderView submit(Client client, OrderRequest request) {
+        checkId(request.clientOrderId());
+        Parent earlier = client.orders.get(request.clientOrderId());
+        if (earlier != null && earlier.request.equals(request)) {
+            return earlier.view();
+        }
+        checkUnused(client, request.clientOrderId());
+        Parent parent = draft(client, request);
+        List<Parent> legs = parent.where() == Strategy.Where.SUBSTITUTE
+                ? new Substitution(state, this, router).cheaperLegs(parent)
+                : List.of();
+        boolean substituted = !legs.isEmpty() && tryReserve(legs);
+        if (!substituted) {
+            reserve(List.of(parent));
+        }
+        accept(parent);
+        if (substituted) {
+            parent.stop(legs.stream().map(leg -> leg.clientOrderId).collect(Collectors.joining(", ", "substituted by ", "")));
+            legs.forEach(this::accept);
+            legs.forEach(router::work);
+        }
+        router.work(parent);
+        return parent.view();
+    }
+
+    /** An order whose terms are valid, and which nothing knows yet. */
+    Parent draft(Client client, OrderRequest request) {
+        Market market = state.market(request.instrument());
+        State.require(request.side() != null && request.strategy() != null && request.parameters() != null, "the order is incomplete");
+        Strategy strategy = State.found(
+                Strategy.named(request.strategy()).orElse(null), BrokerException.Reason.UNKNOWN_STRATEGY, "strategy ", request.strategy());
+        Parameters parameters;
+        try {
+            parameters = Parameters.parse(strategy, request.parameters());
+        } catch (IllegalArgumentException e) {
+            throw new BrokerException(BrokerException.Reason.INVALID_REQUEST, e.getMessage());
+        }
+        Parent parent = new Parent(client, market, request, strategy, parameters, state.nowNs);
+        checkTerms(parent, parent.lots, parent.limitMicros);
+        checkStrategy(parent);
+        parent.worstMicros = worstMicros(parent, parent.limitMicros);
+        parent.owners = parent.isAllocated() ? owners(client, parameters.allocation().keySet()) : List.of(client);
+        return parent;
+    }
+
+    private List<Client> owners(Client manager, Set<String> names) {
+        for (String name : names) {
+            Client owner = state.clients.get(name);
+            State.require(
+                    owner == manager || owner != null && owner.terms.manager().equals(manager.name()),
+                    manager.name() + " does not manage an account " + name);
+        }
+        return names.stream().map(state::client).toList();
+    }
+
+    private void checkTerms(Parent parent, long lots, long limitMicros) {
+        long tick = parent.market.instrument().tickMicros();
+        State.require(lots > 0, "lots must be positive");
+        if (limitMicros < 0 || limitMicros % tick != 0) {
+            State.require(false, "the limit price must be a positive multiple of " + Credit.amount(tick));
+        }
+        State.require(limitMicros > 0 || parent.strategy != Strategy.LURK, "lurk needs a limit price");
+        if (parent.market.markMicros == 0) {
+            throw new BrokerException(BrokerException.Reason.NO_PRICE, "no venue has shown a price for " + parent.market.name());
+        }
+        credit.checkTerms(parent, lots, limitMicros);
+    }
+
+    private static void checkStrategy(Parent parent) {
+        Market market = parent.market;
+        boolean possible = false;
+        for (Listing listing : market.listings) {
+            possible |= Survey.supports(parent.where(), parent.how(), listing.route)
+                    && (parent.where() != Strategy.Where.NAMED || listing.route.name().equals(parent.parameters.venue()));
+        }
+        if (!possible) {
+            String venue = parent.parameters.venue();
+            State.require(false, "no venue " + (venue.isEmpty() ? "" : venue + " ") + "offers " + parent.strategy.label() + " for " + market.name());
+        }
+        State.require(parent.strategy != Strategy.VWAP || !market.product.volumeCurve().isEmpty(), "vwap needs the instrument's volume-curve");
+        State.require(parent.parameters.decisionPriceMicros() / 10 <= market.markMicros, "decision_price is more than ten times the mark");
+    }
+
+    /** The limit, or for a market order the edge of the client's price band. */
+    static long worstMicros(Parent parent, long limitMicros) {
+        long mark = parent.market.markMicros;
+        long band = Amounts.floor(mark, parent.client.terms.limits().priceBandPpm(), Amounts.MILLION);
+        return limitMicros > 0 ? limitMicros : mark + parent.side.sign() * band;
+    }
+
+    private void reserve(List<Parent> parents) {
+        parents.forEach(parent -> parent.owners.forEach(owner -> owner.open.add(parent)));
+        try {
+            parents.forEach(this::checkAccounts);
+        } catch (BrokerException e) {
+            parents.forEach(parent -> parent.owners.forEach(owner -> owner.open.remove(parent)));
+            throw e;
+        }
+    }
+
+    private void checkAccounts(Parent parent) {
+        parent.owners.forEach(owner -> credit.checkAccount(owner, parent));
+    }
+
+    private boolean tryReserve(List<Parent> legs) {
+        try {
+            legs.forEach(leg -> checkUnused(leg.client, leg.clientOrderId));
+            reserve(legs);
+            return true;
+        } catch (BrokerException _) {
+            return false;
+        }
+    }
+
+    private void accept(Parent parent) {
+        parent.id = state.nextId();
+        state.parents.put(parent.id, parent);
+        parent.client.orders.put(parent.clientOrderId, parent);
+        parent.market.open.add(parent);
+        booking.emit(parent, Execution.Type.NEW);
+    }
+
+    OrderView cancel(Client client, String clientOrderId) {
+        Parent parent = openOrder(client, clientOrderId);
+        parent.stop("cancelled by the client");
+        router.work(parent);
+        return parent.view();
+    }
+
+    OrderView replace(Client client, Input.Replace request) {
+        Parent parent = openOrder(client, request.clientOrderId());
+        String newId = request.newClientOrderId();
+        checkId(newId);
+        if (client.orders.get(newId) != parent) {
+            checkUnused(client, newId);
+        }
+        if (!parent.cancelReason.isEmpty()) {
+            throw new BrokerException(BrokerException.Reason.ORDER_CLOSED, "the order is being cancelled");
+        }
+        checkTerms(parent, request.lots(), request.limitPriceMicros());
+        State.require(request.limitPriceMicros() > 0 || parent.limitMicros == 0, "a limit order cannot become a market order");
+        Parent.Replacement before = parent.replacement;
+        parent.replacement = new Parent.Replacement(newId, request.lots(), request.limitPriceMicros());
+        try {
+            if (request.lots() > parent.lots || request.limitPriceMicros() != parent.limitMicros) {
+                checkAccounts(parent);
+            }
+        } catch (BrokerException e) {
+            parent.replacement = before;
+            throw e;
+        }
+        client.orders.put(newId, parent);
+        router.work(parent);
+        return parent.view();
+    }
+
+    private static Parent openOrder(Client client, String clientOrderId) {
+        Parent parent = client.orders.get(clientOrderId);
+        if (parent == null ? client.earlierOrders.containsKey(clientOrderId) : parent.end != null) {
+            throw new BrokerException(BrokerException.Reason.ORDER_CLOSED, "order " + clientOrderId + " has ended");
+        }
+        return State.found(parent, BrokerException.Reason.UNKNOWN_ORDER, "order ", clientOrderId);
+    }
+
+    static void checkId(String id) {
+        boolean valid = id != null && !id.isEmpty() && id.length() <= MAX_ID_LENGTH;
+        for (int i = 0; valid && i < id.length(); i++) {
+            valid = id.charAt(i) >= ' ' && id.charAt(i) <= '~';
+        }
+        State.require(valid, "an id must have 1 to 64 printable ASCII characters");
+    }
+
+    private static void checkUnused(Client client, String id) {
+        if (client.orders.containsKey(id) || client.earlierOrders.containsKey(id)) {
+            throw new BrokerException(BrokerException.Reason.DUPLICATE_ID, "the id " + id + " belongs to an earlier order");
+        }
+    }
+}

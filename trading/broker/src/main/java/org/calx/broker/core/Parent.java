@@ -1,0 +1,163 @@
+package org.calx.broker.core;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.calx.broker.client.OrderRequest;
+import org.calx.broker.client.OrderView;
+import org.calx.broker.evidence.Decision;
+import org.calx.broker.money.Amounts;
+import org.calx.broker.routing.Parameters;
+import org.calx.broker.routing.Strategy;
+import org.calx.broker.setup.Setup;
+import org.calx.model.Side;
+
+/** A client's order. */
+final class Parent {
+    /** A new quantity and limit, which apply once no child is live. */
+    record Replacement(String clientOrderId, long lots, long limitMicros) {}
+
+    /** A maker's answer, at the venue's price. */
+    record Quote(Listing listing, String id, long venueMicros, long lots) {}
+
+    /** The market's running sums at one moment. */
+    record Snapshot(long timeNs, long markMicros, long volumeLots, double volumeTimesPrice, double timeTimesPrice) {
+        static Snapshot of(Market market, long nowNs) {
+            return new Snapshot(
+                    nowNs, market.markMicros, market.volumeLots, market.volumeTimesPrice, market.timeTimesPrice(nowNs));
+        }
+    }
+
+    final Client client;
+    final Market market;
+    final OrderRequest request;
+    final Side side;
+    final Strategy strategy;
+    final Parameters parameters;
+    final Setup.Charges charges;
+    final Snapshot arrival;
+    final List<Child> children = new ArrayList<>();
+    final List<Child> live = new ArrayList<>();
+    final List<Quote> quotes = new ArrayList<>();
+    final List<Decision> recentDecisions = new ArrayList<>();
+    /** The accounts that share it; the client's own unless it is allocated. */
+    List<Client> owners;
+
+    long id;
+    String clientOrderId;
+    long lots;
+    /** The client's limit, or 0. */
+    long limitMicros;
+    /** The worst price for the client: its limit, or the edge of its price band. */
+    long worstMicros;
+
+    long filledLots;
+    /** At the client's prices. */
+    long valueMicros;
+
+    long commissionMicros;
+    Replacement replacement;
+    /** Why it is being cancelled, or empty. */
+    String cancelReason = "";
+    /** Whether the deadline has passed and the rest is swept. */
+    boolean sweeping;
+
+    boolean quotesRequested;
+    long notBeforeNs;
+    int rejectsInARow;
+    /** Null while it is open. */
+    Snapshot end;
+
+    Parent(Client client, Market market, OrderRequest request, Strategy strategy, Parameters parameters, long nowNs) {
+        this.client = client;
+        this.market = market;
+        this.request = request;
+        this.strategy = strategy;
+        this.parameters = parameters;
+        side = request.side();
+        charges = client.terms.charges();
+        arrival = Snapshot.of(market, nowNs);
+        clientOrderId = request.clientOrderId();
+        lots = request.lots();
+        limitMicros = request.limitPriceMicros();
+    }
+
+    boolean isAllocated() {
+        return !parameters.allocation().isEmpty();
+    }
+
+    /** Each owner's part of these lots. */
+    long[] shares(long totalLots) {
+        return isAllocated()
+                ? Amounts.split(totalLots, parameters.allocation().values().stream().mapToLong(Long::longValue).toArray())
+                : new long[] {totalLots};
+    }
+
+    /** The lots that an owner may still be booked. Allocated orders are booked only when they end. */
+    long unbookedLots(Client owner) {
+        long most = replacement == null ? lots : Math.max(lots, replacement.lots());
+        return isAllocated() ? shares(most)[owners.indexOf(owner)] : most - filledLots;
+    }
+
+    /** The lots that are at venues, known or not. */
+    long committedLots() {
+        long sum = 0;
+        for (Child child : live) {
+            sum += child.openLots();
+        }
+        return sum;
+    }
+
+    long deadlineNs() {
+        return arrival.timeNs() + parameters.durationNs();
+    }
+
+    Strategy.Where where() {
+        return sweeping ? Strategy.Where.LADDER : strategy.where();
+    }
+
+    Strategy.How how() {
+        return sweeping ? Strategy.How.TAKE : strategy.how();
+    }
+
+    /** The worst price at a venue, which leaves room for the markup. */
+    long venueLimitMicros() {
+        long divisor = Amounts.MILLION + side.sign() * charges.markupPpm();
+        return side.sign() * Amounts.floor(side.sign() * worstMicros, Amounts.MILLION, divisor);
+    }
+
+    /** The less aggressive of two prices. */
+    long cap(long priceMicros, long capMicros) {
+        return side == Side.BUY ? Math.min(priceMicros, capMicros) : Math.max(priceMicros, capMicros);
+    }
+
+    void stop(String reason) {
+        cancelReason = cancelReason.isEmpty() ? reason : cancelReason;
+    }
+
+    OrderView view() {
+        long unknown = 0;
+        for (Child child : live) {
+            unknown += child.status == Child.Status.UNKNOWN ? child.openLots() : 0;
+        }
+        OrderView.Status status = end == null
+                ? (cancelReason.isEmpty() ? OrderView.Status.OPEN : OrderView.Status.CANCELLING)
+                : (filledLots == lots ? OrderView.Status.FILLED : OrderView.Status.CANCELLED);
+        return new OrderView(
+                id,
+                client.name(),
+                clientOrderId,
+                market.name(),
+                side,
+                lots,
+                limitMicros,
+                strategy.label(),
+                status,
+                filledLots,
+                committedLots() - unknown,
+                unknown,
+                Amounts.averagePrice(market.instrument(), filledLots, valueMicros),
+                commissionMicros,
+                status == OrderView.Status.FILLED ? "" : cancelReason,
+                arrival.timeNs());
+    }
+}

@@ -1,0 +1,198 @@
+package org.calx.broker.core;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.calx.broker.client.Execution;
+import org.calx.broker.evidence.Decision;
+import org.calx.broker.routing.Ladder;
+import org.calx.broker.routing.Strategy;
+import org.calx.broker.setup.Setup;
+import org.calx.broker.venue.VenuePort;
+
+/** Works an order: puts its schedule, selection and placement together, and records each decision. */
+final class Router {
+    /** How long a market order looks for liquidity once all of it is due. */
+    private static final long MARKET_PATIENCE_NS = TimeUnit.SECONDS.toNanos(10);
+
+    private static final int KEPT_DECISIONS = 20;
+
+    private final State state;
+    private final Children children;
+    private final Booking booking;
+    private final Ladder ladder = new Ladder();
+
+    Router(State state, Children children, Booking booking) {
+        this.state = state;
+        this.children = children;
+        this.booking = booking;
+    }
+
+    Survey survey(Parent parent) {
+        return new Survey(state, ladder, parent);
+    }
+
+    void work(Market market) {
+        if (!market.open.isEmpty()) {
+            List.copyOf(market.open).forEach(this::work);
+        }
+    }
+
+    void work(Parent parent) {
+        if (parent.end == null && !settle(parent)) {
+            advance(parent);
+            maintain(parent);
+            long dueLots = Schedule.targetLots(state, parent) - parent.filledLots - parent.committedLots();
+            state.wakeAt(parent.notBeforeNs);
+            if (dueLots > 0 && state.nowNs >= parent.notBeforeNs) {
+                route(parent, dueLots);
+            }
+            if (parent.parameters.immediateOrCancel()) {
+                parent.stop("immediate or cancel");
+                settle(parent);
+            }
+        }
+    }
+
+    /** Carries out a cancel or a replacement as far as the venues allow. @return whether the order may not route */
+    private boolean settle(Parent parent) {
+        if (state.nowNs >= expiryNs(parent)) {
+            parent.stop("no liquidity within the price band");
+        }
+        if (parent.cancelReason.isEmpty() && parent.replacement == null) {
+            return false;
+        }
+        if (!parent.parameters.immediateOrCancel()) {
+            children.cancelAll(parent.live);
+        }
+        if (!parent.live.isEmpty()) {
+            return true;
+        }
+        if (parent.cancelReason.isEmpty()) {
+            parent.clientOrderId = parent.replacement.clientOrderId();
+            parent.lots = Math.max(parent.filledLots, parent.replacement.lots());
+            parent.limitMicros = parent.replacement.limitMicros();
+            parent.worstMicros = Intake.worstMicros(parent, parent.limitMicros);
+            parent.replacement = null;
+            parent.end = parent.filledLots == parent.lots ? Parent.Snapshot.of(parent.market, state.nowNs) : null;
+            booking.emit(parent, Execution.Type.REPLACED);
+            if (parent.end == null) {
+                return false;
+            }
+        }
+        booking.finish(parent);
+        return true;
+    }
+
+    private static long expiryNs(Parent parent) {
+        if (parent.limitMicros > 0 || !parent.how().takes()) {
+            return Long.MAX_VALUE;
+        }
+        return switch (parent.strategy.when()) {
+            case NOW -> parent.arrival.timeNs() + MARKET_PATIENCE_NS;
+            case AVAILABLE, VOLUME_SHARE -> Long.MAX_VALUE;
+            case THEN_SWEEP, EVEN, VOLUME_CURVE, IMPACT -> parent.deadlineNs() + MARKET_PATIENCE_NS;
+        };
+    }
+
+    /** Moves an order with a deadline on to its sweep. */
+    private void advance(Parent parent) {
+        if (parent.strategy.when() != Strategy.When.THEN_SWEEP || parent.sweeping) {
+            return;
+        }
+        state.wakeAt(parent.deadlineNs());
+        boolean over = state.nowNs >= parent.deadlineNs();
+        long lots = parent.lots - parent.filledLots;
+        if (parent.where() == Strategy.Where.QUOTES && !parent.quotesRequested) {
+            over = !requestQuotes(parent, lots);
+        } else if (parent.where() == Strategy.Where.QUOTES && over) {
+            route(parent, lots);
+        } else if (parent.where() == Strategy.Where.DARK && parent.live.isEmpty()) {
+            over |= new Selection(state, survey(parent)).choose(lots).isEmpty();
+        }
+        if (over) {
+            parent.sweeping = true;
+            children.cancelAll(parent.live);
+        }
+    }
+
+    private boolean requestQuotes(Parent parent, long lots) {
+        for (Survey.Offer offer : survey(parent).lit) {
+            Listing listing = offer.listing();
+            if (listing.route.offers(VenuePort.Feature.QUOTE_REQUESTS) && offer.fit(lots) == lots) {
+                Setup.Contract contract = listing.contract;
+                parent.quotesRequested = true;
+                state.call(listing.route, port -> port.requestQuotes(parent.id, contract.symbol(), parent.side, lots / contract.lotSize()));
+            }
+        }
+        return parent.quotesRequested;
+    }
+
+    /** Cancels resting children that should be elsewhere; their lots are routed again once the venue confirms. */
+    private void maintain(Parent parent) {
+        for (Child child : parent.live) {
+            if (child.status == Child.Status.WORKING && child.rests() && child.listing.isTrusted() && isMisplaced(child)) {
+                children.cancel(child);
+            }
+        }
+    }
+
+    private boolean isMisplaced(Child child) {
+        Parent parent = child.parent;
+        if (parent.how().takes()) {
+            return new Selection(state, survey(parent))
+                    .choose(child.openLots()).stream().anyMatch(slice -> slice.listing() != child.listing);
+        }
+        if (parent.how() != Strategy.How.PEG) {
+            return false;
+        }
+        long wanted = Placement.restingPrice(state, parent, child.listing);
+        if (wanted == 0 || wanted == child.order.priceMicros()) {
+            return false;
+        }
+        // An opposite order of the broker may be what keeps it from the price.
+        return survey(parent).lit.stream()
+                .filter(offer -> offer.listing() == child.listing)
+                .noneMatch(offer -> parent.cap(wanted, offer.venueLimitMicros()) == child.order.priceMicros());
+    }
+
+    private void route(Parent parent, long lots) {
+        boolean collectsQuotes = parent.where() == Strategy.Where.QUOTES && state.nowNs < parent.deadlineNs();
+        if (collectsQuotes || parent.how() == Strategy.How.SLICES && !parent.live.isEmpty()) {
+            return;
+        }
+        Survey survey = survey(parent);
+        Selection selection = new Selection(state, survey);
+        List<Slice> slices = selection.choose(lots);
+        if (slices.isEmpty() && restsRemainder(parent)) {
+            slices = selection.restCheapest(lots);
+        }
+        if (slices.isEmpty()) {
+            return;
+        }
+        Decision decision = survey.decision(lots);
+        long slowestNs = 0;
+        for (Slice slice : slices) {
+            slowestNs = Math.max(slowestNs, slice.listing().route.venue.latencyNs());
+        }
+        for (Slice slice : slices) {
+            Child child = children.place(parent, slice.listing(), Placement.order(state, parent, slice, slowestNs));
+            decision.children().add(new Decision.Placed(
+                    child.order.id(), slice.listing().route.name(), child.order.type(), child.lots, child.priceMicros()));
+        }
+        state.decisions.add(decision);
+        parent.recentDecisions.add(decision);
+        if (parent.recentDecisions.size() > KEPT_DECISIONS) {
+            parent.recentDecisions.remove(1);
+        }
+    }
+
+    /** Whether what a limit order cannot take is shown at a venue. */
+    private static boolean restsRemainder(Parent parent) {
+        return parent.limitMicros > 0
+                && (parent.sweeping || parent.strategy.when() == Strategy.When.NOW)
+                && parent.how().takes()
+                && parent.how() != Strategy.How.ALL_OR_NONE
+                && !parent.parameters.immediateOrCancel()
+                && parent.live.stream().allMatch(Child::rests);
+    }
+}

@@ -1,0 +1,107 @@
+package org.calx.broker.core;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.calx.broker.client.BrokerException;
+import org.calx.broker.client.Instrument;
+import org.calx.broker.evidence.Decision;
+import org.calx.broker.money.Amounts;
+import org.calx.broker.money.Prices;
+import org.calx.broker.money.Segregation;
+import org.calx.broker.setup.Setup;
+import org.calx.broker.venue.VenuePort;
+
+/** The state that the parts of the broker share. Hash maps here are only looked up, never iterated. */
+final class State implements Prices {
+    final Map<String, Market> markets = new LinkedHashMap<>();
+    final Map<String, Route> routes = new LinkedHashMap<>();
+    final Map<String, Client> clients = new LinkedHashMap<>();
+    final Map<String, Long> rateNanos = new TreeMap<>();
+    final Map<String, Long> bankMicros = new TreeMap<>();
+    final Map<String, Long> references = new TreeMap<>();
+    final LinkedHashMap<Long, Parent> parents = new LinkedHashMap<>();
+    final Map<Long, Child> children = new HashMap<>();
+    final List<Segregation> segregation = new ArrayList<>();
+    final Checkpoint.Feed feed = new Checkpoint.Feed(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    final List<Action> actions = new ArrayList<>();
+    final List<Decision> decisions = new ArrayList<>();
+    Setup setup;
+    long setupVersion;
+    long nowNs;
+    long wakeNs;
+    long sequence;
+    long lastId;
+    long day;
+
+    Setup.Policy policy() {
+        return setup.policy();
+    }
+
+    Client house() {
+        return clients.get(Setup.HOUSE);
+    }
+
+    long nextId() {
+        return ++lastId;
+    }
+
+    /** Asks for a tick no later than this. */
+    void wakeAt(long timeNs) {
+        if (timeNs > nowNs) {
+            wakeNs = Math.min(wakeNs, timeNs);
+        }
+    }
+
+    void call(Route route, Consumer<VenuePort> call) {
+        actions.add(new Action(route.name(), call));
+    }
+
+    Client client(String name) {
+        return found(clients.get(name), BrokerException.Reason.UNKNOWN_CLIENT, "client ", name);
+    }
+
+    Market market(String name) {
+        return found(markets.get(name), BrokerException.Reason.UNKNOWN_INSTRUMENT, "instrument ", name);
+    }
+
+    Route route(String name) {
+        return found(routes.get(name), BrokerException.Reason.INVALID_REQUEST, "venue ", name);
+    }
+
+    static <T> T found(T value, BrokerException.Reason reason, String kind, Object name) {
+        if (value == null) {
+            throw new BrokerException(reason, "there is no " + kind + name);
+        }
+        return value;
+    }
+
+    static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new BrokerException(BrokerException.Reason.INVALID_REQUEST, message);
+        }
+    }
+
+    @Override
+    public Instrument instrument(String name) {
+        return markets.get(name).instrument();
+    }
+
+    @Override
+    public long markMicros(String instrument) {
+        return markets.get(instrument).markMicros;
+    }
+
+    @Override
+    public long toBase(String currency, long amountMicros) {
+        return convert(amountMicros, currency, setup.currency());
+    }
+
+    long convert(long amountMicros, String from, String to) {
+        return from.equals(to) ? amountMicros : Amounts.floor(amountMicros, rateNanos.get(from), rateNanos.get(to));
+    }
+}

@@ -1,0 +1,184 @@
+package org.calx.broker.core;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.ToLongFunction;
+import org.calx.broker.client.Instrument;
+import org.calx.broker.evidence.Decision;
+import org.calx.broker.routing.Ladder;
+import org.calx.broker.routing.Strategy;
+import org.calx.broker.venue.ChildOrder;
+import org.calx.broker.venue.VenueBook;
+import org.calx.broker.venue.VenuePort;
+import org.calx.model.Side;
+
+/** The venues that one order may use at this moment, and why it may not use the others. */
+final class Survey {
+    /**
+     * A usable listing.
+     *
+     * @param venueLimitMicros the order's worst price there, at the venue's prices
+     */
+    record Offer(Listing listing, long venueLimitMicros, long capacityLots) {
+        /** As many of these lots as the venue can take. */
+        long fit(long lots) {
+            long fitting = Math.min(lots, capacityLots);
+            return fitting - fitting % listing.contract.lotSize();
+        }
+    }
+
+    final Parent parent;
+    final List<Offer> lit = new ArrayList<>();
+    final List<Offer> dark = new ArrayList<>();
+    private final List<Decision.Exclusion> excluded = new ArrayList<>();
+    private final State state;
+    private final Ladder ladder;
+
+    Survey(State state, Ladder ladder, Parent parent) {
+        this.state = state;
+        this.ladder = ladder;
+        this.parent = parent;
+        for (Listing listing : parent.market.listings) {
+            String obstacle = obstacle(listing);
+            Offer offer = obstacle.isEmpty() ? new Offer(listing, venueLimit(listing), capacityLots(listing)) : null;
+            if (offer == null || offer.fit(Long.MAX_VALUE) <= 0) {
+                String full = listing.status == Listing.Status.PROBING ? "waiting for the probe" : "no funds";
+                excluded.add(new Decision.Exclusion(listing.route.name(), offer == null ? obstacle : full));
+            } else {
+                (listing.route.venue.dark() ? dark : lit).add(offer);
+            }
+        }
+    }
+
+    private String obstacle(Listing listing) {
+        Route route = listing.route;
+        if (route.status != Route.Status.READY) {
+            return route.status.name().toLowerCase(Locale.ROOT);
+        } else if (state.nowNs < listing.rejectedUntilNs) {
+            return "has just rejected an order";
+        } else if (parent.where() == Strategy.Where.NAMED && !route.name().equals(parent.parameters.venue())) {
+            return "not the client's venue";
+        } else if (!supports(parent.where(), parent.how(), route)) {
+            return "does not support the strategy";
+        } else if (listing.floodedUntilNs != 0) {
+            return "abnormal traffic";
+        } else if (route.venue.dark() || listing.isTrusted()) {
+            return "";
+        }
+        return listing.status == Listing.Status.NO_BOOK ? "no book" : listing.reason;
+    }
+
+    static boolean supports(Strategy.Where where, Strategy.How how, Route route) {
+        return (where == Strategy.Where.DARK || !route.venue.dark())
+                && (where != Strategy.Where.CROSS || route.offers(VenuePort.Feature.SELF_MATCH))
+                && (how != Strategy.How.ALL_OR_NONE || route.offers(VenuePort.Feature.FILL_OR_KILL))
+                && (how != Strategy.How.AUCTION || route.offers(VenuePort.Feature.AT_CLOSE));
+    }
+
+    /** Stays a tick away from the broker's own opposite orders, unless they have been exposed and may be crossed. */
+    private long venueLimit(Listing listing) {
+        long limit = listing.toVenue(parent.venueLimitMicros(), parent.side);
+        for (Child own : listing.live) {
+            if (own.order.side() != parent.side && (own.rests() || own.status == Child.Status.HELD) && !mayCross(own)) {
+                limit = parent.cap(limit, own.order.priceMicros() - parent.side.sign() * listing.contract.tickMicros());
+            }
+        }
+        return limit;
+    }
+
+    boolean mayCross(Child own) {
+        return own.listing.route.offers(VenuePort.Feature.SELF_MATCH)
+                && own.status == Child.Status.WORKING
+                && own.order.type() == ChildOrder.Type.LIMIT
+                && own.order.displayLots() == 0
+                && Collections.disjoint(own.parent.owners, parent.owners)
+                && state.nowNs - own.acknowledgedNs >= state.policy().exposureNs();
+    }
+
+    /** Venues do not net against each other, so each needs the broker's funds for its own position. */
+    private long capacityLots(Listing listing) {
+        if (listing.status == Listing.Status.PROBING) {
+            return listing.live.isEmpty() ? listing.contract.lotSize() : 0;
+        }
+        Route route = listing.route;
+        Instrument instrument = listing.market.instrument();
+        if (route.account == null || instrument.marginMicros() == 0) {
+            return Long.MAX_VALUE;
+        }
+        long funds = state.convert(route.account.availableMicros(), route.venue.currency(), instrument.currency());
+        long exposure = parent.side.sign() * listing.positionLots;
+        for (Child own : route.live) {
+            Instrument other = own.listing.market.instrument();
+            if (own.listing != listing) {
+                funds -= state.convert(own.openLots() * other.marginMicros(), other.currency(), instrument.currency());
+            } else if (own.order.side() == parent.side) {
+                exposure += own.openLots();
+            }
+        }
+        return Math.max(0, funds) / instrument.marginMicros() + Math.abs(listing.fundedLots) - exposure;
+    }
+
+    /** The levels within the order's limit. Venues have their indices in {@link #lit}. */
+    Ladder ladder(ToLongFunction<Listing> surchargeMicros) {
+        ladder.clear();
+        int sign = parent.side.sign();
+        long units = parent.market.instrument().unitsPerLot();
+        for (Offer offer : lit) {
+            int venue = ladder.addVenue(offer.listing().contract.lotSize());
+            long extra = offer.listing().takerFeeMicros + surchargeMicros.applyAsLong(offer.listing());
+            Listing.Depth depth = offer.listing().depth(parent.side.opposite());
+            long room = offer.capacityLots();
+            for (int i = 0; i < depth.levels.size() && room > 0; i++) {
+                VenueBook.Level level = depth.levels.get(i);
+                if (sign * (offer.venueLimitMicros() - depth.venueMicros[i]) < 0) {
+                    break;
+                }
+                ladder.add(venue, sign * level.priceMicros() * units + extra, depth.venueMicros[i], Math.min(room, level.lots()));
+                room -= level.lots();
+            }
+        }
+        return ladder;
+    }
+
+    Ladder ladder() {
+        return ladder(_ -> 0);
+    }
+
+    /** What a sweep would get. Its value is a cost, so it is negative for a seller. */
+    Decision.Alternative sweep(long lots) {
+        return sweep(ladder(), lots, 1);
+    }
+
+    private Decision.Alternative sweep(Ladder merged, long lots, int sign) {
+        long taken = merged.sweep(lots);
+        long cost = 0;
+        for (int venue = 0; venue < lit.size(); venue++) {
+            cost += merged.takenCostMicros(venue);
+        }
+        return new Decision.Alternative("sweep", taken, sign * cost);
+    }
+
+    /** The evidence, before any child has changed the books. The caller adds the children. */
+    Decision decision(long lots) {
+        List<Decision.Book> books = new ArrayList<>();
+        List<Decision.Alternative> alternatives = new ArrayList<>();
+        Ladder merged = ladder();
+        merged.cheapestVenue(lots);
+        for (int venue = 0; venue < lit.size(); venue++) {
+            Listing listing = lit.get(venue).listing();
+            books.add(new Decision.Book(
+                    listing.route.name(),
+                    state.nowNs - listing.bookNs,
+                    listing.takerFeeMicros,
+                    listing.depth(Side.BUY).levels,
+                    listing.depth(Side.SELL).levels));
+            alternatives.add(new Decision.Alternative(
+                    listing.route.name(), merged.takenLots(venue), parent.side.sign() * merged.takenCostMicros(venue)));
+        }
+        alternatives.add(sweep(merged, lots, parent.side.sign()));
+        return new Decision(
+                parent.id, state.nowNs, state.setupVersion, parent.strategy.label(), lots, books, excluded, alternatives, new ArrayList<>());
+    }
+}

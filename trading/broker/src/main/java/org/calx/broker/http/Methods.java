@@ -1,0 +1,160 @@
+package org.calx.broker.http;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.calx.broker.client.BookView;
+import org.calx.broker.client.BrokerException;
+import org.calx.broker.client.ClientPort;
+import org.calx.broker.client.OrderView;
+import org.calx.broker.core.Costs;
+import org.calx.broker.core.Input;
+import org.calx.broker.core.Reports;
+import org.calx.broker.routing.Strategy;
+
+/** The API's methods, which REST and WebSocket share. */
+final class Methods {
+    private static final int LISTED_ORDERS = 100;
+    private static final String ID = "client_order_id";
+
+    private final Map<String, Method> byName = new LinkedHashMap<>();
+    private final ClientPort port;
+    private final Office office;
+
+    /** Who has signed in. An operator acts for the client that a request names. */
+    record User(String name, boolean operator) {
+        String client(Arguments arguments) {
+            return operator ? arguments.text("client") : name;
+        }
+
+        /** The client, or all of them for an operator who names none. */
+        String scope(Arguments arguments) {
+            return operator ? arguments.text("client", ClientPort.ALL_CLIENTS) : name;
+        }
+    }
+
+    /** A request that the user may not make. */
+    static final class Denied extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        final boolean signedIn;
+
+        Denied(boolean signedIn) {
+            super(signedIn ? "only the operator may do this" : "the name or the secret is wrong", null, false, false);
+            this.signedIn = signedIn;
+        }
+    }
+
+    /** @param route the HTTP verb and path; a last segment {@code *} is the client's order id */
+    record Method(String route, boolean forOperator, List<String> fields, BiFunction<User, Arguments, CompletableFuture<?>> handler) {}
+
+    /** What the page shows. Clients see only their own part, and no routes. */
+    record Desk(
+            String user,
+            List<BookView> books,
+            List<OrderView> orders,
+            List<Reports.AccountView> accounts,
+            List<Reports.RouteView> routes,
+            List<Costs.OfVenue> venueCosts) {}
+
+    record CostReport(List<Costs.OfClient> clients, List<Costs.OfVenue> venues) {}
+
+    Methods(ClientPort port, Office office) {
+        this.port = port;
+        this.office = office;
+        addTrading();
+        addReports();
+        addOperations();
+    }
+
+    private void addTrading() {
+        add("submit", "POST orders", ID + " instrument side lots limit_price strategy parameters", (user, in) -> port.submit(user.client(in), in.order()));
+        add("cancel", "DELETE orders/*", ID, (user, in) -> port.cancel(user.client(in), in.text(ID)));
+        add("replace", "PUT orders/*", ID + " new_client_order_id lots limit_price", (user, in) -> port.replace(
+                user.client(in), in.text(ID), in.text("new_client_order_id", in.text(ID)), in.scaled("lots", 0), in.limitPriceMicros()));
+    }
+
+    private void addReports() {
+        read("instruments", "", (_, _, _) -> port.instruments());
+        read("strategies", "", (_, _, _) -> Strategy.descriptions());
+        read("book", "instrument", (reports, _, in) -> reports.book(in.text("instrument")));
+        read("orders", "", (reports, user, in) -> reports.orders(user.scope(in), LISTED_ORDERS));
+        add("order", "GET orders/*", ID, (user, in) -> office.read(reports -> reports.detail(user.client(in), in.text(ID))));
+        read("account", "", (reports, user, in) -> reports.account(user.client(in)));
+        read("statements", "", (reports, user, in) -> reports.statements(user.client(in)));
+        read("costs", "", (reports, user, _) -> new CostReport(
+                reports.costs().byClient().stream().filter(row -> user.operator() || row.client().equals(user.name())).toList(),
+                user.operator() ? reports.costs().byVenue() : List.of()));
+        read("desk", "", (reports, user, in) -> new Desk(
+                user.name(),
+                port.instruments().stream().map(instrument -> reports.book(instrument.name())).toList(),
+                reports.orders(user.scope(in), LISTED_ORDERS),
+                user.operator() ? reports.accounts() : List.of(reports.account(user.name())),
+                user.operator() ? reports.routes() : List.of(),
+                user.operator() ? reports.costs().byVenue() : List.of()));
+    }
+
+    private void addOperations() {
+        Map.<String, Function<Reports, ?>>of("accounts", Reports::accounts, "routes", Reports::routes, "segregation", Reports::segregation)
+                .forEach((name, query) -> byName.put(name, new Method("GET " + name, true, List.of(), (_, _) -> office.read(query))));
+        operate("payments", "client currency amount reference", in -> new Input.Pay(in.text("client"), in.text("currency"), in.micros("amount"), in.text("reference")));
+        operate("transfers", "venue amount reference", in -> new Input.Transfer(in.text("venue"), in.micros("amount"), in.text("reference")));
+        operate("rates", "currency rate", in -> new Input.SetRate(in.text("currency"), in.scaled("rate", 9)));
+        operate("freeze", "client", in -> new Input.SetFrozen(in.text("client"), true));
+        operate("unfreeze", "client", in -> new Input.SetFrozen(in.text("client"), false));
+        operate("take-over", "client instrument", in -> new Input.TakeOver(in.text("client"), in.text("instrument")));
+        operate("settle", "instrument price", in -> new Input.Settle(in.text("instrument"), in.micros("price")));
+        operate("resolve", "child_id", in -> new Input.Resolve(in.scaled("child_id", 0)));
+        operate("clear-breaks", "venue", in -> new Input.ClearBreaks(in.text("venue")));
+    }
+
+    private interface Query {
+        Object answer(Reports reports, User user, Arguments arguments);
+    }
+
+    private void read(String name, String fields, Query query) {
+        add(name, "GET " + name, fields, (user, in) -> office.read(reports -> query.answer(reports, user, in)));
+    }
+
+    private void add(String name, String route, String fields, BiFunction<User, Arguments, CompletableFuture<?>> handler) {
+        byName.put(name, new Method(route, false, List.of((fields + " client").strip().split(" ")), handler));
+    }
+
+    private void operate(String name, String fields, Function<Arguments, Input.Request> request) {
+        byName.put(name, new Method("POST " + name, true, List.of(fields.split(" ")), (_, in) -> office.request(request.apply(in)).thenApply(_ -> "ok")));
+    }
+
+    Optional<Method> named(String name) {
+        return Optional.ofNullable(byName.get(name));
+    }
+
+    Optional<Method> at(String route) {
+        return byName.values().stream().filter(method -> method.route().equals(route)).findFirst();
+    }
+
+    User signIn(String name, String secret) {
+        boolean operator = office.isOperator(name, secret);
+        if (!operator && !port.authenticate(name, secret)) {
+            throw new Denied(false);
+        }
+        return new User(name, operator);
+    }
+
+    /** Waits for the result. @throws BrokerException if the request is rejected */
+    Object call(Method method, User user, Arguments arguments) {
+        if (!user.operator() && (method.forOperator() || !arguments.text("client", user.name()).equals(user.name()))) {
+            throw new Denied(true);
+        }
+        arguments.allowOnly(method.fields());
+        try {
+            return method.handler().apply(user, arguments).join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof BrokerException rejected ? rejected : e;
+        }
+    }
+}

@@ -1,0 +1,17 @@
+package org.calx.broker.http;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.calx.broker.client.OrderView;
+import org.calx.broker.core.Input;
+import org.calx.broker.core.Reports;
+
+/** What the API needs beyond {@link ClientPort}: reports, and operators' requests. */
+public interface Office {
+    boolean isOperator(String name, String secret);
+
+    CompletableFuture<OrderView> request(Input.Request request);
+
+    /** Runs a query on the broker's thread. */
+    <T> CompletableFuture<T> read(Function<Reports, T> query);
+}

@@ -1,0 +1,103 @@
+package org.calx.broker.run;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.app.config.ConfigFile;
+import org.calx.app.config.HostPort;
+import org.calx.broker.client.ClientProtocol;
+import org.calx.broker.setup.Setup;
+import org.calx.broker.setup.SetupReader;
+import org.calx.broker.venue.VenueFactory;
+import org.calx.broker.venue.VenuePort;
+
+/**
+ * A broker's configuration file, checked in full.
+ *
+ * @param secrets by client, with the operator's under {@link #OPERATOR}
+ * @param ports by venue; none has connected
+ */
+public record BrokerConfig(
+        ConfigFile file,
+        Path folder,
+        boolean syncs,
+        HostPort http,
+        Setup setup,
+        Map<String, String> secrets,
+        Map<String, VenuePort> ports,
+        List<ClientProtocol> protocols) {
+    /** The name with which the broker's staff sign in. */
+    public static final String OPERATOR = "operator";
+
+    private static final Set<String> KEYS = Set.of("data", "sync", "http", "operator-secret", "protocols");
+    private static final int MIN_SECRET_LENGTH = 16;
+
+    /** @throws UserError naming the file, line and key of a mistake */
+    public static BrokerConfig read(Path path) {
+        if (!Files.isRegularFile(path)) {
+            throw new UserError(ExitCode.NOT_FOUND, "there is no file " + path);
+        }
+        ConfigFile file = ConfigFile.read(path, union(KEYS, SetupReader.KEYS));
+        Path folder = file.beside(file.text("data", "broker-data"));
+        Map<String, VenuePort> ports = new TreeMap<>();
+        Setup setup = SetupReader.read(file, name -> ports.computeIfAbsent(name, _ -> port(file, name, folder)).features());
+        Map<String, String> secrets = new TreeMap<>(Map.of(OPERATOR, secret(file, "operator-secret")));
+        for (Setup.Client client : setup.clients()) {
+            String key = SetupReader.path("clients", client.name()) + ".secret";
+            if (file.has(key)) {
+                secrets.put(client.name(), secret(file, key));
+            }
+        }
+        HostPort http = file.has("http") ? file.address("http") : new HostPort("127.0.0.1", 8090);
+        return new BrokerConfig(file, folder, file.yes("sync", true), http, setup, secrets, ports, protocols(file));
+    }
+
+    private static String secret(ConfigFile file, String key) {
+        String secret = file.text(key);
+        if (secret.length() < MIN_SECRET_LENGTH) {
+            throw file.wrong(key, "must have at least " + MIN_SECRET_LENGTH + " characters");
+        }
+        return secret;
+    }
+
+    private static VenuePort port(ConfigFile file, String name, Path folder) {
+        String section = SetupReader.path("venues", name);
+        Map<String, VenueFactory> types = new TreeMap<>();
+        ServiceLoader.load(VenueFactory.class).forEach(factory -> types.put(factory.type(), factory));
+        VenueFactory factory = types.get(file.text(section + ".type"));
+        if (factory == null) {
+            throw file.wrong(section + ".type", "must be one of " + String.join(", ", types.keySet()));
+        }
+        file.refuseUnknown(section, union(SetupReader.VENUE_KEYS, factory.configKeys()));
+        return factory.create(file, section, folder.resolve("venues").resolve(name));
+    }
+
+    private static List<ClientProtocol> protocols(ConfigFile file) {
+        if (!file.has("protocols")) {
+            return List.of();
+        }
+        List<ClientProtocol> all = ServiceLoader.load(ClientProtocol.class).stream().map(ServiceLoader.Provider::get).toList();
+        file.refuseUnknown("protocols", all.stream().map(ClientProtocol::name).collect(Collectors.toSet()));
+        List<ClientProtocol> chosen = all.stream().filter(protocol -> file.has("protocols." + protocol.name())).toList();
+        chosen.forEach(protocol -> file.refuseUnknown("protocols." + protocol.name(), protocol.configKeys()));
+        return chosen;
+    }
+
+    private static Set<String> union(Set<String> first, Set<String> second) {
+        return Stream.concat(first.stream(), second.stream()).collect(Collectors.toSet());
+    }
+
+    /** Without the secrets. */
+    @Override
+    public String toString() {
+        return "the broker in " + folder;
+    }
+}

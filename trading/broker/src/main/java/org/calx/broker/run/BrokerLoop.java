@@ -1,0 +1,183 @@
+package org.calx.broker.run;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.calx.broker.client.BrokerException;
+import org.calx.broker.client.OrderView;
+import org.calx.broker.core.Broker;
+import org.calx.broker.core.Checkpoint;
+import org.calx.broker.core.Input;
+import org.calx.broker.core.Reports;
+import org.calx.broker.journal.Engine;
+import org.calx.broker.journal.Entry;
+import org.calx.broker.journal.FileJournal;
+import org.calx.broker.journal.Inbox;
+import org.calx.broker.setup.Setup;
+
+/** The active broker's thread: it takes inputs in batches, journals them, and only then sends and answers. */
+final class BrokerLoop {
+    private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final int MAX_WAITING_REQUESTS = 10_000;
+    private static final int MAX_BATCH = 256;
+
+    final Feeds feeds = new Feeds();
+    final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+    private final Set<CompletableFuture<?>> waiting = ConcurrentHashMap.newKeySet();
+    private final List<Runnable> answers = new ArrayList<>();
+    private final Set<String> connected = new TreeSet<>();
+    private final Thread thread = Thread.ofPlatform().name("calx-broker").unstarted(this::run);
+    private final BrokerConfig config;
+    private final FileJournal journal;
+    private final LongSupplier clockNs;
+    private Engine engine;
+    private String fileDate;
+    private long committedSequence;
+    private volatile boolean stopping;
+
+    /** @throws BrokerException if the configuration does not fit the journal */
+    BrokerLoop(BrokerConfig config, Broker broker, FileJournal journal, LongSupplier clockNs) {
+        this.config = config;
+        this.journal = journal;
+        this.clockNs = clockNs;
+        engine = new Engine(broker, journal, config.ports());
+        engine.apply(clockNs.getAsLong(), new Input.Start(config.setup()));
+        engine.commit(true);
+        fileDate = broker.reports().date();
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    /** Applies a request. */
+    CompletableFuture<OrderView> request(Input.Request request) {
+        return call(() -> engine.apply(clockNs.getAsLong(), request));
+    }
+
+    /** Reads the state. */
+    <T> CompletableFuture<T> read(Function<Reports, T> query) {
+        return call(() -> query.apply(engine.broker().reports()));
+    }
+
+    private <T> CompletableFuture<T> call(Supplier<T> work) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        waiting.add(result);
+        if (stopping || waiting.size() > MAX_WAITING_REQUESTS) {
+            waiting.remove(result);
+            return CompletableFuture.failedFuture(new BrokerException(BrokerException.Reason.UNAVAILABLE, "the broker is not taking requests"));
+        }
+        enqueue(() -> {
+            try {
+                T value = work.get();
+                answers.add(() -> result.complete(value));
+            } catch (BrokerException e) {
+                answers.add(() -> result.completeExceptionally(e));
+            }
+            answers.add(() -> waiting.remove(result));
+        });
+        return result;
+    }
+
+    private void enqueue(Runnable task) {
+        tasks.add(task);
+        if (Thread.currentThread() != thread) {
+            LockSupport.unpark(thread);
+        }
+    }
+
+    private void onVenue(Input input) {
+        if (input instanceof Input.Connected message) {
+            connected.add(message.venue());
+        } else if (input instanceof Input.Disconnected message) {
+            connected.remove(message.venue());
+        }
+        engine.apply(clockNs.getAsLong(), input);
+    }
+
+    private void run() {
+        Throwable failure = null;
+        try {
+            for (Setup.Venue venue : config.setup().venues()) {
+                Set<String> symbols = venue.contracts().stream().map(Setup.Contract::symbol).collect(Collectors.toCollection(TreeSet::new));
+                config.ports().get(venue.name()).start(symbols, new Inbox(venue.name(), input -> enqueue(() -> onVenue(input))));
+            }
+            while (!stopping) {
+                cycle();
+            }
+            startFile();
+        } catch (IOException | RuntimeException | Error e) {
+            failure = e;
+        }
+        stopping = true;
+        // After a failure a request may be in the journal, so its caller must not take this for a rejection.
+        RuntimeException answer = failure == null
+                ? new BrokerException(BrokerException.Reason.UNAVAILABLE, "the broker has stopped")
+                : new IllegalStateException("the broker has failed, and the outcome is unknown", failure);
+        waiting.forEach(result -> result.completeExceptionally(answer));
+        config.ports().values().forEach(org.agrona.CloseHelper::quietClose);
+        if (failure == null) {
+            ended.complete(null);
+        } else {
+            ended.completeExceptionally(failure);
+        }
+    }
+
+    private void cycle() throws IOException {
+        for (int i = 0; i < MAX_BATCH && !tasks.isEmpty(); i++) {
+            tasks.remove().run();
+        }
+        long nowNs = clockNs.getAsLong();
+        Broker broker = engine.broker();
+        boolean ticks = nowNs >= broker.wakeNs();
+        if (ticks) {
+            engine.apply(nowNs, new Input.Tick());
+        }
+        engine.commit(!answers.isEmpty() || broker.sequence() != committedSequence);
+        committedSequence = broker.sequence();
+        answers.forEach(Runnable::run);
+        answers.clear();
+        feeds.publish(broker, nowNs);
+        if (ticks && !fileDate.equals(broker.reports().date()) && startFile()) {
+            engine.apply(nowNs, new Input.Start(config.setup()));
+            connected.forEach(venue -> engine.apply(nowNs, new Input.Connected(venue)));
+        }
+        config.ports().values().forEach(port -> port.poll(nowNs));
+        if (tasks.isEmpty()) {
+            LockSupport.parkNanos(IDLE_NS);
+        }
+    }
+
+    /** Continues from a checkpoint in a new file, which bounds memory and recovery. @return false if orders are open */
+    private boolean startFile() throws IOException {
+        Optional<Checkpoint> checkpoint = engine.broker().checkpoint();
+        if (checkpoint.isPresent()) {
+            engine.commit(true);
+            Entry first = new Entry(clockNs.getAsLong(), new Input.Resume(checkpoint.get()), List.of());
+            journal.startFile(List.of(first));
+            engine = new Engine(new Broker(), journal, config.ports());
+            first.replay(engine.broker());
+            fileDate = engine.broker().reports().date();
+        }
+        return checkpoint.isPresent();
+    }
+
+    void stop() {
+        stopping = true;
+        ended.exceptionally(_ -> null).join();
+    }
+}

@@ -1,0 +1,211 @@
+package org.calx.broker.run;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.agrona.CloseHelper;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.app.config.HostPort;
+import org.calx.broker.client.BookView;
+import org.calx.broker.client.BrokerException;
+import org.calx.broker.client.ClientPort;
+import org.calx.broker.client.ClientProtocol;
+import org.calx.broker.client.Confirmation;
+import org.calx.broker.client.Execution;
+import org.calx.broker.client.Instrument;
+import org.calx.broker.client.OrderRequest;
+import org.calx.broker.client.OrderView;
+import org.calx.broker.client.Payment;
+import org.calx.broker.core.Checkpoint;
+import org.calx.broker.core.Input;
+import org.calx.broker.core.Reports;
+import org.calx.broker.http.HttpApi;
+import org.calx.broker.http.Office;
+import org.calx.broker.journal.FileJournal;
+import org.calx.broker.setup.Setup;
+
+/** An active broker with its venues and client protocols. */
+public final class RunningBroker implements ClientPort, Office, AutoCloseable {
+    private static final Feeds.Source<Execution> EXECUTIONS =
+            new Feeds.Source<>(Checkpoint.Feed::executions, Execution::sequence, item -> item.order().client());
+    private static final Feeds.Source<Confirmation> CONFIRMATIONS =
+            new Feeds.Source<>(Checkpoint.Feed::confirmations, Confirmation::sequence, Confirmation::account);
+    private static final Feeds.Source<Payment> PAYMENTS = new Feeds.Source<>(Checkpoint.Feed::payments, Payment::sequence, Payment::client);
+
+    private final BrokerConfig config;
+    private final Map<String, HostPort> addresses = new LinkedHashMap<>();
+    private final Deque<AutoCloseable> parts = new ArrayDeque<>();
+    private BrokerLoop loop;
+
+    private RunningBroker(BrokerConfig config) {
+        this.config = config;
+    }
+
+    /** Starts without a web page, once no other broker has the data folder. */
+    public static RunningBroker start(Path config) {
+        return start(BrokerConfig.read(config), Optional.empty(), () -> false, () -> {}).orElseThrow();
+    }
+
+    /**
+     * Waits as the standby while another broker has the data folder, and then starts.
+     *
+     * @param webPage the folder of the built web pages
+     * @param onStandby called once if it has to wait
+     * @return empty if it was stopped while waiting
+     * @throws UserError if the journal cannot be used, or a port is taken
+     */
+    public static Optional<RunningBroker> start(BrokerConfig config, Optional<Path> webPage, BooleanSupplier stopped, Runnable onStandby) {
+        long originNs = Duration.between(Instant.EPOCH, Instant.now()).toNanos() - System.nanoTime();
+        return start(config, webPage, stopped, onStandby, () -> originNs + System.nanoTime());
+    }
+
+    static Optional<RunningBroker> start(
+            BrokerConfig config, Optional<Path> webPage, BooleanSupplier stopped, Runnable onStandby, LongSupplier clockNs) {
+        RunningBroker broker = new RunningBroker(config);
+        boolean started = false;
+        try {
+            Standby standby = new Standby(config.folder());
+            broker.parts.push(standby);
+            if (standby.awaitTurn(stopped, onStandby)) {
+                broker.activate(standby, webPage, clockNs);
+                started = true;
+            }
+            return started ? Optional.of(broker) : Optional.empty();
+        } catch (IOException | UncheckedIOException e) {
+            throw new UserError(ExitCode.FAILED, "cannot use the data folder: " + e.getMessage(), e);
+        } catch (BrokerException e) {
+            throw new UserError(ExitCode.CONFLICT, "the configuration does not fit the journal: " + e.getMessage(), e);
+        } finally {
+            if (!started) {
+                broker.close();
+            }
+        }
+    }
+
+    private void activate(Standby standby, Optional<Path> webPage, LongSupplier clockNs) throws IOException {
+        FileJournal journal = new FileJournal(config.folder(), standby.reader(), config.syncs());
+        parts.push(journal);
+        loop = new BrokerLoop(config, standby.broker(), journal, clockNs);
+        loop.start();
+        parts.push(loop::stop);
+        HttpApi http = HttpApi.start(config.http(), this, this, webPage);
+        parts.push(http);
+        addresses.put("http", new HostPort(config.http().host(), http.port()));
+        for (ClientProtocol protocol : config.protocols()) {
+            Path folder = Files.createDirectories(config.folder().resolve("protocols").resolve(protocol.name()));
+            parts.push(protocol.start(this, config.file(), "protocols." + protocol.name(), folder, addresses));
+        }
+    }
+
+    public ClientPort port() {
+        return this;
+    }
+
+    /** Where it listens, by protocol. */
+    public Map<String, HostPort> addresses() {
+        return Collections.unmodifiableMap(addresses);
+    }
+
+    /** Completes when it has stopped, exceptionally if it has failed. */
+    public CompletableFuture<Void> ended() {
+        return loop.ended;
+    }
+
+    @Override
+    public CompletableFuture<OrderView> request(Input.Request request) {
+        return loop.request(request);
+    }
+
+    @Override
+    public <T> CompletableFuture<T> read(Function<Reports, T> query) {
+        return loop.read(query);
+    }
+
+    @Override
+    public boolean isOperator(String name, String secret) {
+        return BrokerConfig.OPERATOR.equals(name) && hasSecret(name, secret);
+    }
+
+    @Override
+    public boolean authenticate(String client, String secret) {
+        return !BrokerConfig.OPERATOR.equals(client) && hasSecret(client, secret);
+    }
+
+    private boolean hasSecret(String name, String secret) {
+        String expected = name == null ? null : config.secrets().get(name);
+        return expected != null
+                && secret != null
+                && MessageDigest.isEqual(secret.getBytes(StandardCharsets.UTF_8), expected.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public List<Instrument> instruments() {
+        return config.setup().products().stream().map(Setup.Product::instrument).toList();
+    }
+
+    @Override
+    public CompletableFuture<OrderView> submit(String client, OrderRequest request) {
+        return request(new Input.Submit(client, request));
+    }
+
+    @Override
+    public CompletableFuture<OrderView> cancel(String client, String clientOrderId) {
+        return request(new Input.Cancel(client, clientOrderId));
+    }
+
+    @Override
+    public CompletableFuture<OrderView> replace(String client, String clientOrderId, String newClientOrderId, long lots, long limitPriceMicros) {
+        return request(new Input.Replace(client, clientOrderId, newClientOrderId, lots, limitPriceMicros));
+    }
+
+    @Override
+    public CompletableFuture<OrderView> status(String client, String clientOrderId) {
+        return read(reports -> reports.order(client, clientOrderId));
+    }
+
+    @Override
+    public Subscription executions(String client, long afterSequence, Consumer<Execution> listener) {
+        return loop.feeds.follow(EXECUTIONS, client, afterSequence, listener);
+    }
+
+    @Override
+    public Subscription confirmations(String client, long afterSequence, Consumer<Confirmation> listener) {
+        return loop.feeds.follow(CONFIRMATIONS, client, afterSequence, listener);
+    }
+
+    @Override
+    public Subscription payments(String client, long afterSequence, Consumer<Payment> listener) {
+        return loop.feeds.follow(PAYMENTS, client, afterSequence, listener);
+    }
+
+    @Override
+    public Subscription books(Consumer<BookView> listener) {
+        return loop.feeds.books(instruments(), listener);
+    }
+
+    /** Resting children stay at their venues; the next broker takes them over. */
+    @Override
+    public void close() {
+        while (!parts.isEmpty()) {
+            CloseHelper.quietClose(parts.pop());
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package org.calx.broker.run;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.calx.broker.core.Broker;
+import org.calx.broker.journal.JournalReader;
+
+/** Follows a folder's journal until it gets the folder's lock. The system frees that lock when its holder dies. */
+final class Standby implements AutoCloseable {
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    private final Path folder;
+    private final FileChannel lockFile;
+    private Broker broker = new Broker();
+    private JournalReader reader;
+
+    Standby(Path folder) throws IOException {
+        this.folder = Files.createDirectories(folder);
+        lockFile = FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    }
+
+    /** @return false if it was stopped first */
+    boolean awaitTurn(BooleanSupplier stopped, Runnable onWaiting) throws IOException {
+        for (boolean first = true; !tryLock(); first = false) {
+            if (first) {
+                onWaiting.run();
+            }
+            if (stopped.getAsBoolean()) {
+                return false;
+            }
+            catchUp();
+            LockSupport.parkNanos(POLL_NS);
+        }
+        catchUp();
+        return true;
+    }
+
+    private boolean tryLock() throws IOException {
+        try {
+            return lockFile.tryLock() != null;
+        } catch (OverlappingFileLockException _) {
+            return false;
+        }
+    }
+
+    private void catchUp() throws IOException {
+        List<Path> files = JournalReader.files(folder);
+        if (files.isEmpty()) {
+            return;
+        }
+        if (reader == null || !reader.file().equals(files.getLast())) {
+            reader = new JournalReader(files.getLast());
+            broker = new Broker();
+        }
+        try {
+            reader.read(entry -> entry.replay(broker));
+        } catch (IllegalStateException e) {
+            throw new IOException(reader.file() + ": " + e.getMessage(), e);
+        }
+    }
+
+    Broker broker() {
+        return broker;
+    }
+
+    /** Null if there is no journal yet. */
+    JournalReader reader() {
+        return reader;
+    }
+
+    @Override
+    public void close() throws IOException {
+        lockFile.close();
+    }
+}
