@@ -6,5 +6,5 @@ import picocli.CommandLine.Command;
 @Command(
         name = "broker",
         description = "Run a broker that routes clients' orders over several venues.",
-        subcommands = {ConvertCommand.class})
+        subcommands = {BrokerCommands.Run.class, BrokerCommands.Strategies.class, BrokerCommands.ReplayJournal.class, ConvertCommand.class})
 public final class BrokerCommand {}
