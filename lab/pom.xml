@@ -13,6 +13,8 @@
     <dependency><groupId>org.calx</groupId><artifactId>fix</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>risk</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>maker</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>broker</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>protocols</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>index</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>operations</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>grid</artifactId></dependency>

@@ -12,9 +12,9 @@ const resolve = { alias: { 'calx-exchange': `${sdk}index.ts` } };
 
 const output = { target: 'es2022', assetsInlineLimit: 0, chunkSizeWarningLimit: 300 };
 
-/** The market maker's page is a build of its own in `maker/`: another process serves it, and the exchange's page keeps its chunks. */
-const makerPage: Plugin = {
-  name: 'maker-page',
+/** A participant's page is a build of its own in `NAME/`: another process serves it, and the exchange's page keeps its chunks. */
+const participantPage = (name: string): Plugin => ({
+  name: `${name}-page`,
   apply: 'build',
   async writeBundle({ dir }) {
     const { root } = this.environment.config;
@@ -24,13 +24,13 @@ const makerPage: Plugin = {
       resolve,
       logLevel: 'warn',
       plugins: [react()],
-      build: { ...output, outDir: `${dir}/maker`, rolldownOptions: { input: `${root}/maker.html` } },
+      build: { ...output, outDir: `${dir}/${name}`, rolldownOptions: { input: `${root}/${name}.html` } },
     });
   },
-};
+});
 
 export default defineConfig({
-  plugins: [react(), makerPage],
+  plugins: [react(), participantPage('maker'), participantPage('broker')],
   resolve,
   build: output,
   server: {

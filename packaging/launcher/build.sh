@@ -144,7 +144,7 @@ build_ui() {
       || say "Node 20.19 or newer is not here, so the exchange runs without its web page"
     return 0
   fi
-  is_newer "$state/ui.stamp" ui/package.json ui/package-lock.json ui/index.html ui/maker.html ui/vite.config.ts ui/tsconfig.json \
+  is_newer "$state/ui.stamp" ui/package.json ui/package-lock.json ui/index.html ui/maker.html ui/broker.html ui/vite.config.ts ui/tsconfig.json \
     ui/public ui/src sdk/typescript/src || [ ! -f "$root/ui/dist/index.html" ] || return 0
   : >"$state/ui.log"
   install_ui || return 1

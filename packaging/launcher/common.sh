@@ -50,7 +50,7 @@ run_exchange() {
   [ -f "$app_jar" ] || die 5 "$app_jar is not built; run ./calx build"
   need_letters
   case $1 in
-    demo | gateway | node | publisher | maker | market | service | operate) at_the_end_of_memory=-XX:+ExitOnOutOfMemoryError ;;
+    demo | gateway | node | publisher | maker | broker | market | service | operate) at_the_end_of_memory=-XX:+ExitOnOutOfMemoryError ;;
     *) at_the_end_of_memory= ;;
   esac
   # The market maker at work, or trading a day again, values its options in vectors, which takes a tenth of a second more to start.

@@ -21,6 +21,7 @@ import org.calx.cluster.FolderInUseException;
 import org.calx.index.PriceFileException;
 import org.calx.index.ReferencePrices;
 import org.calx.lab.abuse.SupervisionDemo;
+import org.calx.lab.broker.BrokerDemo;
 import org.calx.lab.chain.ChainDemo;
 import org.calx.lab.demo.DemoConfig;
 import org.calx.lab.demo.DemoGuests;
@@ -98,6 +99,12 @@ final class DemoCommand implements Callable<Integer> {
     private boolean chain;
 
     @Option(
+            names = "--broker",
+            description =
+                    "Also run a broker that routes over this exchange and a simulated second venue. Needs one node.")
+    private boolean broker;
+
+    @Option(
             names = "--seed",
             paramLabel = "N",
             description = "Random seed for the simulated traders (default: ${DEFAULT-VALUE}).")
@@ -146,6 +153,9 @@ final class DemoCommand implements Callable<Integer> {
                 .map(_ -> (url, token, folder) -> Provider.startLocal(url, token, folder, LOCAL_CORE_PRICE))));
         services.add(new DemoRecords());
         services.add(new FinanceDemo());
+        if (broker) {
+            services.add(new BrokerDemo());
+        }
         if (supervision) {
             services.add(new SupervisionDemo());
         }
@@ -206,6 +216,9 @@ final class DemoCommand implements Callable<Integer> {
         }
         if (provider != null && (!"local".equals(provider) || nodes != 1)) {
             throw wrong("--provider must be local, and needs --nodes 1");
+        }
+        if (broker && nodes != 1) {
+            throw wrong("--broker needs --nodes 1");
         }
         if (chain && nodes != 1) {
             throw wrong("--chain needs --nodes 1");

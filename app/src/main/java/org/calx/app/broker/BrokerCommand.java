@@ -6,5 +6,10 @@ import picocli.CommandLine.Command;
 @Command(
         name = "broker",
         description = "Run a broker that routes clients' orders over several venues.",
-        subcommands = {BrokerCommands.Run.class, BrokerCommands.Strategies.class, BrokerCommands.ReplayJournal.class, ConvertCommand.class})
+        subcommands = {
+            BrokerCommands.Run.class,
+            BrokerCommands.Strategies.class,
+            BrokerCommands.ReplayJournal.class,
+            ConvertCommand.class
+        })
 public final class BrokerCommand {}

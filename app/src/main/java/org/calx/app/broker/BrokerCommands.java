@@ -32,22 +32,29 @@ final class BrokerCommands {
         private Path file;
 
         @Override
-        @SuppressWarnings("try")
         public void run() {
             BrokerConfig config = BrokerConfig.read(file);
             CompletableFuture<Void> stop = new CompletableFuture<>();
-            Optional<Path> page = Optional.ofNullable(System.getProperty("calx.ui")).map(Path::of);
-            try (Ending ending = Ending.on(() -> stop.complete(null));
-                    RunningBroker broker = RunningBroker.start(config, page, stop::isDone, () -> System.out.println("standby: another broker has " + config.folder()))
-                            .orElse(null)) {
+            Optional<Path> page =
+                    Optional.ofNullable(System.getProperty("calx.ui")).map(Path::of);
+            Ending ending = Ending.on(() -> stop.complete(null));
+            try (RunningBroker broker = RunningBroker.start(
+                            config,
+                            page,
+                            stop::isDone,
+                            () -> System.out.println("standby: another broker has " + config.folder()))
+                    .orElse(null)) {
                 if (broker != null) {
                     System.out.println(broker.addresses().entrySet().stream()
-                            .map(each -> each.getKey() + " " + each.getValue().host() + ":" + each.getValue().port())
+                            .map(each -> each.getKey() + " " + each.getValue().host() + ":"
+                                    + each.getValue().port())
                             .collect(Collectors.joining(", ", "active: ", "")));
                     CompletableFuture.anyOf(stop, broker.ended()).join();
                 }
             } catch (CompletionException e) {
                 throw new UserError(ExitCode.FAILED, "the broker has stopped: " + e.getCause(), e);
+            } finally {
+                ending.close();
             }
         }
     }
@@ -66,17 +73,25 @@ final class BrokerCommands {
                 return;
             }
             System.out.println(ROW.formatted("strategy", "rule", "measure", "parameters"));
-            Strategy.descriptions().forEach(each -> System.out.println(
-                    ROW.formatted(each.name(), each.rule(), each.measure(), String.join(", ", each.parameters())).strip()));
+            Strategy.descriptions()
+                    .forEach(each -> System.out.println(ROW.formatted(
+                                    each.name(), each.rule(), each.measure(), String.join(", ", each.parameters()))
+                            .strip()));
         }
     }
 
-    @Command(name = "replay", description = "Run a journal again, check that every decision is the same, and report the costs.")
+    @Command(
+            name = "replay",
+            description = "Run a journal again, check that every decision is the same, and report the costs.")
     static final class ReplayJournal implements Runnable {
         @Parameters(paramLabel = "PATH", description = "The broker's data folder, or one journal file.")
         private Path path;
 
-        @Option(names = "--order", paramLabel = "ID", description = "Also print this order's decisions, children and costs, by the client's or the broker's id. Implies --json.")
+        @Option(
+                names = "--order",
+                paramLabel = "ID",
+                description =
+                        "Also print this order's decisions, children and costs, by the client's or the broker's id. Implies --json.")
         private String order;
 
         @Option(names = "--json", description = "Print one line of JSON for each journal file.")
@@ -85,13 +100,18 @@ final class BrokerCommands {
         @Override
         public void run() {
             try {
-                List<Path> files = Files.isDirectory(path) ? JournalReader.files(path) : Stream.of(path).filter(Files::exists).toList();
+                List<Path> files = Files.isDirectory(path)
+                        ? JournalReader.files(path)
+                        : Stream.of(path).filter(Files::exists).toList();
                 if (files.isEmpty()) {
                     throw new UserError(ExitCode.NOT_FOUND, "there is no journal at " + path);
                 }
                 boolean found = false;
                 for (Path file : files) {
-                    Replay replay = Replay.of(file, view -> view.clientOrderId().equals(order) || String.valueOf(view.orderId()).equals(order));
+                    Replay replay = Replay.of(
+                            file,
+                            view -> view.clientOrderId().equals(order)
+                                    || String.valueOf(view.orderId()).equals(order));
                     found |= !replay.orders().isEmpty();
                     print(replay);
                 }
@@ -108,10 +128,14 @@ final class BrokerCommands {
                 System.out.println(Json.write(replay));
                 return;
             }
-            System.out.println(replay.file() + ": " + replay.inputs() + " inputs, " + replay.decisions() + " decisions, all identical");
-            replay.clients().forEach(row -> System.out.println("  client " + row.client() + ": " + row.orders() + " orders, shortfall " + row.shortfallBps() + " bps"));
-            replay.venues().forEach(row -> System.out.println(
-                    "  venue " + row.venue() + ": " + row.fills() + " fills, " + row.arrivalBps() + " bps against arrival, markouts " + row.markoutBps() + " bps"));
+            System.out.println(replay.file() + ": " + replay.inputs() + " inputs, " + replay.decisions()
+                    + " decisions, all identical");
+            replay.clients()
+                    .forEach(row -> System.out.println("  client " + row.client() + ": " + row.orders()
+                            + " orders, shortfall " + row.shortfallBps() + " bps"));
+            replay.venues()
+                    .forEach(row -> System.out.println("  venue " + row.venue() + ": " + row.fills() + " fills, "
+                            + row.arrivalBps() + " bps against arrival, markouts " + row.markoutBps() + " bps"));
         }
     }
 }

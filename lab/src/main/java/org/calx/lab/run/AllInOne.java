@@ -109,7 +109,10 @@ final class AllInOne implements DemoVenue {
                 List.of());
         GatewayConfig config = GatewayConfig.local(settings.port(), keys)
                 .withNotes(() -> notes)
-                .withServices(services.stream().map(DemoServiceHost::endpoint).toList())
+                .withServices(services.stream()
+                        .filter(host -> host.service().isRegistered())
+                        .map(DemoServiceHost::endpoint)
+                        .toList())
                 .withOthers(() -> List.of(member()));
         if (settings.webPage().isPresent()) {
             config = config.withTerminal(settings.webPage().get());
@@ -158,10 +161,14 @@ final class AllInOne implements DemoVenue {
         Map<Integer, SigningKey> serviceKeys = new TreeMap<>();
         Map<Integer, Set<Privilege>> privileges = new TreeMap<>();
         for (DemoServiceHost host : services) {
-            serviceKeys.put(host.service().senderId(), host.key());
-            privileges.put(
-                    host.service().senderId(),
-                    ServiceProvider.named(host.service().name()).orElseThrow().privileges());
+            if (host.service().isRegistered()) {
+                serviceKeys.put(host.service().senderId(), host.key());
+                privileges.put(
+                        host.service().senderId(),
+                        ServiceProvider.named(host.service().name())
+                                .orElseThrow()
+                                .privileges());
+            }
             apiKeys.addAll(host.service().staff());
             for (DemoParticipant participant : host.service().participants()) {
                 participants.add(participant);

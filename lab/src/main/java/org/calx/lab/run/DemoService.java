@@ -13,6 +13,11 @@ public interface DemoService {
     /** The name of its {@code ServiceProvider}. */
     String name();
 
+    /** False for a participant's own system, such as a broker: it has no provider, and only its participants run. */
+    default boolean isRegistered() {
+        return true;
+    }
+
     /** Its sender id, from 70 to 89. Demo folders store it, so it never changes. */
     int senderId();
 

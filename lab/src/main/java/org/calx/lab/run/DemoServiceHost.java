@@ -96,7 +96,9 @@ final class DemoServiceHost implements AutoCloseable {
             }
             AutoCloseable prepared = null;
             try {
-                if (!stopping) {
+                if (!stopping && !service.isRegistered()) {
+                    participants = ending ? null : startParticipants(url, notices);
+                } else if (!stopping) {
                     prepared = service.prepare(new DemoService.Context(url, folder, secrets, settings));
                     Files.writeString(configPath(), service.config());
                     run(node, url, notices);

@@ -20,6 +20,7 @@ import picocli.CommandLine.Command;
             MarginBench.class,
             SettlementBench.class,
             PricingBench.class,
+            BrokerBench.class,
             MakerBench.class,
             MakerWeekBench.class,
             MakerReplayBench.class,

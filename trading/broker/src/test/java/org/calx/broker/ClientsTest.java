@@ -24,14 +24,20 @@ import org.junit.jupiter.api.Test;
 
 class ClientsTest {
     private static Desk desk(Setup.Limits limits, Setup.Charges charges, long depositDollars) {
-        List<Setup.Client> clients = List.of(new Setup.Client("ann", "", 0, limits, charges), Samples.client("fund", "ann", charges), Samples.client("bob", "", charges));
-        Desk desk = new Desk(Samples.setup(List.of(venue("a")), clients, true)).quote("a", 249, 251, 1_000).run(10);
+        List<Setup.Client> clients = List.of(
+                new Setup.Client("ann", "", 0, limits, charges),
+                Samples.client("fund", "ann", charges),
+                Samples.client("bob", "", charges));
+        Desk desk = new Desk(Samples.setup(List.of(venue("a")), clients, true))
+                .quote("a", 249, 251, 1_000)
+                .run(10);
         desk.rig.apply(new Input.Pay("ann", "USD", depositDollars * DOLLAR, "deposit"));
         return desk;
     }
 
     private static void rejected(BrokerException.Reason reason, Runnable request) {
-        assertThatThrownBy(request::run).isInstanceOfSatisfying(BrokerException.class, e -> assertThat(e.reason()).isEqualTo(reason));
+        assertThatThrownBy(request::run).isInstanceOfSatisfying(BrokerException.class, e -> assertThat(e.reason())
+                .isEqualTo(reason));
     }
 
     @Test
@@ -54,8 +60,12 @@ class ClientsTest {
         Desk desk = desk(Samples.LIMITS, Samples.FREE, 2_000);
         String id = desk.buy("", 10, 240);
         rejected(BrokerException.Reason.INSUFFICIENT_CREDIT, () -> desk.buy("", 1, 240));
-        rejected(BrokerException.Reason.INSUFFICIENT_CREDIT, () -> desk.rig.apply(new Input.Replace("ann", id, id, 11, 2_400_000)));
-        rejected(BrokerException.Reason.INSUFFICIENT_CREDIT, () -> desk.rig.apply(new Input.Pay("ann", "USD", -1, "out")));
+        rejected(
+                BrokerException.Reason.INSUFFICIENT_CREDIT,
+                () -> desk.rig.apply(new Input.Replace("ann", id, id, 11, 2_400_000)));
+        rejected(
+                BrokerException.Reason.INSUFFICIENT_CREDIT,
+                () -> desk.rig.apply(new Input.Pay("ann", "USD", -1, "out")));
         desk.run(10).rig.apply(new Input.Cancel("ann", id));
         desk.run(10).rig.apply(new Input.Pay("ann", "USD", -500 * DOLLAR, "out"));
         desk.rig.apply(new Input.Pay("ann", "USD", -500 * DOLLAR, "out"));
@@ -76,8 +86,10 @@ class ClientsTest {
         rejected(BrokerException.Reason.ACCOUNT_FROZEN, () -> desk.submit("ann", Side.SELL, "", 21, 0));
         desk.submit("ann", Side.SELL, "", 5, 0);
         desk.run(10).rig.apply(new Input.TakeOver("ann", H100));
-        assertThat(desk.run(200).rig.reports().accounts()).allMatch(account -> account.positions().isEmpty());
-        assertThat(desk.rig.reports().account("ann").cashMicros()).isEqualTo(7_300 * DOLLAR - (5 * 16 + 15 * 15) * Desk.LOT_CENT);
+        assertThat(desk.run(200).rig.reports().accounts())
+                .allMatch(account -> account.positions().isEmpty());
+        assertThat(desk.rig.reports().account("ann").cashMicros())
+                .isEqualTo(7_300 * DOLLAR - (5 * 16 + 15 * 15) * Desk.LOT_CENT);
     }
 
     @Test
@@ -93,12 +105,16 @@ class ClientsTest {
 
     @Test
     void allocatedAccountsGetTheSameAveragePrice() {
-        Desk desk = desk(Samples.LIMITS, Samples.FREE, 100_000).offer("a", 250, 3).run(10);
+        Desk desk =
+                desk(Samples.LIMITS, Samples.FREE, 100_000).offer("a", 250, 3).run(10);
         desk.buy("", 10, 0, "allocate", "ann:1,fund:2");
         List<Confirmation> confirmations = desk.run(10).rig.broker().feed().confirmations();
         assertThat(confirmations).extracting(Confirmation::lots).containsExactly(3L, 7L);
-        assertThat(confirmations).extracting(Confirmation::amountMicros).containsExactly(3 * 730 * 2_507_000L, 7 * 730 * 2_507_000L);
-        assertThat(desk.rig.reports().account("fund").positions().get(H100).lots()).isEqualTo(7);
+        assertThat(confirmations)
+                .extracting(Confirmation::amountMicros)
+                .containsExactly(3 * 730 * 2_507_000L, 7 * 730 * 2_507_000L);
+        assertThat(desk.rig.reports().account("fund").positions().get(H100).lots())
+                .isEqualTo(7);
     }
 
     @Test
@@ -110,9 +126,15 @@ class ClientsTest {
         Reports reports = desk.run(1).rig.reports();
         assertThat(reports.statements("ann").getFirst().balances())
                 .containsExactly(new Statement.Balance("USD", 0, 9_990 * DOLLAR, 9_917 * DOLLAR, 2_000 * DOLLAR));
-        assertThat(reports.segregation().getFirst()).isEqualTo(new Segregation("2027-01-04", "USD", 9_927 * DOLLAR, 9_917 * DOLLAR, 0, 0, 10 * DOLLAR));
+        assertThat(reports.segregation().getFirst())
+                .isEqualTo(new Segregation("2027-01-04", "USD", 9_927 * DOLLAR, 9_917 * DOLLAR, 0, 0, 10 * DOLLAR));
         Broker resumed = new Broker();
-        Codec.decode(new Codec().encode(new Entry(desk.rig.nowNs(), new Input.Resume(desk.rig.broker().checkpoint().orElseThrow()), List.of()))).replay(resumed);
+        Codec.decode(new Codec()
+                        .encode(new Entry(
+                                desk.rig.nowNs(),
+                                new Input.Resume(desk.rig.broker().checkpoint().orElseThrow()),
+                                List.of())))
+                .replay(resumed);
         assertThat(resumed.reports().statements("ann")).isEqualTo(reports.statements("ann"));
         assertThat(resumed.reports().accounts()).isEqualTo(reports.accounts());
         assertThat(resumed.reports().segregation()).isEqualTo(reports.segregation());

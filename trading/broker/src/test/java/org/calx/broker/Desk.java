@@ -47,7 +47,8 @@ final class Desk {
     }
 
     static Setup.Venue offering(Setup.Venue venue, boolean dark, VenuePort.Feature... features) {
-        return new Setup.Venue(venue.name(), venue.currency(), venue.latencyNs(), dark, List.of(features), venue.contracts());
+        return new Setup.Venue(
+                venue.name(), venue.currency(), venue.latencyNs(), dark, List.of(features), venue.contracts());
     }
 
     SimulatedBook book(String venue) {
@@ -96,7 +97,10 @@ final class Desk {
     }
 
     long fills(String venue) {
-        return rig.venue(venue).history().values().stream().flatMap(List::stream).mapToLong(VenueFill::lots).sum();
+        return rig.venue(venue).history().values().stream()
+                .flatMap(List::stream)
+                .mapToLong(VenueFill::lots)
+                .sum();
     }
 
     List<ChildOrder> sent(String venue) {
@@ -104,16 +108,24 @@ final class Desk {
     }
 
     long feesMicros() {
-        return rig.reports().costs().byVenue().stream().mapToLong(Costs.OfVenue::feesMicros).sum();
+        return rig.reports().costs().byVenue().stream()
+                .mapToLong(Costs.OfVenue::feesMicros)
+                .sum();
     }
 
     /** What ann has paid for all that she holds, plus the venues' fees. */
     long costMicros() {
-        return feesMicros() + rig.reports().account("ann").positions().values().stream().mapToLong(Account.Position::costMicros).sum();
+        return feesMicros()
+                + rig.reports().account("ann").positions().values().stream()
+                        .mapToLong(Account.Position::costMicros)
+                        .sum();
     }
 
     Reports.RouteView route(String venue) {
-        return rig.reports().routes().stream().filter(route -> route.venue().equals(venue)).findFirst().orElseThrow();
+        return rig.reports().routes().stream()
+                .filter(route -> route.venue().equals(venue))
+                .findFirst()
+                .orElseThrow();
     }
 
     String listing(String venue) {

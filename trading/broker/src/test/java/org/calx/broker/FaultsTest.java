@@ -12,9 +12,13 @@ class FaultsTest {
     private static void run(int runs) {
         long seed = Long.parseLong(System.getenv().getOrDefault("CALX_SEED", "1"));
         System.out.println("CALX_SEED=" + seed);
-        FaultRun.Tally tally = LongStream.range(0, runs).mapToObj(i -> FaultRun.run(seed * 100_000 + i)).reduce(FaultRun.Tally::plus).orElseThrow();
+        FaultRun.Tally tally = LongStream.range(0, runs)
+                .mapToObj(i -> FaultRun.run(seed * 100_000 + i))
+                .reduce(FaultRun.Tally::plus)
+                .orElseThrow();
         System.out.println(tally);
-        assertThat(List.of(tally.orders(), tally.fills(), tally.crashes(), tally.stepsWithUnknownLots())).allMatch(count -> count > runs);
+        assertThat(List.of(tally.orders(), tally.fills(), tally.crashes(), tally.stepsWithUnknownLots()))
+                .allMatch(count -> count > runs);
     }
 
     @Test

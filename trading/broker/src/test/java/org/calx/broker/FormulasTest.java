@@ -24,12 +24,19 @@ import org.junit.jupiter.api.Test;
 class FormulasTest {
     @Test
     void sweepOrdersLevelsByNetCost() {
-        for (Map.Entry<String, Long> expected : Map.of("sweep", 109_809L, "best-net", 109_809L).entrySet()) {
+        for (Map.Entry<String, Long> expected :
+                Map.of("sweep", 109_809L, "best-net", 109_809L).entrySet()) {
             Desk desk = new Desk(Samples.venue("a", 1, 1_500_000, 0), Samples.venue("b", 1, 10 * DOLLAR, 0));
-            String id = desk.quote("a", 249, 250, 30).offer("a", 251, 50).quote("b", 249, 250, 40).run(10).buy(expected.getKey(), 60, 0);
+            String id = desk.quote("a", 249, 250, 30)
+                    .offer("a", 251, 50)
+                    .quote("b", 249, 250, 40)
+                    .run(10)
+                    .buy(expected.getKey(), 60, 0);
             assertThat(desk.run(10).costMicros()).isEqualTo(expected.getValue() * DOLLAR);
             assertThat(desk.detail(id).decisions().getFirst().alternatives())
-                    .contains(new Decision.Alternative("b", 40, 40 * 1_835 * DOLLAR), new Decision.Alternative("sweep", 60, 109_809 * DOLLAR));
+                    .contains(
+                            new Decision.Alternative("b", 40, 40 * 1_835 * DOLLAR),
+                            new Decision.Alternative("sweep", 60, 109_809 * DOLLAR));
         }
     }
 
@@ -45,7 +52,9 @@ class FormulasTest {
     }
 
     private static double[] slices(AlmgrenChriss model) {
-        return IntStream.range(0, 5).mapToDouble(step -> 1_000 * (model.shareLeft(step, 5) - model.shareLeft(step + 1, 5))).toArray();
+        return IntStream.range(0, 5)
+                .mapToDouble(step -> 1_000 * (model.shareLeft(step, 5) - model.shareLeft(step + 1, 5)))
+                .toArray();
     }
 
     @Test
@@ -55,7 +64,8 @@ class FormulasTest {
         assertThat(costAndRisk(slices(model))).isCloseTo(29_213.45, within(0.01));
         assertThat(costAndRisk(slices(new AlmgrenChriss(10, 0.05, 0.01, 0)))).isCloseTo(40_500, within(0.01));
         assertThat(slices(new AlmgrenChriss(1e9, 1e-18, 0, 1e9))[0]).isEqualTo(1_000);
-        assertThatThrownBy(() -> new AlmgrenChriss(10, 0.005, 0.01, 0.0002)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> new AlmgrenChriss(10, 0.005, 0.01, 0.0002))
+                .isInstanceOf(IllegalArgumentException.class);
     }
 
     private static double expectedCost(List<ContKukanov.Queue> queues, long... resting) {
@@ -81,7 +91,8 @@ class FormulasTest {
                 best = Math.min(best, expectedCost(two, first, second));
             }
         }
-        assertThat(expectedCost(two, ContKukanov.restingLots(100, two, 5, 1.5, 20))).isEqualTo(best);
+        assertThat(expectedCost(two, ContKukanov.restingLots(100, two, 5, 1.5, 20)))
+                .isEqualTo(best);
     }
 
     @Test
@@ -92,7 +103,9 @@ class FormulasTest {
                 1_000,
                 new Shortfall.Traded(800, 800 * 730 * 2_530_000L, 1_200 * DOLLAR),
                 new Shortfall.Benchmarks(2_500_000, 2_510_000, 2_560_000));
-        assertThat(shortfall).isEqualTo(new Shortfall(5_840 * DOLLAR, 11_680 * DOLLAR, 8_760 * DOLLAR, 1_200 * DOLLAR, 1_825_000 * DOLLAR));
+        assertThat(shortfall)
+                .isEqualTo(new Shortfall(
+                        5_840 * DOLLAR, 11_680 * DOLLAR, 8_760 * DOLLAR, 1_200 * DOLLAR, 1_825_000 * DOLLAR));
         assertThat(shortfall.totalBps().doubleValue()).isCloseTo(150.6, within(0.05));
     }
 
@@ -102,13 +115,15 @@ class FormulasTest {
                 new Statement.Balance("USD", 0, 0, 10_000, 8_000),
                 new Statement.Balance("USD", 0, 0, 4_000, 5_000),
                 new Statement.Balance("USD", 0, 0, -1_500, 0));
-        assertThat(Segregation.of("day", "USD", 12_500, clients)).isEqualTo(new Segregation("day", "USD", 12_500, 14_000, 1_500, 1_000, -2_500));
+        assertThat(Segregation.of("day", "USD", 12_500, clients))
+                .isEqualTo(new Segregation("day", "USD", 12_500, 14_000, 1_500, 1_000, -2_500));
     }
 
     @Test
     void splitsByLargestRemainder() {
         assertThat(Amounts.split(10, new long[] {1, 1, 1})).containsExactly(4, 3, 3);
         assertThat(Amounts.split(7, new long[] {10, 0, 55, 35})).containsExactly(1, 0, 4, 2);
-        assertThat(Amounts.split(Long.MAX_VALUE, new long[] {999_999_999, 999_999_999})).containsExactly(1L << 62, (1L << 62) - 1);
+        assertThat(Amounts.split(Long.MAX_VALUE, new long[] {999_999_999, 999_999_999}))
+                .containsExactly(1L << 62, (1L << 62) - 1);
     }
 }

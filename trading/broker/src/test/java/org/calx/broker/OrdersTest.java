@@ -22,7 +22,10 @@ import org.calx.model.Side;
 import org.junit.jupiter.api.Test;
 
 class OrdersTest {
-    private final Desk desk = new Desk(venue("a"), venue("b")).quote("a", 249, 250, 50).quote("b", 249, 251, 50).run(10);
+    private final Desk desk = new Desk(venue("a"), venue("b"))
+            .quote("a", 249, 250, 50)
+            .quote("b", 249, 251, 50)
+            .run(10);
 
     private void loseEverything(String venue, boolean lost) {
         desk.rig.venue(venue).link().inject(lost ? 1 : 0, new SplittableRandom(0));
@@ -50,7 +53,8 @@ class OrdersTest {
         assertThat(desk.run(200).fills("b")).isEqualTo(10);
         desk.rig.apply(new Input.Fill("a", new VenueFill(child, "late", 10, 250 * CENT, 0)));
         assertThat(desk.order(id).filledLots()).isEqualTo(10);
-        assertThat(desk.rig.reports().account(Setup.HOUSE).positions().get(H100).lots()).isEqualTo(10);
+        assertThat(desk.rig.reports().account(Setup.HOUSE).positions().get(H100).lots())
+                .isEqualTo(10);
         assertThat(desk.run(200).rig.reports().account(Setup.HOUSE).positions()).isEmpty();
         assertThat(desk.route("a").breaks()).singleElement().asString().contains("went to the house");
     }
@@ -70,8 +74,10 @@ class OrdersTest {
     void aRepeatedRequestIsTheSameOrder() {
         OrderRequest request = new OrderRequest("x", H100, Side.BUY, 5, 0, "", Map.of());
         long id = desk.rig.apply(new Input.Submit("ann", request)).orderId();
-        assertThat(desk.run(10).rig.apply(new Input.Submit("ann", request)).orderId()).isEqualTo(id);
-        assertThatThrownBy(() -> desk.rig.apply(new Input.Submit("ann", new OrderRequest("x", H100, Side.BUY, 6, 0, "", Map.of()))))
+        assertThat(desk.run(10).rig.apply(new Input.Submit("ann", request)).orderId())
+                .isEqualTo(id);
+        assertThatThrownBy(() -> desk.rig.apply(
+                        new Input.Submit("ann", new OrderRequest("x", H100, Side.BUY, 6, 0, "", Map.of()))))
                 .hasMessageContaining("earlier order");
         assertThat(desk.run(10).fills("a")).isEqualTo(5);
     }
@@ -115,7 +121,13 @@ class OrdersTest {
                 Desk.clients(),
                 Samples.policy(true)));
         mixed.rig.venue("cn").book("NODE").add(Side.SELL, 140 * DOLLAR, 5);
-        assertThat(mixed.quote("a", 244, 250, 50).run(10).rig.reports().book(H100).asks().getFirst())
+        assertThat(mixed.quote("a", 244, 250, 50)
+                        .run(10)
+                        .rig
+                        .reports()
+                        .book(H100)
+                        .asks()
+                        .getFirst())
                 .isEqualTo(new BookView.Level("cn", 2_450_000, 2_451_918, 40));
         mixed.buy("sweep", 20, 0);
         assertThat(mixed.run(10).fills("cn")).isEqualTo(2);

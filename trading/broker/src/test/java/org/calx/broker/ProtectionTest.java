@@ -36,7 +36,9 @@ class ProtectionTest {
             assertThat(desk.listing("b")).isEqualTo("open");
             assertThat(desk.order(resting).workingLots()).isZero();
             assertThat(desk.fills("a")).isZero();
-            assertThat(desk.detail(taking).decisions().getFirst().excluded()).extracting(Decision.Exclusion::venue).containsExactly("a");
+            assertThat(desk.detail(taking).decisions().getFirst().excluded())
+                    .extracting(Decision.Exclusion::venue)
+                    .containsExactly("a");
         }
     }
 
@@ -79,9 +81,16 @@ class ProtectionTest {
     void aFloodedFeedIsLeftOutForAWhile() {
         Desk desk = market("a", "b");
         for (int i = 0; i < 2_001; i++) {
-            desk.rig.apply(new Input.Book("a", new VenueBook(H100, desk.book("a").levels(Side.BUY), desk.book("a").levels(Side.SELL))));
+            desk.rig.apply(new Input.Book(
+                    "a",
+                    new VenueBook(
+                            H100,
+                            desk.book("a").levels(Side.BUY),
+                            desk.book("a").levels(Side.SELL))));
         }
-        assertThat(desk.rig.reports().book(H100).asks()).extracting(BookView.Level::venue).containsExactly("b");
+        assertThat(desk.rig.reports().book(H100).asks())
+                .extracting(BookView.Level::venue)
+                .containsExactly("b");
         assertThat(desk.run(6_500).listing("a")).isEqualTo("open");
     }
 
@@ -90,12 +99,15 @@ class ProtectionTest {
         Trials.Sniped undefended = Trials.sniping(1, false, 10);
         assertThat(undefended.lossMicros()).isPositive();
         assertThat(Trials.sniping(1, true, 10).lossMicros()).isZero();
-        assertThat(Trials.sniping(1, true, 1).lossMicros()).isLessThan(Trials.sniping(1, false, 1).lossMicros());
+        assertThat(Trials.sniping(1, true, 1).lossMicros())
+                .isLessThan(Trials.sniping(1, false, 1).lossMicros());
     }
 
     @Test
     void twoClientsNeverTradeWithEachOtherWhereTheVenueForbidsIt() {
-        Desk desk = new Desk(Desk.offering(venue("a"), false)).quote("a", 247, 253, 50).run(10);
+        Desk desk = new Desk(Desk.offering(venue("a"), false))
+                .quote("a", 247, 253, 50)
+                .run(10);
         desk.submit("bob", Side.SELL, "sweep", 10, 250);
         desk.run(10).buy("sweep", 10, 251);
         assertThat(desk.run(7_000).fills("a")).isZero();

@@ -32,7 +32,7 @@ class StrategiesTest {
 
     /** The baseline takes no parameters. */
     private static String buy(Desk desk, String strategy, long lots, long limitCents, String... parameters) {
-        return desk.buy(strategy, lots, limitCents, strategy.equals("best-price") ? new String[0] : parameters);
+        return desk.buy(strategy, lots, limitCents, "best-price".equals(strategy) ? new String[0] : parameters);
     }
 
     private static double costOfAll(Desk desk, String id) {
@@ -43,7 +43,10 @@ class StrategiesTest {
     @Test
     void directedObeys() {
         beats("directed", strategy -> {
-            Desk desk = new Desk(venue("a"), venue("b")).quote("a", 249, 250, 50).quote("b", 249, 251, 50).run(10);
+            Desk desk = new Desk(venue("a"), venue("b"))
+                    .quote("a", 249, 250, 50)
+                    .quote("b", 249, 251, 50)
+                    .run(10);
             buy(desk, strategy, 10, 0, "venue", "b");
             return 10 - desk.run(10).fills("b");
         });
@@ -53,7 +56,10 @@ class StrategiesTest {
     void bestNetCountsFees() {
         beats("best-net", strategy -> {
             Desk desk = new Desk(Samples.venue("a", 1, 10 * DOLLAR, 0), venue("b"));
-            String id = desk.quote("a", 249, 250, 50).quote("b", 249, 251, 50).run(10).buy(strategy, 10, 0);
+            String id = desk.quote("a", 249, 250, 50)
+                    .quote("b", 249, 251, 50)
+                    .run(10)
+                    .buy(strategy, 10, 0);
             return costOfAll(desk.run(10), id);
         });
     }
@@ -61,7 +67,10 @@ class StrategiesTest {
     @Test
     void sweepUsesEveryVenue() {
         beats("sweep", strategy -> {
-            Desk desk = new Desk(venue("a"), venue("b")).quote("a", 249, 250, 10).offer("a", 255, 50).quote("b", 249, 251, 50);
+            Desk desk = new Desk(venue("a"), venue("b"))
+                    .quote("a", 249, 250, 10)
+                    .offer("a", 255, 50)
+                    .quote("b", 249, 251, 50);
             String id = desk.run(10).buy(strategy, 40, 0);
             return costOfAll(desk.run(10), id);
         });
@@ -70,7 +79,9 @@ class StrategiesTest {
     @Test
     void timedSweepArrivesBeforeMakersPull() {
         ToDoubleFunction<String> unfilled = strategy -> {
-            Desk desk = new Desk(venue("near"), Samples.venue("far", 20, 0, 0)).quote("near", 249, 250, 50).quote("far", 249, 250, 50);
+            Desk desk = new Desk(venue("near"), Samples.venue("far", 20, 0, 0))
+                    .quote("near", 249, 250, 50)
+                    .quote("far", 249, 250, 50);
             long[] noticedNs = {Long.MAX_VALUE};
             desk.rig.venue("near").onArrival(_ -> noticedNs[0] = desk.rig.nowNs() + 5_000_000);
             desk.rig.pace(1, () -> desk.book("far").withdraw(Side.SELL, _ -> desk.rig.nowNs() >= noticedNs[0]));
@@ -85,7 +96,8 @@ class StrategiesTest {
     @Test
     void wholeFillLeavesNoPart() {
         beats("whole-fill", strategy -> {
-            Desk desk = new Desk(venue("a"), venue("b")).quote("a", 249, 250, 10).quote("b", 249, 251, 40);
+            Desk desk =
+                    new Desk(venue("a"), venue("b")).quote("a", 249, 250, 10).quote("b", 249, 251, 40);
             String id = desk.run(10).buy(strategy, 40, 251, "time_in_force", "ioc");
             return 40 - desk.run(10).order(id).filledLots();
         });
@@ -106,10 +118,15 @@ class StrategiesTest {
     @Test
     void leastMarginClosesTheBrokersPosition() {
         beats("least-margin", strategy -> {
-            Desk desk = new Desk(venue("a"), venue("b")).quote("a", 249, 250, 50).quote("b", 249, 251, 50).run(10);
+            Desk desk = new Desk(venue("a"), venue("b"))
+                    .quote("a", 249, 250, 50)
+                    .quote("b", 249, 251, 50)
+                    .run(10);
             desk.submit("bob", Side.SELL, "directed", 20, 0, "venue", "b");
             desk.run(10).buy(strategy, 25, 0);
-            return desk.run(20).rig.reports().routes().stream().mapToLong(route -> Math.abs(route.listings().getFirst().positionLots())).sum();
+            return desk.run(20).rig.reports().routes().stream()
+                    .mapToLong(route -> Math.abs(route.listings().getFirst().positionLots()))
+                    .sum();
         });
     }
 
@@ -124,7 +141,10 @@ class StrategiesTest {
     @Test
     void shortestQueueWaitsLess() {
         beats("shortest-queue", strategy -> {
-            Desk desk = new Desk(venue("a"), venue("b")).quote("a", 249, 251, 100).quote("b", 249, 251, 200).run(10);
+            Desk desk = new Desk(venue("a"), venue("b"))
+                    .quote("a", 249, 251, 100)
+                    .quote("b", 249, 251, 200)
+                    .run(10);
             Map<String, Long> flow = Map.of("a", 1L, "b", 10L);
             sellers(desk, flow, 5);
             String id = desk.buy(strategy, 5, 249);
@@ -143,8 +163,9 @@ class StrategiesTest {
             sellers(desk, Map.of("a", 1L), 600);
             String id = buy(desk, strategy, 100, 0, "duration", "15s");
             sellers(desk, Map.of("a", 1L), 160);
-            if (strategy.equals("passive-split")) {
-                assertThat(desk.detail(id).decisions().getFirst().children()).extracting(Decision.Placed::type)
+            if ("passive-split".equals(strategy)) {
+                assertThat(desk.detail(id).decisions().getFirst().children())
+                        .extracting(Decision.Placed::type)
                         .containsExactly(ChildOrder.Type.LIMIT, ChildOrder.Type.IMMEDIATE_OR_CANCEL);
             }
             return costOfAll(desk, id);
@@ -177,7 +198,8 @@ class StrategiesTest {
         String id = buy(desk, strategy, 100, 249, parameters);
         long shown = 0;
         for (int i = 0; i < 40; i++) {
-            shown = Math.max(shown, desk.run(150).book("a").levels(Side.BUY).getFirst().lots());
+            shown = Math.max(
+                    shown, desk.run(150).book("a").levels(Side.BUY).getFirst().lots());
             desk.offer("a", 249, 5);
         }
         assertThat(desk.order(id).filledLots()).isEqualTo(100);
@@ -187,7 +209,8 @@ class StrategiesTest {
     @Test
     void icebergShowsLessWithOrWithoutTheVenuesHelp() {
         beats("iceberg", strategy -> largestBidShown(venue("a"), strategy, "display_lots", "10"));
-        assertThat(largestBidShown(Desk.offering(venue("a"), false), "iceberg", "display_lots", "10")).isLessThanOrEqualTo(10);
+        assertThat(largestBidShown(Desk.offering(venue("a"), false), "iceberg", "display_lots", "10"))
+                .isLessThanOrEqualTo(10);
     }
 
     @Test
@@ -197,10 +220,16 @@ class StrategiesTest {
 
     /** The price rises by a cent in each of ten seconds, and others trade these lots in them. */
     private static Desk rising(String strategy, List<Long> volumes, long lots, String... parameters) {
-        List<Long> curve = IntStream.range(0, 86_400).mapToObj(second -> volumes.get(second % volumes.size())).toList();
+        List<Long> curve = IntStream.range(0, 86_400)
+                .mapToObj(second -> volumes.get(second % volumes.size()))
+                .toList();
         Desk desk = new Desk(new Setup(
-                "USD", Map.of("USD", Setup.ONE_NANOS), List.of(new Setup.Product(Samples.H100, -1, curve, List.of())),
-                List.of(venue("a")), Desk.clients(), Samples.policy(true)));
+                "USD",
+                Map.of("USD", Setup.ONE_NANOS),
+                List.of(new Setup.Product(Samples.H100, -1, curve, List.of())),
+                List.of(venue("a")),
+                Desk.clients(),
+                Samples.policy(true)));
         buy(desk.quote("a", 249, 250, 1_000).run(10), strategy, lots, 0, parameters);
         for (int second = 0; second < volumes.size(); second++) {
             desk.run(500).book("a").take(Side.BUY, 300 * CENT, volumes.get(second));
@@ -213,8 +242,14 @@ class StrategiesTest {
 
     @Test
     void twapTracksTheTimeAverageAndAddsUpExactly() {
-        beats("twap", strategy -> Math.abs(rising(strategy, FLAT, 103, "duration", "10s").order("o1").averagePriceMicros() - 2_545_000));
-        assertThat(rising("twap", FLAT, 103, "duration", "10s").sent("a")).extracting(ChildOrder::lots)
+        beats(
+                "twap",
+                strategy -> Math.abs(rising(strategy, FLAT, 103, "duration", "10s")
+                                .order("o1")
+                                .averagePriceMicros()
+                        - 2_545_000));
+        assertThat(rising("twap", FLAT, 103, "duration", "10s").sent("a"))
+                .extracting(ChildOrder::lots)
                 .containsExactly(11L, 10L, 10L, 11L, 10L, 10L, 11L, 10L, 10L, 10L);
     }
 
@@ -222,24 +257,46 @@ class StrategiesTest {
     void vwapTracksTheVolumeAverage() {
         List<Long> volumes = List.of(10L, 10L, 10L, 10L, 10L, 10L, 10L, 110L, 110L, 110L);
         long vwapMicros = 2_500_000 + CENT * (10 * 21 + 110 * 24) / 400;
-        ToDoubleFunction<String> error = strategy -> Math.abs(rising(strategy, volumes, 400, "duration", "10s").order("o1").averagePriceMicros() - vwapMicros);
+        ToDoubleFunction<String> error = strategy -> Math.abs(
+                rising(strategy, volumes, 400, "duration", "10s").order("o1").averagePriceMicros() - vwapMicros);
         beats("vwap", error);
         assertThat(error.applyAsDouble("vwap")).isLessThan(error.applyAsDouble("twap") / 10);
     }
 
     @Test
     void participationKeepsToItsShare() {
-        beats("participation", strategy -> Math.abs(rising(strategy, FLAT, 900, "rate", "0.2").fills("a") - 250));
+        beats(
+                "participation",
+                strategy -> Math.abs(rising(strategy, FLAT, 900, "rate", "0.2").fills("a") - 250));
         assertThat(rising("participation", FLAT, 900, "rate", "0.2").fills("a")).isEqualTo(250);
     }
 
     /** Expected cost plus risk in the model's own terms, for the slices that were really sent. */
     @Test
     void leastImpactBalancesCostAndRisk() {
-        String[] model = {"duration", "5s", "slices", "5", "volatility", "10", "temporary_impact", "0.05", "permanent_impact", "0.01", "risk_aversion", "0.0002"};
-        Function<String, List<Long>> slices = strategy -> rising(strategy, FLAT, 1_000, model).sent("a").stream().map(ChildOrder::lots).toList();
+        String[] model = {
+            "duration",
+            "5s",
+            "slices",
+            "5",
+            "volatility",
+            "10",
+            "temporary_impact",
+            "0.05",
+            "permanent_impact",
+            "0.01",
+            "risk_aversion",
+            "0.0002"
+        };
+        Function<String, List<Long>> slices = strategy -> rising(strategy, FLAT, 1_000, model).sent("a").stream()
+                .map(ChildOrder::lots)
+                .toList();
         assertThat(slices.apply("least-impact")).containsExactly(483L, 252L, 135L, 77L, 53L);
-        beats("least-impact", strategy -> FormulasTest.costAndRisk(slices.apply(strategy).stream().mapToDouble(Long::doubleValue).toArray()));
+        beats(
+                "least-impact",
+                strategy -> FormulasTest.costAndRisk(slices.apply(strategy).stream()
+                        .mapToDouble(Long::doubleValue)
+                        .toArray()));
     }
 
     @Test
@@ -256,7 +313,8 @@ class StrategiesTest {
     void darkFirstImprovesOnTheOffer() {
         beats("dark-first", strategy -> {
             Desk desk = new Desk(venue("lit"), Desk.offering(venue("pool"), true, VenuePort.Feature.MIN_QUANTITY));
-            String id = buy(desk.quote("lit", 249, 251, 50).offer("pool", 250, 15).run(10), strategy, 40, 0, "min_lots", "10");
+            String id = buy(
+                    desk.quote("lit", 249, 251, 50).offer("pool", 250, 15).run(10), strategy, 40, 0, "min_lots", "10");
             return costOfAll(desk.run(20), id);
         });
     }
@@ -265,18 +323,20 @@ class StrategiesTest {
     void clientsCrossAtTheMiddleOnlyAfterExposure() {
         beats("client-cross", strategy -> {
             Desk desk = new Desk(venue("a")).quote("a", 249, 251, 50).run(10);
-            desk.submit("bob", Side.SELL, "client-cross", 10, 0);
+            desk.submit("bob", Side.SELL, strategy, 10, 0);
             String id = desk.run(10).buy(strategy, 10, 0);
-            assertThat(desk.run(4_900).rig.reports().order("bob", "o1").filledLots()).isZero();
-            desk.run(300).book("a").withdraw(Side.SELL, _ -> true);
-            return strategy.equals("best-price") ? 10.0 * 251 * LOT_CENT : costOfAll(desk, id);
+            assertThat(desk.run(4_900).order(id).filledLots()).isEqualTo("client-cross".equals(strategy) ? 0 : 10);
+            return costOfAll(desk.run(300), id);
         });
     }
 
     @Test
     void requestQuotesTakesAQuoteOnlyIfItBeatsTheSweep() {
         BiFunction<String, Long, Double> cost = (strategy, quoteCents) -> {
-            Desk desk = new Desk(venue("a")).quote("a", 249, 250, 10).offer("a", 256, 90).run(10);
+            Desk desk = new Desk(venue("a"))
+                    .quote("a", 249, 250, 10)
+                    .offer("a", 256, 90)
+                    .run(10);
             desk.rig.venue("a").quote(quoteCents * CENT);
             String id = desk.buy(strategy, 100, 0);
             return costOfAll(desk.run(600), id);
@@ -287,12 +347,18 @@ class StrategiesTest {
 
     private static Desk withSubstitute(String strategy, String... parameters) {
         Instrument b200 = new Instrument("B200", "USD", 730, CENT, 0);
-        List<Setup.Contract> contracts = Stream.of("H100", "B200").map(name -> new Setup.Contract(name, name, 1, Setup.ONE_NANOS, CENT, 0, 0)).toList();
+        List<Setup.Contract> contracts = Stream.of("H100", "B200")
+                .map(name -> new Setup.Contract(name, name, 1, Setup.ONE_NANOS, CENT, 0, 0))
+                .toList();
         Desk desk = new Desk(new Setup(
                 "USD",
                 Map.of("USD", Setup.ONE_NANOS),
                 List.of(
-                        new Setup.Product(Samples.H100, -1, List.of(), List.of(new Setup.Substitute("b200", Map.of("B200", 500_000L), true))),
+                        new Setup.Product(
+                                Samples.H100,
+                                -1,
+                                List.of(),
+                                List.of(new Setup.Substitute("b200", Map.of("B200", 500_000L), true))),
                         new Setup.Product(b200, -1, List.of(), List.of())),
                 List.of(new Setup.Venue("a", "USD", 0, false, List.of(), contracts)),
                 Desk.clients(),
@@ -304,8 +370,10 @@ class StrategiesTest {
 
     @Test
     void substituteBuysTheCheaperGpuOnlyWithConsent() {
-        beats("substitute", strategy -> withSubstitute(strategy, "allow", "b200").costMicros());
-        assertThat(withSubstitute("substitute", "allow", "b200").order("o1/1").filledLots()).isEqualTo(10);
+        beats("substitute", strategy -> withSubstitute(strategy, "allow", "b200")
+                .costMicros());
+        assertThat(withSubstitute("substitute", "allow", "b200").order("o1/1").filledLots())
+                .isEqualTo(10);
         assertThat(withSubstitute("substitute").order("o1").filledLots()).isEqualTo(20);
     }
 }

@@ -35,24 +35,33 @@ final class BackOffice {
         Client client = state.client(payment.client());
         String currency = payment.currency();
         long amount = payment.amountMicros();
-        State.require(currency != null && state.rateNanos.containsKey(currency), "the currency must be one of " + state.rateNanos.keySet());
+        State.require(
+                currency != null && state.rateNanos.containsKey(currency),
+                "the currency must be one of " + state.rateNanos.keySet());
         String key = "pay " + client.name() + " " + payment.reference();
         if (isRepeated(key, payment.reference(), amount)) {
             return;
         }
-        State.require(Math.abs(state.bankMicros.getOrDefault(currency, 0L) + amount) <= MAX_AMOUNT_MICROS, "the bank balance would be too large");
+        State.require(
+                Math.abs(state.bankMicros.getOrDefault(currency, 0L) + amount) <= MAX_AMOUNT_MICROS,
+                "the bank balance would be too large");
         if (amount < 0) {
-            long free = credit.availableMicros(client) - client.terms.creditLineMicros() + state.toBase(currency, amount);
+            long free =
+                    credit.availableMicros(client) - client.terms.creditLineMicros() + state.toBase(currency, amount);
             boolean segregated = client != state.house()
-                    || segregation().stream().noneMatch(row -> row.currency().equals(currency) && row.excessMicros() < -amount);
+                    || segregation().stream()
+                            .noneMatch(row -> row.currency().equals(currency) && row.excessMicros() < -amount);
             if (free < 0 || client.account.cashMicros().getOrDefault(currency, 0L) < -amount || !segregated) {
-                throw new BrokerException(BrokerException.Reason.INSUFFICIENT_CREDIT, client.name() + " does not have that much free");
+                throw new BrokerException(
+                        BrokerException.Reason.INSUFFICIENT_CREDIT, client.name() + " does not have that much free");
             }
         }
         state.references.put(key, amount);
         state.bankMicros.merge(currency, amount, Long::sum);
         client.account.post(state.nowNs, Statement.Kind.PAYMENT, payment.reference(), currency, amount);
-        state.feed.payments().add(new Payment(++state.sequence, state.nowNs, client.name(), currency, amount, payment.reference()));
+        state.feed
+                .payments()
+                .add(new Payment(++state.sequence, state.nowNs, client.name(), currency, amount, payment.reference()));
     }
 
     void transfer(Input.Transfer transfer) {
@@ -73,7 +82,8 @@ final class BackOffice {
                 "the amount must not be zero, or more than 100,000,000,000");
         Long earlier = state.references.get(key);
         if (earlier != null && earlier != amountMicros) {
-            throw new BrokerException(BrokerException.Reason.DUPLICATE_ID, "the reference " + reference + " has another amount");
+            throw new BrokerException(
+                    BrokerException.Reason.DUPLICATE_ID, "the reference " + reference + " has another amount");
         }
         return earlier != null;
     }
@@ -81,15 +91,20 @@ final class BackOffice {
     void takeOver(Client client, Market market) {
         long lots = client.account.lots(market.name());
         State.require(lots != 0 && client != state.house(), client.name() + " has no position to take over");
-        State.require(client.open.stream().noneMatch(open -> open.market == market), "cancel the client's orders first");
+        State.require(
+                client.open.stream().noneMatch(open -> open.market == market), "cancel the client's orders first");
         move(client, market, -lots, market.markMicros, "taken over");
         move(state.house(), market, lots, market.markMicros, "taken over from " + client.name());
     }
 
     void settle(Market market, long priceMicros) {
-        State.require(priceMicros > 0 && priceMicros / 10 <= market.markMicros, "the price must be positive, and at most ten times the mark");
+        State.require(
+                priceMicros > 0 && priceMicros / 10 <= market.markMicros,
+                "the price must be positive, and at most ten times the mark");
         State.require(market.open.isEmpty(), "cancel the instrument's orders first");
-        state.clients.values().forEach(client -> move(client, market, -client.account.lots(market.name()), priceMicros, "settled"));
+        state.clients
+                .values()
+                .forEach(client -> move(client, market, -client.account.lots(market.name()), priceMicros, "settled"));
         for (Listing listing : market.listings) {
             listing.route.cashMicros += venueValueMicros(listing, priceMicros);
             listing.positionLots = 0;
@@ -98,14 +113,23 @@ final class BackOffice {
 
     private long venueValueMicros(Listing listing, long priceMicros) {
         Instrument instrument = listing.market.instrument();
-        return state.convert(Amounts.value(instrument, listing.positionLots, priceMicros), instrument.currency(), listing.route.venue.currency());
+        return state.convert(
+                Amounts.value(instrument, listing.positionLots, priceMicros),
+                instrument.currency(),
+                listing.route.venue.currency());
     }
 
     private void move(Client client, Market market, long signedLots, long priceMicros, String reference) {
         long lots = Math.abs(signedLots);
         if (lots > 0) {
             Side side = signedLots > 0 ? Side.BUY : Side.SELL;
-            client.account.trade(state.nowNs, reference, market.instrument(), side, lots, Amounts.value(market.instrument(), lots, priceMicros));
+            client.account.trade(
+                    state.nowNs,
+                    reference,
+                    market.instrument(),
+                    side,
+                    lots,
+                    Amounts.value(market.instrument(), lots, priceMicros));
         }
     }
 
@@ -137,7 +161,9 @@ final class BackOffice {
         state.segregation.addAll(segregation());
         for (Client client : state.clients.values()) {
             client.statements.add(client.account.statement(date(), state));
-            client.statements.subList(0, Math.max(0, client.statements.size() - KEPT_STATEMENTS)).clear();
+            client.statements
+                    .subList(0, Math.max(0, client.statements.size() - KEPT_STATEMENTS))
+                    .clear();
             client.account.openDay();
         }
         state.day = today();
@@ -150,7 +176,10 @@ final class BackOffice {
         if (limit >= 0 && Math.abs(lots) > limit && house.open.stream().noneMatch(open -> open.market == market)) {
             Side side = lots > 0 ? Side.SELL : Side.BUY;
             try {
-                intake.submit(house, new OrderRequest("hedge-" + state.lastId, market.name(), side, Math.abs(lots), 0, "", Map.of()));
+                intake.submit(
+                        house,
+                        new OrderRequest(
+                                "hedge-" + state.lastId, market.name(), side, Math.abs(lots), 0, "", Map.of()));
             } catch (BrokerException _) {
                 // There is no price or no venue yet; the next tick tries again.
             }
@@ -159,7 +188,8 @@ final class BackOffice {
 
     /** The business date, which is that of the day's end, in days since the epoch. */
     long today() {
-        return Math.floorDiv(state.nowNs - state.policy().dayEndNs(), DAY_NS) + (state.policy().dayEndNs() == 0 ? 0 : 1);
+        return Math.floorDiv(state.nowNs - state.policy().dayEndNs(), DAY_NS)
+                + (state.policy().dayEndNs() == 0 ? 0 : 1);
     }
 
     String date() {
@@ -170,20 +200,26 @@ final class BackOffice {
     List<Segregation> segregation() {
         Map<String, Long> held = new TreeMap<>(state.bankMicros);
         for (Route route : state.routes.values()) {
-            held.merge(route.venue.currency(), route.account == null ? bookEquityMicros(route) : route.account.equityMicros(), Long::sum);
+            held.merge(
+                    route.venue.currency(),
+                    route.account == null ? bookEquityMicros(route) : route.account.equityMicros(),
+                    Long::sum);
         }
         Map<String, List<Statement.Balance>> balances = state.clients.values().stream()
                 .filter(client -> client != state.house())
                 .flatMap(client -> client.account.statement(date(), state).balances().stream())
                 .collect(Collectors.groupingBy(Statement.Balance::currency));
         return state.rateNanos.keySet().stream()
-                .map(currency -> Segregation.of(date(), currency, held.getOrDefault(currency, 0L), balances.getOrDefault(currency, List.of())))
+                .map(currency -> Segregation.of(
+                        date(), currency, held.getOrDefault(currency, 0L), balances.getOrDefault(currency, List.of())))
                 .toList();
     }
 
     /** What the broker's books say that it has at a venue, at the broker's marks. */
     long bookEquityMicros(Route route) {
         return route.cashMicros
-                + route.listings.values().stream().mapToLong(listing -> venueValueMicros(listing, listing.market.markMicros)).sum();
+                + route.listings.values().stream()
+                        .mapToLong(listing -> venueValueMicros(listing, listing.market.markMicros))
+                        .sum();
     }
 }

@@ -67,8 +67,14 @@ final class Booking {
         parent.valueMicros += value;
         long commission = commissionMicros(parent, parent.filledLots, parent.valueMicros) - parent.commissionMicros;
         parent.commissionMicros += commission;
-        state.house().account.post(
-                state.nowNs, Statement.Kind.MARKUP, reference, instrument.currency(), Amounts.value(instrument, lots, markup));
+        state.house()
+                .account
+                .post(
+                        state.nowNs,
+                        Statement.Kind.MARKUP,
+                        reference,
+                        instrument.currency(),
+                        Amounts.value(instrument, lots, markup));
         if (!parent.isAllocated()) {
             book(parent, parent.client, lots, value, commission);
         }
@@ -97,7 +103,9 @@ final class Booking {
         String reference = reference(parent);
         owner.account.trade(state.nowNs, reference, instrument, parent.side, lots, valueMicros);
         owner.account.post(state.nowNs, Statement.Kind.COMMISSION, reference, instrument.currency(), -commissionMicros);
-        state.house().account.post(state.nowNs, Statement.Kind.COMMISSION, reference, instrument.currency(), commissionMicros);
+        state.house()
+                .account
+                .post(state.nowNs, Statement.Kind.COMMISSION, reference, instrument.currency(), commissionMicros);
     }
 
     private static String reference(Parent parent) {
@@ -131,19 +139,21 @@ final class Booking {
             if (parent.isAllocated()) {
                 book(parent, owner, lots[i], values[i], commissions[i]);
             }
-            state.feed.confirmations().add(new Confirmation(
-                    ++state.sequence,
-                    state.nowNs,
-                    owner.name(),
-                    parent.id,
-                    parent.clientOrderId,
-                    instrument.name(),
-                    instrument.currency(),
-                    parent.side,
-                    lots[i],
-                    Amounts.averagePrice(instrument, parent.filledLots, parent.valueMicros),
-                    values[i],
-                    commissions[i]));
+            state.feed
+                    .confirmations()
+                    .add(new Confirmation(
+                            ++state.sequence,
+                            state.nowNs,
+                            owner.name(),
+                            parent.id,
+                            parent.clientOrderId,
+                            instrument.name(),
+                            instrument.currency(),
+                            parent.side,
+                            lots[i],
+                            Amounts.averagePrice(instrument, parent.filledLots, parent.valueMicros),
+                            values[i],
+                            commissions[i]));
         }
     }
 
@@ -152,6 +162,8 @@ final class Booking {
     }
 
     private void emit(Parent parent, Execution.Type type, String venue, long lots, long priceMicros) {
-        state.feed.executions().add(new Execution(++state.sequence, state.nowNs, type, parent.view(), venue, lots, priceMicros));
+        state.feed
+                .executions()
+                .add(new Execution(++state.sequence, state.nowNs, type, parent.view(), venue, lots, priceMicros));
     }
 }

@@ -35,7 +35,8 @@ final class Breaker {
             lock(listing, "malformed book");
         } else if (!book.bids().isEmpty()
                 && !book.asks().isEmpty()
-                && book.bids().getFirst().priceMicros() >= book.asks().getFirst().priceMicros()) {
+                && book.bids().getFirst().priceMicros()
+                        >= book.asks().getFirst().priceMicros()) {
             lock(listing, "crossed book");
         } else {
             long before = listing.middleMicros;
@@ -70,7 +71,8 @@ final class Breaker {
     /** Whether a venue's price is positive and small enough to compute with. */
     static boolean isPrice(Listing listing, long venueMicros) {
         double factor = Math.max(1, (double) listing.conversion.numerator() / listing.conversion.denominator());
-        return venueMicros > 0 && factor * venueMicros * listing.market.instrument().unitsPerLot() <= MAX_LOT_VALUE_MICROS;
+        return venueMicros > 0
+                && factor * venueMicros * listing.market.instrument().unitsPerLot() <= MAX_LOT_VALUE_MICROS;
     }
 
     private void countTraffic(Listing listing) {
@@ -90,7 +92,8 @@ final class Breaker {
         if (failed.isEmpty()) {
             listing.trustedMicros = listing.middleMicros > 0 ? listing.middleMicros : listing.trustedMicros;
             if (listing.status == Listing.Status.LOCKED) {
-                boolean quiet = state.nowNs - listing.statusNs >= state.policy().protection().quietNs();
+                boolean quiet = state.nowNs - listing.statusNs
+                        >= state.policy().protection().quietNs();
                 listing.status = quiet ? Listing.Status.PROBING : Listing.Status.LOCKED;
             } else if (listing.status != Listing.Status.PROBING) {
                 listing.status = Listing.Status.OPEN;
@@ -109,17 +112,23 @@ final class Breaker {
     /** Names the checks if two or more fail; otherwise it is empty. */
     private String failedChecks(Listing listing) {
         Market market = listing.market;
-        long shown = market.median(other -> other != listing && other.status != Listing.Status.LOCKED ? other.middleMicros : 0);
+        long shown = market.median(
+                other -> other != listing && other.status != Listing.Status.LOCKED ? other.middleMicros : 0);
         if (listing.middleMicros == 0 || shown > 0 && !deviates(listing, shown)) {
             return "";
         }
-        long peers = market.listings.stream().filter(other -> other != listing && other.isTrusted()).count();
+        long peers = market.listings.stream()
+                .filter(other -> other != listing && other.isTrusted())
+                .count();
         long mark = market.median(other -> other != listing && other.isTrusted() ? other.venueMarkMicros : 0);
         List<String> failed = new ArrayList<>();
         if (deviates(listing, listing.trustedMicros)) {
             failed.add("its last price");
         }
-        if (peers >= 2 && deviates(listing, market.median(other -> other != listing && other.isTrusted() ? other.middleMicros : 0))) {
+        if (peers >= 2
+                && deviates(
+                        listing,
+                        market.median(other -> other != listing && other.isTrusted() ? other.middleMicros : 0))) {
             failed.add("the other venues");
         }
         if (deviates(listing, mark > 0 ? mark : listing.venueMarkMicros)) {
@@ -129,7 +138,8 @@ final class Breaker {
     }
 
     private boolean deviates(Listing listing, long referenceMicros) {
-        long allowed = Amounts.floor(referenceMicros, state.policy().protection().deviationPpm(), Amounts.MILLION);
+        long allowed =
+                Amounts.floor(referenceMicros, state.policy().protection().deviationPpm(), Amounts.MILLION);
         return referenceMicros > 0 && Math.abs(listing.middleMicros - referenceMicros) > allowed;
     }
 

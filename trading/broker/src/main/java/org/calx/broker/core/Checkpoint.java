@@ -38,7 +38,8 @@ public record Checkpoint(
             boolean frozen,
             Map<String, Long> cashMicros,
             Map<String, Account.Position> positions,
-            List<Statement> statements, List<Statement.Line> lines,
+            List<Statement> statements,
+            List<Statement.Line> lines,
             List<OrderView> recentOrders) {}
 
     /** The broker's own books for one venue. Positions are by instrument. */

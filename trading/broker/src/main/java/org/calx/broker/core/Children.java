@@ -132,7 +132,8 @@ final class Children {
         if (child.finalLots < 0 && child.status != Child.Status.UNKNOWN) {
             await(child, child.status);
         }
-        child.finalLots = Math.max(child.finalLots, Math.clamp(report.filledLots(), 0, child.order.lots()) * child.lotSize);
+        child.finalLots =
+                Math.max(child.finalLots, Math.clamp(report.filledLots(), 0, child.order.lots()) * child.lotSize);
         child.reason = report.reason() == null ? "" : report.reason();
         if (report.status() == ChildReport.Status.REJECTED) {
             child.listing.rejectedUntilNs = state.nowNs + REJECT_PAUSE_NS;

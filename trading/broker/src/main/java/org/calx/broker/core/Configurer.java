@@ -18,7 +18,8 @@ final class Configurer {
             Setup.HOUSE,
             "",
             0,
-            new Setup.Limits(Long.MAX_VALUE, Long.MAX_VALUE / 10_000, Long.MAX_VALUE, Long.MAX_VALUE, Amounts.MILLION / 20),
+            new Setup.Limits(
+                    Long.MAX_VALUE, Long.MAX_VALUE / 10_000, Long.MAX_VALUE, Long.MAX_VALUE, Amounts.MILLION / 20),
             new Setup.Charges(0, 0, 0, 0));
 
     /** How long feeds and order ids outlive their journal file. */
@@ -42,8 +43,14 @@ final class Configurer {
                 state.rateNanos.put(currency, rate);
             }
         });
-        state.markets.keySet().retainAll(setup.products().stream().map(product -> product.instrument().name()).toList());
-        state.routes.keySet().retainAll(setup.venues().stream().map(Setup.Venue::name).toList());
+        state.markets
+                .keySet()
+                .retainAll(setup.products().stream()
+                        .map(product -> product.instrument().name())
+                        .toList());
+        state.routes
+                .keySet()
+                .retainAll(setup.venues().stream().map(Setup.Venue::name).toList());
         for (Setup.Product product : setup.products()) {
             Market market = state.markets.computeIfAbsent(product.instrument().name(), _ -> new Market());
             market.product = product;
@@ -51,7 +58,9 @@ final class Configurer {
         }
         setup.venues().forEach(this::apply);
         Stream.concat(Stream.of(HOUSE), setup.clients().stream()).forEach(terms -> {
-            state.clients.computeIfAbsent(terms.name(), name -> new Client(new Account(name, Map.of(), Map.of(), List.of()))).terms = terms;
+            state.clients.computeIfAbsent(
+                            terms.name(), name -> new Client(new Account(name, Map.of(), Map.of(), List.of())))
+                    .terms = terms;
         });
         convertListings();
     }
@@ -72,14 +81,21 @@ final class Configurer {
     }
 
     private void check(Setup setup) {
-        State.require(state.setup == null || state.setup.currency().equals(setup.currency()), "the broker's currency cannot change");
+        State.require(
+                state.setup == null || state.setup.currency().equals(setup.currency()),
+                "the broker's currency cannot change");
         for (Market market : state.markets.values()) {
             Instrument old = market.instrument();
-            boolean used = !market.open.isEmpty() || state.clients.values().stream().anyMatch(client -> client.account.lots(old.name()) != 0);
+            boolean used = !market.open.isEmpty()
+                    || state.clients.values().stream().anyMatch(client -> client.account.lots(old.name()) != 0);
             boolean kept = setup.products().stream()
                     .map(Setup.Product::instrument)
-                    .anyMatch(next -> next.name().equals(old.name()) && next.unitsPerLot() == old.unitsPerLot() && next.currency().equals(old.currency()));
-            State.require(kept || !used, old.name() + " has positions or orders, so it must keep its currency and units-per-lot");
+                    .anyMatch(next -> next.name().equals(old.name())
+                            && next.unitsPerLot() == old.unitsPerLot()
+                            && next.currency().equals(old.currency()));
+            State.require(
+                    kept || !used,
+                    old.name() + " has positions or orders, so it must keep its currency and units-per-lot");
             market.listings.forEach(listing -> check(setup, listing));
         }
     }
@@ -87,12 +103,16 @@ final class Configurer {
     private static void check(Setup setup, Listing listing) {
         Setup.Contract old = listing.contract;
         boolean kept = setup.venues().stream()
-                .filter(venue -> venue.name().equals(listing.route.name()) && venue.currency().equals(listing.route.venue.currency()))
+                .filter(venue -> venue.name().equals(listing.route.name())
+                        && venue.currency().equals(listing.route.venue.currency()))
                 .flatMap(venue -> venue.contracts().stream())
-                .anyMatch(next -> next.instrument().equals(old.instrument()) && next.symbol().equals(old.symbol()) && next.lotSize() == old.lotSize());
+                .anyMatch(next -> next.instrument().equals(old.instrument())
+                        && next.symbol().equals(old.symbol())
+                        && next.lotSize() == old.lotSize());
         State.require(
                 kept || listing.positionLots == 0 && listing.live.isEmpty(),
-                old.instrument() + " has a position or orders at " + listing.route.name() + ", so its listing there must stay");
+                old.instrument() + " has a position or orders at " + listing.route.name()
+                        + ", so its listing there must stay");
     }
 
     /** Derives each listing's conversion and fees from the current rates. */
@@ -104,7 +124,9 @@ final class Configurer {
                 String to = listing.market.instrument().currency();
                 listing.conversion = from.equals(to)
                         ? new Conversion(contract.scaleNanos(), Setup.ONE_NANOS)
-                        : new Conversion(Amounts.ceil(contract.scaleNanos(), state.rateNanos.get(from), Setup.ONE_NANOS), state.rateNanos.get(to));
+                        : new Conversion(
+                                Amounts.ceil(contract.scaleNanos(), state.rateNanos.get(from), Setup.ONE_NANOS),
+                                state.rateNanos.get(to));
                 listing.takerFeeMicros = state.convert(contract.takerFeeMicros(), from, to) / contract.lotSize();
                 listing.makerFeeMicros = state.convert(contract.makerFeeMicros(), from, to) / contract.lotSize();
             }
@@ -115,7 +137,10 @@ final class Configurer {
         long sinceNs = state.nowNs - KEPT_NS;
         Map<String, Long> marks = new TreeMap<>();
         state.markets.forEach((name, market) -> marks.put(name, market.markMicros));
-        List<Setup.Client> terms = state.clients.values().stream().filter(client -> client != state.house()).map(client -> client.terms).toList();
+        List<Setup.Client> terms = state.clients.values().stream()
+                .filter(client -> client != state.house())
+                .map(client -> client.terms)
+                .toList();
         Setup setup = state.setup;
         return new Checkpoint(
                 new Setup(setup.currency(), setup.rateNanos(), setup.products(), setup.venues(), terms, setup.policy()),
@@ -127,17 +152,27 @@ final class Configurer {
                 marks,
                 state.bankMicros,
                 state.references,
-                state.clients.values().stream().map(client -> save(client, sinceNs)).toList(),
+                state.clients.values().stream()
+                        .map(client -> save(client, sinceNs))
+                        .toList(),
                 state.routes.values().stream().map(Configurer::save).toList(),
                 state.segregation,
                 new Checkpoint.Feed(
-                        state.feed.executions().stream().filter(item -> item.timestampNs() > sinceNs).toList(),
-                        state.feed.confirmations().stream().filter(item -> item.timestampNs() > sinceNs).toList(),
-                        state.feed.payments().stream().filter(item -> item.timestampNs() > sinceNs).toList()));
+                        state.feed.executions().stream()
+                                .filter(item -> item.timestampNs() > sinceNs)
+                                .toList(),
+                        state.feed.confirmations().stream()
+                                .filter(item -> item.timestampNs() > sinceNs)
+                                .toList(),
+                        state.feed.payments().stream()
+                                .filter(item -> item.timestampNs() > sinceNs)
+                                .toList()));
     }
 
     private Checkpoint.Client save(Client client, long sinceNs) {
-        Stream<OrderView> current = state.parents.values().stream().filter(parent -> parent.client == client).map(Parent::view);
+        Stream<OrderView> current = state.parents.values().stream()
+                .filter(parent -> parent.client == client)
+                .map(Parent::view);
         return new Checkpoint.Client(
                 client.name(),
                 client.frozen,
@@ -145,7 +180,9 @@ final class Configurer {
                 client.account.positions(),
                 client.statements,
                 client.account.lines(),
-                Stream.concat(client.earlierOrders.values().stream(), current).filter(order -> order.createdNs() > sinceNs).toList());
+                Stream.concat(client.earlierOrders.values().stream(), current)
+                        .filter(order -> order.createdNs() > sinceNs)
+                        .toList());
     }
 
     private static Checkpoint.Venue save(Route route) {
@@ -180,7 +217,10 @@ final class Configurer {
             Route route = state.route(venue.name());
             route.cashMicros = venue.cashMicros();
             route.breaks.putAll(venue.breaks());
-            route.listings.values().forEach(listing -> listing.positionLots = venue.positionLots().get(listing.market.name()));
+            route.listings
+                    .values()
+                    .forEach(listing ->
+                            listing.positionLots = venue.positionLots().get(listing.market.name()));
         }
         convertListings();
     }

@@ -41,7 +41,12 @@ public final class Costs {
      * @param markoutBps how far the mark had moved against the fills after 1, 10 and 60 seconds
      */
     public record OfVenue(
-            String venue, long fills, long valueMicros, long feesMicros, BigDecimal arrivalBps, List<BigDecimal> markoutBps) {}
+            String venue,
+            long fills,
+            long valueMicros,
+            long feesMicros,
+            BigDecimal arrivalBps,
+            List<BigDecimal> markoutBps) {}
 
     private record Traded(Child child, long timeNs, long lots, long priceMicros) {}
 
@@ -103,7 +108,8 @@ public final class Costs {
                 parent.side,
                 parent.lots,
                 new Shortfall.Traded(parent.filledLots, parent.valueMicros, parent.commissionMicros),
-                new Shortfall.Benchmarks(decision == 0 ? from.markMicros() : decision, from.markMicros(), to.markMicros()));
+                new Shortfall.Benchmarks(
+                        decision == 0 ? from.markMicros() : decision, from.markMicros(), to.markMicros()));
         long vwap = mean(to.volumeTimesPrice() - from.volumeTimesPrice(), to.volumeLots() - from.volumeLots(), from);
         long twap = mean(to.timeTimesPrice() - from.timeTimesPrice(), to.timeNs() - from.timeNs(), from);
         return new OfOrder(
@@ -132,7 +138,9 @@ public final class Costs {
         for (Parent parent : state.parents.values()) {
             String name = parent.client.name();
             OfClient before = clients.getOrDefault(name, new OfClient(name, 0, Shortfall.NONE, BigDecimal.ZERO));
-            Shortfall sum = before.shortfall().plus(inBase(of(parent).shortfall(), parent.market.instrument().currency()));
+            Shortfall sum = before.shortfall()
+                    .plus(inBase(
+                            of(parent).shortfall(), parent.market.instrument().currency()));
             clients.put(name, new OfClient(name, before.orders() + 1, sum, sum.totalBps()));
         }
         return List.copyOf(clients.values());

@@ -25,16 +25,20 @@ final class Credit {
         Instrument instrument = parent.market.instrument();
         long mark = parent.market.markMicros;
         if (lots > limits.orderLots()) {
-            throw new BrokerException(BrokerException.Reason.ORDER_SIZE_LIMIT, "an order may have at most " + limits.orderLots() + " lots");
+            throw new BrokerException(
+                    BrokerException.Reason.ORDER_SIZE_LIMIT,
+                    "an order may have at most " + limits.orderLots() + " lots");
         }
         if (limitMicros > 0 && parent.side.sign() * (limitMicros - Intake.worstMicros(parent, 0)) > 0) {
-            throw new BrokerException(BrokerException.Reason.PRICE_LIMIT, "the limit is too far through the mark of " + amount(mark));
+            throw new BrokerException(
+                    BrokerException.Reason.PRICE_LIMIT, "the limit is too far through the mark of " + amount(mark));
         }
         long maxValue = state.convert(limits.orderValueMicros(), state.setup.currency(), instrument.currency());
         if (Math.max(mark, limitMicros) > maxValue / instrument.unitsPerLot() / lots) {
             throw new BrokerException(
                     BrokerException.Reason.ORDER_SIZE_LIMIT,
-                    "an order may be worth at most " + amount(limits.orderValueMicros()) + " " + state.setup.currency());
+                    "an order may be worth at most " + amount(limits.orderValueMicros()) + " "
+                            + state.setup.currency());
         }
     }
 
@@ -42,17 +46,23 @@ final class Credit {
     void checkAccount(Client owner, Parent parent) {
         Setup.Limits limits = owner.terms.limits();
         if (owner.open.size() > limits.openOrders()) {
-            throw new BrokerException(BrokerException.Reason.OPEN_ORDER_LIMIT, owner.name() + " may have at most " + limits.openOrders() + " open orders");
+            throw new BrokerException(
+                    BrokerException.Reason.OPEN_ORDER_LIMIT,
+                    owner.name() + " may have at most " + limits.openOrders() + " open orders");
         }
         long worstLots = worstLots(owner, parent.market, parent.side);
         if (worstLots <= 0) {
             return;
         }
         if (owner.frozen) {
-            throw new BrokerException(BrokerException.Reason.ACCOUNT_FROZEN, owner.name() + " is frozen, and may only reduce its positions");
+            throw new BrokerException(
+                    BrokerException.Reason.ACCOUNT_FROZEN,
+                    owner.name() + " is frozen, and may only reduce its positions");
         }
         if (worstLots > limits.positionLots()) {
-            throw new BrokerException(BrokerException.Reason.POSITION_LIMIT, owner.name() + " may hold at most " + limits.positionLots() + " lots");
+            throw new BrokerException(
+                    BrokerException.Reason.POSITION_LIMIT,
+                    owner.name() + " may hold at most " + limits.positionLots() + " lots");
         }
         long available = availableMicros(owner);
         if (available < 0) {

@@ -21,10 +21,13 @@ public sealed interface Input {
     /** A request of a client or an operator. Only these can be rejected, which changes nothing. */
     sealed interface Request extends Input {}
 
+    /** See {@code ClientPort.submit}. */
     record Submit(String client, OrderRequest order) implements Request {}
 
+    /** See {@code ClientPort.cancel}. */
     record Cancel(String client, String clientOrderId) implements Request {}
 
+    /** See {@code ClientPort.replace}. */
     record Replace(String client, String clientOrderId, String newClientOrderId, long lots, long limitPriceMicros)
             implements Request {}
 
@@ -34,8 +37,10 @@ public sealed interface Input {
     /** Money has moved from the broker's bank to a venue, or back if negative. */
     record Transfer(String venue, long amountMicros, String reference) implements Request {}
 
+    /** A currency's new value in the broker's, in billionths. */
     record SetRate(String currency, long rateNanos) implements Request {}
 
+    /** An operator freezes a client, or lifts the freeze. */
     record SetFrozen(String client, boolean frozen) implements Request {}
 
     /** The house takes over a client's position at the mark. */
@@ -55,23 +60,33 @@ public sealed interface Input {
         String venue();
     }
 
+    /** The session has logged in. */
     record Connected(String venue) implements FromVenue {}
 
+    /** The session is lost. */
     record Disconnected(String venue, String reason) implements FromVenue {}
 
+    /** The top of a book. */
     record Book(String venue, VenueBook book) implements FromVenue {}
 
+    /** The feed has lost updates. */
     record Gap(String venue, String symbol) implements FromVenue {}
 
+    /** A public trade. */
     record Trade(String venue, String symbol, long priceMicros, long lots) implements FromVenue {}
 
+    /** The venue's mark or index. */
     record Mark(String venue, String symbol, long priceMicros) implements FromVenue {}
 
+    /** A child's status. */
     record Report(String venue, ChildReport report) implements FromVenue {}
 
+    /** A child's execution. */
     record Fill(String venue, VenueFill fill) implements FromVenue {}
 
+    /** A maker's answer to a request for quotes. */
     record Quote(String venue, long requestId, String quoteId, long priceMicros, long lots) implements FromVenue {}
 
+    /** The answer to a reconciliation. */
     record Reconciled(String venue, long requestId, VenueState state) implements FromVenue {}
 }

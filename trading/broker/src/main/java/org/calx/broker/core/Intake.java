@@ -44,7 +44,9 @@ final class Intake {
         }
         accept(parent);
         if (substituted) {
-            parent.stop(legs.stream().map(leg -> leg.clientOrderId).collect(Collectors.joining(", ", "substituted by ", "")));
+            parent.stop(legs.stream()
+                    .map(leg -> leg.clientOrderId)
+                    .collect(Collectors.joining(", ", "substituted by ", "")));
             legs.forEach(this::accept);
             legs.forEach(router::work);
         }
@@ -55,9 +57,14 @@ final class Intake {
     /** An order whose terms are valid, and which nothing knows yet. */
     Parent draft(Client client, OrderRequest request) {
         Market market = state.market(request.instrument());
-        State.require(request.side() != null && request.strategy() != null && request.parameters() != null, "the order is incomplete");
+        State.require(
+                request.side() != null && request.strategy() != null && request.parameters() != null,
+                "the order is incomplete");
         Strategy strategy = State.found(
-                Strategy.named(request.strategy()).orElse(null), BrokerException.Reason.UNKNOWN_STRATEGY, "strategy ", request.strategy());
+                Strategy.named(request.strategy()).orElse(null),
+                BrokerException.Reason.UNKNOWN_STRATEGY,
+                "strategy ",
+                request.strategy());
         Parameters parameters;
         try {
             parameters = Parameters.parse(strategy, request.parameters());
@@ -68,7 +75,8 @@ final class Intake {
         checkTerms(parent, parent.lots, parent.limitMicros);
         checkStrategy(parent);
         parent.worstMicros = worstMicros(parent, parent.limitMicros);
-        parent.owners = parent.isAllocated() ? owners(client, parameters.allocation().keySet()) : List.of(client);
+        parent.owners =
+                parent.isAllocated() ? owners(client, parameters.allocation().keySet()) : List.of(client);
         return parent;
     }
 
@@ -90,7 +98,8 @@ final class Intake {
         }
         State.require(limitMicros > 0 || parent.strategy != Strategy.LURK, "lurk needs a limit price");
         if (parent.market.markMicros == 0) {
-            throw new BrokerException(BrokerException.Reason.NO_PRICE, "no venue has shown a price for " + parent.market.name());
+            throw new BrokerException(
+                    BrokerException.Reason.NO_PRICE, "no venue has shown a price for " + parent.market.name());
         }
         credit.checkTerms(parent, lots, limitMicros);
     }
@@ -100,14 +109,23 @@ final class Intake {
         boolean possible = false;
         for (Listing listing : market.listings) {
             possible |= Survey.supports(parent.where(), parent.how(), listing.route)
-                    && (parent.where() != Strategy.Where.NAMED || listing.route.name().equals(parent.parameters.venue()));
+                    && (parent.where() != Strategy.Where.NAMED
+                            || listing.route.name().equals(parent.parameters.venue()));
         }
         if (!possible) {
             String venue = parent.parameters.venue();
-            State.require(false, "no venue " + (venue.isEmpty() ? "" : venue + " ") + "offers " + parent.strategy.label() + " for " + market.name());
+            State.require(
+                    false,
+                    "no venue " + (venue.isEmpty() ? "" : venue + " ") + "offers " + parent.strategy.label() + " for "
+                            + market.name());
         }
-        State.require(parent.strategy != Strategy.VWAP || !market.product.volumeCurve().isEmpty(), "vwap needs the instrument's volume-curve");
-        State.require(parent.parameters.decisionPriceMicros() / 10 <= market.markMicros, "decision_price is more than ten times the mark");
+        State.require(
+                parent.strategy != Strategy.VWAP
+                        || !market.product.volumeCurve().isEmpty(),
+                "vwap needs the instrument's volume-curve");
+        State.require(
+                parent.parameters.decisionPriceMicros() / 10 <= market.markMicros,
+                "decision_price is more than ten times the mark");
     }
 
     /** The limit, or for a market order the edge of the client's price band. */
@@ -167,7 +185,9 @@ final class Intake {
             throw new BrokerException(BrokerException.Reason.ORDER_CLOSED, "the order is being cancelled");
         }
         checkTerms(parent, request.lots(), request.limitPriceMicros());
-        State.require(request.limitPriceMicros() > 0 || parent.limitMicros == 0, "a limit order cannot become a market order");
+        State.require(
+                request.limitPriceMicros() > 0 || parent.limitMicros == 0,
+                "a limit order cannot become a market order");
         Parent.Replacement before = parent.replacement;
         parent.replacement = new Parent.Replacement(newId, request.lots(), request.limitPriceMicros());
         try {
@@ -201,7 +221,8 @@ final class Intake {
 
     private static void checkUnused(Client client, String id) {
         if (client.orders.containsKey(id) || client.earlierOrders.containsKey(id)) {
-            throw new BrokerException(BrokerException.Reason.DUPLICATE_ID, "the id " + id + " belongs to an earlier order");
+            throw new BrokerException(
+                    BrokerException.Reason.DUPLICATE_ID, "the id " + id + " belongs to an earlier order");
         }
     }
 }

@@ -101,7 +101,9 @@ final class Listing {
         for (VenueBook.Level level : shown.subList(0, depth.venueMicros.length)) {
             long lots = level.lots() * contract.lotSize();
             for (Child own : live) {
-                lots -= own.order.side() == side && own.order.priceMicros() == level.priceMicros() ? own.shownLots() : 0;
+                lots -= own.order.side() == side && own.order.priceMicros() == level.priceMicros()
+                        ? own.shownLots()
+                        : 0;
             }
             if (lots > 0) {
                 depth.venueMicros[levels.size()] = level.priceMicros();
@@ -119,7 +121,8 @@ final class Listing {
         long left = lots;
         for (int i = 0; i < depth.levels.size(); i++) {
             VenueBook.Level level = depth.levels.get(i);
-            long taken = takerSide.sign() * (venueMicros - depth.venueMicros[i]) >= 0 ? Math.min(left, level.lots()) : 0;
+            long taken =
+                    takerSide.sign() * (venueMicros - depth.venueMicros[i]) >= 0 ? Math.min(left, level.lots()) : 0;
             left -= taken;
             if (taken < level.lots()) {
                 depth.venueMicros[levels.size()] = depth.venueMicros[i];

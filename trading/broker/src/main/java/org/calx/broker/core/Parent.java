@@ -88,7 +88,11 @@ final class Parent {
     /** Each owner's part of these lots. */
     long[] shares(long totalLots) {
         return isAllocated()
-                ? Amounts.split(totalLots, parameters.allocation().values().stream().mapToLong(Long::longValue).toArray())
+                ? Amounts.split(
+                        totalLots,
+                        parameters.allocation().values().stream()
+                                .mapToLong(Long::longValue)
+                                .toArray())
                 : new long[] {totalLots};
     }
 

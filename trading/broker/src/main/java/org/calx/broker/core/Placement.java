@@ -28,8 +28,11 @@ final class Placement {
                 lots = Math.min(lots, vary(shown, id));
             }
         }
-        long minLots = listing.route.venue.dark() ? Math.min(lots, Math.ceilDiv(parent.parameters.minLots(), lotSize)) : 0;
-        long delayNs = parent.how() == Strategy.How.TOGETHER && !slice.rests() ? slowestNs - listing.route.venue.latencyNs() : 0;
+        long minLots =
+                listing.route.venue.dark() ? Math.min(lots, Math.ceilDiv(parent.parameters.minLots(), lotSize)) : 0;
+        long delayNs = parent.how() == Strategy.How.TOGETHER && !slice.rests()
+                ? slowestNs - listing.route.venue.latencyNs()
+                : 0;
         return new ChildOrder(
                 id,
                 listing.contract.symbol(),
@@ -75,7 +78,8 @@ final class Placement {
             return 0;
         }
         // Common prices are rounded down, so the next micro up belongs to the same level of the venue.
-        long roundTrip = parent.side == Side.BUY && listing.conversion.numerator() != listing.conversion.denominator() ? 1 : 0;
+        long roundTrip =
+                parent.side == Side.BUY && listing.conversion.numerator() != listing.conversion.denominator() ? 1 : 0;
         return parent.cap(listing.toVenue(price + roundTrip, parent.side), limit);
     }
 

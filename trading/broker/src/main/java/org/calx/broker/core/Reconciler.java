@@ -50,7 +50,9 @@ final class Reconciler {
 
     private void ask(Route route) {
         long id = state.nextId();
-        List<Child> asked = route.live.stream().filter(child -> child.status != Child.Status.HELD).toList();
+        List<Child> asked = route.live.stream()
+                .filter(child -> child.status != Child.Status.HELD)
+                .toList();
         List<ChildOrder> orders = asked.stream().map(child -> child.order).toList();
         route.askedNs = state.nowNs;
         route.queries.put(id, new Route.Query(state.nowNs, route.activity, asked));

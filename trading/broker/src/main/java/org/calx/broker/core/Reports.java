@@ -43,7 +43,8 @@ public final class Reports {
             long sentNs) {}
 
     /** An order with its last 200 children, its first and latest decisions, and its costs. */
-    public record OrderDetail(OrderView order, List<ChildView> children, List<Decision> decisions, Costs.OfOrder costs) {}
+    public record OrderDetail(
+            OrderView order, List<ChildView> children, List<Decision> decisions, Costs.OfOrder costs) {}
 
     /** A client's credit, in the broker's currency. */
     public record AccountView(
@@ -58,7 +59,8 @@ public final class Reports {
             Map<String, Account.Position> positions) {}
 
     /** One instrument at a venue. */
-    public record ListingView(String instrument, String status, String reason, long bookAgeNs, long fillRatePpm, long positionLots) {}
+    public record ListingView(
+            String instrument, String status, String reason, long bookAgeNs, long fillRatePpm, long positionLots) {}
 
     /**
      * A venue's health, and the broker's account there in the venue's currency.
@@ -103,13 +105,19 @@ public final class Reports {
 
     /** By the broker's id. */
     public OrderView order(long orderId) {
-        return State.found(state.parents.get(orderId), BrokerException.Reason.UNKNOWN_ORDER, "order ", orderId).view();
+        return State.found(state.parents.get(orderId), BrokerException.Reason.UNKNOWN_ORDER, "order ", orderId)
+                .view();
     }
 
     private Parent parent(String client, String clientOrderId) {
-        return State.found(state.client(client).orders.get(clientOrderId), BrokerException.Reason.UNKNOWN_ORDER, "order ", clientOrderId);
+        return State.found(
+                state.client(client).orders.get(clientOrderId),
+                BrokerException.Reason.UNKNOWN_ORDER,
+                "order ",
+                clientOrderId);
     }
 
+    /** An order from an earlier journal file has no children, decisions or costs here. */
     public OrderDetail detail(String client, String clientOrderId) {
         OrderView earlier = state.client(client).earlierOrders.get(clientOrderId);
         if (earlier != null) {
@@ -138,7 +146,8 @@ public final class Reports {
         List<OrderView> orders = new ArrayList<>();
         int ended = 0;
         for (Parent parent : state.parents.sequencedValues().reversed()) {
-            boolean own = client.equals(ClientPort.ALL_CLIENTS) || parent.client.name().equals(client);
+            boolean own = client.equals(ClientPort.ALL_CLIENTS)
+                    || parent.client.name().equals(client);
             if (own && (parent.end == null || ended++ < maxEnded)) {
                 orders.add(parent.view());
             }
@@ -153,7 +162,8 @@ public final class Reports {
 
     public BookView book(String instrument) {
         Market market = state.market(instrument);
-        return new BookView(instrument, market.bookSequence, state.nowNs, levels(market, Side.BUY), levels(market, Side.SELL));
+        return new BookView(
+                instrument, market.bookSequence, state.nowNs, levels(market, Side.BUY), levels(market, Side.SELL));
     }
 
     private static List<BookView.Level> levels(Market market, Side side) {
@@ -163,7 +173,11 @@ public final class Reports {
                         .map(level -> new BookView.Level(
                                 listing.route.name(),
                                 level.priceMicros(),
-                                level.priceMicros() - side.sign() * Decimals.divideHalfUp(listing.takerFeeMicros, market.instrument().unitsPerLot()),
+                                level.priceMicros()
+                                        - side.sign()
+                                                * Decimals.divideHalfUp(
+                                                        listing.takerFeeMicros,
+                                                        market.instrument().unitsPerLot()),
                                 level.lots())))
                 .sorted(Comparator.comparingLong(level -> -side.sign() * level.netPriceMicros()))
                 .toList();
@@ -191,14 +205,17 @@ public final class Reports {
     /** The last 31 days, and then today so far. */
     public List<Statement> statements(String name) {
         Client client = state.client(name);
-        return Stream.concat(client.statements.stream(), Stream.of(client.account.statement(date(), state))).toList();
+        return Stream.concat(client.statements.stream(), Stream.of(client.account.statement(date(), state)))
+                .toList();
     }
 
     /** Every past day, and then now. */
     public List<Segregation> segregation() {
-        return Stream.concat(state.segregation.stream(), office.segregation().stream()).toList();
+        return Stream.concat(state.segregation.stream(), office.segregation().stream())
+                .toList();
     }
 
+    /** Every venue. */
     public List<RouteView> routes() {
         return state.routes.values().stream()
                 .map(route -> new RouteView(
@@ -207,12 +224,17 @@ public final class Reports {
                         route.reason,
                         route.venue.latencyNs(),
                         route.reconciledNs,
-                        route.live.stream().filter(child -> child.status == Child.Status.UNKNOWN).map(child -> child.order.id()).toList(),
+                        route.live.stream()
+                                .filter(child -> child.status == Child.Status.UNKNOWN)
+                                .map(child -> child.order.id())
+                                .toList(),
                         route.venue.currency(),
                         office.bookEquityMicros(route),
                         route.account == null ? null : route.account.equityMicros(),
                         route.listings.values().stream().map(this::view).toList(),
-                        route.breaks.entrySet().stream().map(each -> each.getKey() + " " + each.getValue()).toList()))
+                        route.breaks.entrySet().stream()
+                                .map(each -> each.getKey() + " " + each.getValue())
+                                .toList()))
                 .toList();
     }
 

@@ -121,7 +121,10 @@ final class Router {
             if (listing.route.offers(VenuePort.Feature.QUOTE_REQUESTS) && offer.fit(lots) == lots) {
                 Setup.Contract contract = listing.contract;
                 parent.quotesRequested = true;
-                state.call(listing.route, port -> port.requestQuotes(parent.id, contract.symbol(), parent.side, lots / contract.lotSize()));
+                state.call(
+                        listing.route,
+                        port -> port.requestQuotes(
+                                parent.id, contract.symbol(), parent.side, lots / contract.lotSize()));
             }
         }
         return parent.quotesRequested;
@@ -130,7 +133,10 @@ final class Router {
     /** Cancels resting children that should be elsewhere; their lots are routed again once the venue confirms. */
     private void maintain(Parent parent) {
         for (Child child : parent.live) {
-            if (child.status == Child.Status.WORKING && child.rests() && child.listing.isTrusted() && isMisplaced(child)) {
+            if (child.status == Child.Status.WORKING
+                    && child.rests()
+                    && child.listing.isTrusted()
+                    && isMisplaced(child)) {
                 children.cancel(child);
             }
         }
@@ -176,8 +182,13 @@ final class Router {
         }
         for (Slice slice : slices) {
             Child child = children.place(parent, slice.listing(), Placement.order(state, parent, slice, slowestNs));
-            decision.children().add(new Decision.Placed(
-                    child.order.id(), slice.listing().route.name(), child.order.type(), child.lots, child.priceMicros()));
+            decision.children()
+                    .add(new Decision.Placed(
+                            child.order.id(),
+                            slice.listing().route.name(),
+                            child.order.type(),
+                            child.lots,
+                            child.priceMicros()));
         }
         state.decisions.add(decision);
         parent.recentDecisions.add(decision);

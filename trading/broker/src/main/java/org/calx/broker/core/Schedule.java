@@ -21,8 +21,12 @@ final class Schedule {
             case IMPACT -> Math.round(parent.lots * (1 - parameters.impact().shareLeft(slice(state, parent), slices)));
             case VOLUME_SHARE -> {
                 // Lots in flight may already be in the public volume, so they count as the order's own.
-                long others = parent.market.volumeLots - parent.arrival.volumeLots() - parent.filledLots - parent.committedLots();
-                long allowed = Amounts.floor(Math.max(0, others), parameters.ratePpm(), Amounts.MILLION - parameters.ratePpm());
+                long others = parent.market.volumeLots
+                        - parent.arrival.volumeLots()
+                        - parent.filledLots
+                        - parent.committedLots();
+                long allowed = Amounts.floor(
+                        Math.max(0, others), parameters.ratePpm(), Amounts.MILLION - parameters.ratePpm());
                 yield Math.min(parent.lots, allowed);
             }
         };
@@ -32,7 +36,8 @@ final class Schedule {
     private static int slice(State state, Parent parent) {
         int slices = parent.parameters.slices();
         long durationNs = parent.parameters.durationNs();
-        int slice = (int) Math.min(slices, 1 + Amounts.floor(state.nowNs - parent.arrival.timeNs(), slices, durationNs));
+        int slice =
+                (int) Math.min(slices, 1 + Amounts.floor(state.nowNs - parent.arrival.timeNs(), slices, durationNs));
         state.wakeAt(parent.arrival.timeNs() + Amounts.ceil(durationNs, slice, slices));
         return slice;
     }

@@ -70,7 +70,8 @@ final class Selection {
         return IntStream.range(0, survey.lit.size())
                 .mapToObj(venue -> taken(ladder, venue))
                 .filter(slice -> slice.lots() > 0)
-                .min(Comparator.comparingLong(slice -> parent.side.sign() * slice.listing().depth(parent.side.opposite()).bestMicros()))
+                .min(Comparator.comparingLong(slice -> parent.side.sign()
+                        * slice.listing().depth(parent.side.opposite()).bestMicros()))
                 .stream()
                 .toList();
     }
@@ -99,7 +100,10 @@ final class Selection {
 
     /** At most the largest offset, so that the next round sees the positions that this one leaves. */
     private long offsetLots(long lots) {
-        long largest = survey.lit.stream().mapToLong(offer -> offsetLots(offer.listing())).max().orElse(0);
+        long largest = survey.lit.stream()
+                .mapToLong(offer -> offsetLots(offer.listing()))
+                .max()
+                .orElse(0);
         return largest > 0 ? Math.min(lots, largest) : lots;
     }
 
@@ -114,9 +118,12 @@ final class Selection {
 
     /** By maker fee, plus what snipers have cost there. */
     List<Slice> restCheapest(long lots) {
-        long units = state.policy().protection().antiSniping() ? parent.market.instrument().unitsPerLot() : 0;
+        long units = state.policy().protection().antiSniping()
+                ? parent.market.instrument().unitsPerLot()
+                : 0;
         return withoutEmpty(rest(
-                Comparator.comparingLong(offer -> offer.listing().makerFeeMicros + Math.max(0, offer.listing().adverseMicros) * units),
+                Comparator.comparingLong(
+                        offer -> offer.listing().makerFeeMicros + Math.max(0, offer.listing().adverseMicros) * units),
                 lots));
     }
 
@@ -140,7 +147,10 @@ final class Selection {
         }
         double spread = parent.market.instrument().unitsPerLot()
                 * (double) Math.max(parent.market.instrument().tickMicros(), best(Side.SELL) - best(Side.BUY));
-        long fee = survey.lit.stream().mapToLong(offer -> offer.listing().takerFeeMicros).min().orElseThrow();
+        long fee = survey.lit.stream()
+                .mapToLong(offer -> offer.listing().takerFeeMicros)
+                .min()
+                .orElseThrow();
         double penalty = parent.parameters.penaltyMicros() > 0 ? parent.parameters.penaltyMicros() : 2 * spread + fee;
         List<ContKukanov.Queue> queues = survey.lit.stream()
                 .map(offer -> new ContKukanov.Queue(
@@ -152,7 +162,8 @@ final class Selection {
         List<Slice> slices = withoutEmpty(IntStream.range(0, resting.length)
                 .mapToObj(venue -> restAt(survey.lit.get(venue), resting[venue]))
                 .toList());
-        slices.addAll(sweep(survey.ladder(), lots - slices.stream().mapToLong(Slice::lots).sum()));
+        slices.addAll(sweep(
+                survey.ladder(), lots - slices.stream().mapToLong(Slice::lots).sum()));
         return slices;
     }
 
@@ -166,7 +177,8 @@ final class Selection {
     }
 
     private long middleAt(Survey.Offer offer) {
-        return parent.cap(offer.listing().toVenue((best(Side.BUY) + best(Side.SELL)) / 2, parent.side), offer.venueLimitMicros());
+        return parent.cap(
+                offer.listing().toVenue((best(Side.BUY) + best(Side.SELL)) / 2, parent.side), offer.venueLimitMicros());
     }
 
     /** Each pool once, one after the other, and only while a lit book gives a middle price. */
@@ -176,7 +188,8 @@ final class Selection {
         }
         return survey.dark.stream()
                 .filter(offer -> parent.children.stream().noneMatch(child -> child.listing == offer.listing()))
-                .filter(offer -> parent.parameters.minLots() == 1 || offer.listing().route.offers(VenuePort.Feature.MIN_QUANTITY))
+                .filter(offer -> parent.parameters.minLots() == 1
+                        || offer.listing().route.offers(VenuePort.Feature.MIN_QUANTITY))
                 .map(offer -> Slice.take(offer, offer.fit(lots), middleAt(offer)))
                 .filter(slice -> slice.lots() > 0)
                 .limit(1)
@@ -199,7 +212,10 @@ final class Selection {
                 }
             }
         }
-        return survey.lit.stream().limit(1).map(offer -> Slice.rest(offer, lots, middleAt(offer))).toList();
+        return survey.lit.stream()
+                .limit(1)
+                .map(offer -> Slice.rest(offer, lots, middleAt(offer)))
+                .toList();
     }
 
     private List<Slice> bestQuote(long lots) {
@@ -215,7 +231,11 @@ final class Selection {
                     continue;
                 }
                 long price = listing.conversion.toCommon(quote.venueMicros());
-                long cost = lots * (parent.side.sign() * price * parent.market.instrument().unitsPerLot() + listing.takerFeeMicros);
+                long cost = lots
+                        * (parent.side.sign()
+                                        * price
+                                        * parent.market.instrument().unitsPerLot()
+                                + listing.takerFeeMicros);
                 if (cost < bestCost) {
                     bestCost = cost;
                     best = List.of(new Slice(offer, lots, quote.venueMicros(), false, quote.id()));

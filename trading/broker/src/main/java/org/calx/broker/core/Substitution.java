@@ -79,11 +79,13 @@ final class Substitution {
     /** A leg that misses waits at the price that made it cheaper, and does not chase the market. */
     private void limitToPricedLevels(Parent leg, Survey survey) {
         int sign = leg.side.sign();
-        long worst = sign * new Selection(state, survey)
-                .choose(leg.lots).stream()
-                        .mapToLong(slice -> sign * slice.listing().conversion.toCommon(slice.venueMicros()))
-                        .max()
-                        .orElseThrow();
+        long worst = sign
+                * new Selection(state, survey)
+                        .choose(leg.lots).stream()
+                                .mapToLong(slice ->
+                                        sign * slice.listing().conversion.toCommon(slice.venueMicros()))
+                                .max()
+                                .orElseThrow();
         long tick = leg.market.instrument().tickMicros();
         long marked = sign * worst + Amounts.ceil(worst, leg.charges.markupPpm(), Amounts.MILLION);
         leg.limitMicros = sign * Math.ceilDiv(marked, tick) * tick;

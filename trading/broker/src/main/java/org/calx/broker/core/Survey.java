@@ -135,7 +135,11 @@ final class Survey {
                 if (sign * (offer.venueLimitMicros() - depth.venueMicros[i]) < 0) {
                     break;
                 }
-                ladder.add(venue, sign * level.priceMicros() * units + extra, depth.venueMicros[i], Math.min(room, level.lots()));
+                ladder.add(
+                        venue,
+                        sign * level.priceMicros() * units + extra,
+                        depth.venueMicros[i],
+                        Math.min(room, level.lots()));
                 room -= level.lots();
             }
         }
@@ -179,6 +183,14 @@ final class Survey {
         }
         alternatives.add(sweep(merged, lots, parent.side.sign()));
         return new Decision(
-                parent.id, state.nowNs, state.setupVersion, parent.strategy.label(), lots, books, excluded, alternatives, new ArrayList<>());
+                parent.id,
+                state.nowNs,
+                state.setupVersion,
+                parent.strategy.label(),
+                lots,
+                books,
+                excluded,
+                alternatives,
+                new ArrayList<>());
     }
 }

@@ -14,7 +14,8 @@ import org.calx.model.Side;
  * @param missedMicros from the decision to the end, on the unfilled lots
  * @param paperValueMicros the whole order at the decision price
  */
-public record Shortfall(long delayMicros, long tradingMicros, long missedMicros, long feesMicros, long paperValueMicros) {
+public record Shortfall(
+        long delayMicros, long tradingMicros, long missedMicros, long feesMicros, long paperValueMicros) {
     /** Of no order. */
     public static final Shortfall NONE = new Shortfall(0, 0, 0, 0, 0);
 
@@ -40,7 +41,8 @@ public record Shortfall(long delayMicros, long tradingMicros, long missedMicros,
     public static BigDecimal basisPoints(long part, long whole) {
         return whole == 0
                 ? BigDecimal.ZERO
-                : BigDecimal.valueOf(part, -BASIS_POINT_DIGITS).divide(BigDecimal.valueOf(whole), 2, RoundingMode.HALF_UP);
+                : BigDecimal.valueOf(part, -BASIS_POINT_DIGITS)
+                        .divide(BigDecimal.valueOf(whole), 2, RoundingMode.HALF_UP);
     }
 
     public long totalMicros() {

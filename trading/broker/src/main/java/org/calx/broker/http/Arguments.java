@@ -49,7 +49,10 @@ record Arguments(JsonNode fields) {
         try {
             return Decimals.parse(text(name), digits);
         } catch (NumberFormatException | ArithmeticException _) {
-            throw invalid(name + (digits == 0 ? " must be a whole number" : " must be a number with at most " + digits + " decimals"));
+            throw invalid(name
+                    + (digits == 0
+                            ? " must be a whole number"
+                            : " must be a number with at most " + digits + " decimals"));
         }
     }
 
@@ -78,7 +81,7 @@ record Arguments(JsonNode fields) {
         return new OrderRequest(
                 text("client_order_id"),
                 text("instrument"),
-                text("side").equals("buy") ? Side.BUY : Side.SELL,
+                "buy".equals(text("side")) ? Side.BUY : Side.SELL,
                 scaled("lots", 0),
                 limitPriceMicros(),
                 text("strategy", ""),

@@ -30,8 +30,17 @@ public final class HttpApi implements AutoCloseable {
     private static final String API = "/api/";
     private static final String ORDERS = "orders/";
     private static final Pattern FILE = Pattern.compile("/((?:assets/)?[\\w-]+\\.(html|js|css|svg|woff2))");
-    private static final Map<String, String> TYPES =
-            Map.of("html", "text/html", "js", "text/javascript", "css", "text/css", "svg", "image/svg+xml", "woff2", "font/woff2");
+    private static final Map<String, String> TYPES = Map.of(
+            "html",
+            "text/html",
+            "js",
+            "text/javascript",
+            "css",
+            "text/css",
+            "svg",
+            "image/svg+xml",
+            "woff2",
+            "font/woff2");
 
     private final Methods methods;
     private final Optional<Path> page;
@@ -47,7 +56,8 @@ public final class HttpApi implements AutoCloseable {
                 .shutdownGracePeriod(Duration.ofMillis(200))
                 .connectionOptions(options -> options.tcpNoDelay(true))
                 .maxPayloadSize(MAX_REQUEST_BYTES)
-                .addProtocol(WsConfig.builder().maxFrameLength(MAX_REQUEST_BYTES).build())
+                .addProtocol(
+                        WsConfig.builder().maxFrameLength(MAX_REQUEST_BYTES).build())
                 .routing(HttpRouting.builder().any(API + "*", this::call).get("/*", this::file))
                 .addRouting(WsRouting.builder().endpoint("/ws", () -> new Socket(methods, port)))
                 .build();
@@ -72,7 +82,9 @@ public final class HttpApi implements AutoCloseable {
     }
 
     private void call(ServerRequest request, ServerResponse response) {
-        String body = request.content().hasEntity() ? new String(request.content().as(byte[].class), StandardCharsets.UTF_8) : "";
+        String body = request.content().hasEntity()
+                ? new String(request.content().as(byte[].class), StandardCharsets.UTF_8)
+                : "";
         Object answer;
         try {
             answer = answer(request, body);
@@ -85,7 +97,8 @@ public final class HttpApi implements AutoCloseable {
     }
 
     private Object answer(ServerRequest request, String body) {
-        String[] credentials = request.headers().first(HeaderNames.AUTHORIZATION).orElse("").split("[ :]", 3);
+        String[] credentials =
+                request.headers().first(HeaderNames.AUTHORIZATION).orElse("").split("[ :]", 3);
         if (credentials.length < 3 || !credentials[0].equalsIgnoreCase("Bearer")) {
             throw new Methods.Denied(false);
         }
@@ -98,7 +111,10 @@ public final class HttpApi implements AutoCloseable {
             path = ORDERS + "*";
         }
         String route = request.prologue().method().text() + " " + path;
-        return methods.call(methods.at(route).orElseThrow(() -> Arguments.invalid("there is no method " + route)), user, new Arguments(fields));
+        return methods.call(
+                methods.at(route).orElseThrow(() -> Arguments.invalid("there is no method " + route)),
+                user,
+                new Arguments(fields));
     }
 
     private static String decode(String segment) {
@@ -111,12 +127,15 @@ public final class HttpApi implements AutoCloseable {
 
     private void file(ServerRequest request, ServerResponse response) throws IOException {
         String path = request.path().path();
-        Matcher name = FILE.matcher(path.equals("/") ? "/broker.html" : path);
-        Optional<Path> file = page.filter(_ -> name.matches()).map(folder -> folder.resolve(name.group(1))).filter(Files::isRegularFile);
+        Matcher name = FILE.matcher("/".equals(path) ? "/broker.html" : path);
+        Optional<Path> file = page.filter(_ -> name.matches())
+                .map(folder -> folder.resolve(name.group(1)))
+                .filter(Files::isRegularFile);
         if (file.isPresent()) {
             send(response, TYPES.get(name.group(2)), Files.readAllBytes(file.get()));
         } else {
-            String text = path.equals("/") ? "the web page is not built; run ./calx build\n" : "there is no such page\n";
+            String text =
+                    "/".equals(path) ? "the web page is not built; run ./calx build\n" : "there is no such page\n";
             send(response.status(404), "text/plain", text.getBytes(StandardCharsets.UTF_8));
         }
     }

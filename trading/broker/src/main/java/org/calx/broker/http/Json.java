@@ -14,8 +14,10 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The API's JSON. Amounts and prices are exact decimals, and times are milliseconds. */
 public final class Json {
-    private static final ObjectReader READER =
-            ApiJson.MAPPER.reader().with(StreamReadFeature.STRICT_DUPLICATE_DETECTION).with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final ObjectReader READER = ApiJson.MAPPER
+            .reader()
+            .with(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final int MICRO_DIGITS = 6;
 
@@ -40,9 +42,14 @@ public final class Json {
             if (isNumber && (name.endsWith("_micros") || name.endsWith("_ppm"))) {
                 object.put(
                         name.substring(0, name.lastIndexOf('_')),
-                        value.isNull() ? null : BigDecimal.valueOf(value.asLong(), MICRO_DIGITS).stripTrailingZeros());
+                        value.isNull()
+                                ? null
+                                : BigDecimal.valueOf(value.asLong(), MICRO_DIGITS)
+                                        .stripTrailingZeros());
             } else if (isNumber && name.endsWith("_ns")) {
-                object.put(name.substring(0, name.lastIndexOf('_')) + "_ms", TimeUnit.NANOSECONDS.toMillis(value.asLong()));
+                object.put(
+                        name.substring(0, name.lastIndexOf('_')) + "_ms",
+                        TimeUnit.NANOSECONDS.toMillis(value.asLong()));
             } else {
                 object.set(name, publish(value));
             }

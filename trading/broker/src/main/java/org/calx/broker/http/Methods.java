@@ -51,7 +51,11 @@ final class Methods {
     }
 
     /** @param route the HTTP verb and path; a last segment {@code *} is the client's order id */
-    record Method(String route, boolean forOperator, List<String> fields, BiFunction<User, Arguments, CompletableFuture<?>> handler) {}
+    record Method(
+            String route,
+            boolean forOperator,
+            List<String> fields,
+            BiFunction<User, Arguments, CompletableFuture<?>> handler) {}
 
     /** What the page shows. Clients see only their own part, and no routes. */
     record Desk(
@@ -73,10 +77,22 @@ final class Methods {
     }
 
     private void addTrading() {
-        add("submit", "POST orders", ID + " instrument side lots limit_price strategy parameters", (user, in) -> port.submit(user.client(in), in.order()));
+        add(
+                "submit",
+                "POST orders",
+                ID + " instrument side lots limit_price strategy parameters",
+                (user, in) -> port.submit(user.client(in), in.order()));
         add("cancel", "DELETE orders/*", ID, (user, in) -> port.cancel(user.client(in), in.text(ID)));
-        add("replace", "PUT orders/*", ID + " new_client_order_id lots limit_price", (user, in) -> port.replace(
-                user.client(in), in.text(ID), in.text("new_client_order_id", in.text(ID)), in.scaled("lots", 0), in.limitPriceMicros()));
+        add(
+                "replace",
+                "PUT orders/*",
+                ID + " new_client_order_id lots limit_price",
+                (user, in) -> port.replace(
+                        user.client(in),
+                        in.text(ID),
+                        in.text("new_client_order_id", in.text(ID)),
+                        in.scaled("lots", 0),
+                        in.limitPriceMicros()));
     }
 
     private void addReports() {
@@ -84,26 +100,48 @@ final class Methods {
         read("strategies", "", (_, _, _) -> Strategy.descriptions());
         read("book", "instrument", (reports, _, in) -> reports.book(in.text("instrument")));
         read("orders", "", (reports, user, in) -> reports.orders(user.scope(in), LISTED_ORDERS));
-        add("order", "GET orders/*", ID, (user, in) -> office.read(reports -> reports.detail(user.client(in), in.text(ID))));
+        add(
+                "order",
+                "GET orders/*",
+                ID,
+                (user, in) -> office.read(reports -> reports.detail(user.client(in), in.text(ID))));
         read("account", "", (reports, user, in) -> reports.account(user.client(in)));
         read("statements", "", (reports, user, in) -> reports.statements(user.client(in)));
-        read("costs", "", (reports, user, _) -> new CostReport(
-                reports.costs().byClient().stream().filter(row -> user.operator() || row.client().equals(user.name())).toList(),
-                user.operator() ? reports.costs().byVenue() : List.of()));
-        read("desk", "", (reports, user, in) -> new Desk(
-                user.name(),
-                port.instruments().stream().map(instrument -> reports.book(instrument.name())).toList(),
-                reports.orders(user.scope(in), LISTED_ORDERS),
-                user.operator() ? reports.accounts() : List.of(reports.account(user.name())),
-                user.operator() ? reports.routes() : List.of(),
-                user.operator() ? reports.costs().byVenue() : List.of()));
+        read(
+                "costs",
+                "",
+                (reports, user, _) -> new CostReport(
+                        reports.costs().byClient().stream()
+                                .filter(row -> user.operator() || row.client().equals(user.name()))
+                                .toList(),
+                        user.operator() ? reports.costs().byVenue() : List.of()));
+        read(
+                "desk",
+                "",
+                (reports, user, in) -> new Desk(
+                        user.name(),
+                        port.instruments().stream()
+                                .map(instrument -> reports.book(instrument.name()))
+                                .toList(),
+                        reports.orders(user.scope(in), LISTED_ORDERS),
+                        user.operator() ? reports.accounts() : List.of(reports.account(user.name())),
+                        user.operator() ? reports.routes() : List.of(),
+                        user.operator() ? reports.costs().byVenue() : List.of()));
     }
 
     private void addOperations() {
-        Map.<String, Function<Reports, ?>>of("accounts", Reports::accounts, "routes", Reports::routes, "segregation", Reports::segregation)
-                .forEach((name, query) -> byName.put(name, new Method("GET " + name, true, List.of(), (_, _) -> office.read(query))));
-        operate("payments", "client currency amount reference", in -> new Input.Pay(in.text("client"), in.text("currency"), in.micros("amount"), in.text("reference")));
-        operate("transfers", "venue amount reference", in -> new Input.Transfer(in.text("venue"), in.micros("amount"), in.text("reference")));
+        Map.<String, Function<Reports, ?>>of(
+                        "accounts", Reports::accounts, "routes", Reports::routes, "segregation", Reports::segregation)
+                .forEach((name, query) ->
+                        byName.put(name, new Method("GET " + name, true, List.of(), (_, _) -> office.read(query))));
+        operate(
+                "payments",
+                "client currency amount reference",
+                in -> new Input.Pay(in.text("client"), in.text("currency"), in.micros("amount"), in.text("reference")));
+        operate(
+                "transfers",
+                "venue amount reference",
+                in -> new Input.Transfer(in.text("venue"), in.micros("amount"), in.text("reference")));
         operate("rates", "currency rate", in -> new Input.SetRate(in.text("currency"), in.scaled("rate", 9)));
         operate("freeze", "client", in -> new Input.SetFrozen(in.text("client"), true));
         operate("unfreeze", "client", in -> new Input.SetFrozen(in.text("client"), false));
@@ -121,12 +159,17 @@ final class Methods {
         add(name, "GET " + name, fields, (user, in) -> office.read(reports -> query.answer(reports, user, in)));
     }
 
-    private void add(String name, String route, String fields, BiFunction<User, Arguments, CompletableFuture<?>> handler) {
-        byName.put(name, new Method(route, false, List.of((fields + " client").strip().split(" ")), handler));
+    private void add(
+            String name, String route, String fields, BiFunction<User, Arguments, CompletableFuture<?>> handler) {
+        byName.put(
+                name,
+                new Method(route, false, List.of((fields + " client").strip().split(" ")), handler));
     }
 
     private void operate(String name, String fields, Function<Arguments, Input.Request> request) {
-        byName.put(name, new Method("POST " + name, true, List.of(fields.split(" ")), (_, in) -> office.request(request.apply(in)).thenApply(_ -> "ok")));
+        byName.put(name, new Method("POST " + name, true, List.of(fields.split(" ")), (_, in) -> office.request(
+                        request.apply(in))
+                .thenApply(_ -> "ok")));
     }
 
     Optional<Method> named(String name) {
@@ -134,7 +177,9 @@ final class Methods {
     }
 
     Optional<Method> at(String route) {
-        return byName.values().stream().filter(method -> method.route().equals(route)).findFirst();
+        return byName.values().stream()
+                .filter(method -> method.route().equals(route))
+                .findFirst();
     }
 
     User signIn(String name, String secret) {
@@ -147,7 +192,9 @@ final class Methods {
 
     /** Waits for the result. @throws BrokerException if the request is rejected */
     Object call(Method method, User user, Arguments arguments) {
-        if (!user.operator() && (method.forOperator() || !arguments.text("client", user.name()).equals(user.name()))) {
+        if (!user.operator()
+                && (method.forOperator()
+                        || !arguments.text("client", user.name()).equals(user.name()))) {
             throw new Denied(true);
         }
         arguments.allowOnly(method.fields());

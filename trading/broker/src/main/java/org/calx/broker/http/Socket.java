@@ -89,17 +89,20 @@ final class Socket implements WsListener {
     }
 
     private Object call(String method, Arguments arguments) {
-        if (method.equals("login") && user == null) {
+        if ("login".equals(method) && user == null) {
             user = methods.signIn(arguments.text("name"), arguments.text("secret"));
             return "ok";
         } else if (user == null) {
             throw new Methods.Denied(false);
-        } else if (method.equals("subscribe")) {
+        } else if ("subscribe".equals(method)) {
             arguments.allowOnly(List.of("channel", "after", "client"));
             subscriptions.computeIfAbsent(arguments.text("channel"), channel -> subscribe(channel, arguments));
             return "ok";
         }
-        return methods.call(methods.named(method).orElseThrow(() -> Arguments.invalid("there is no method " + method)), user, arguments);
+        return methods.call(
+                methods.named(method).orElseThrow(() -> Arguments.invalid("there is no method " + method)),
+                user,
+                arguments);
     }
 
     private ClientPort.Subscription subscribe(String channel, Arguments arguments) {

@@ -1,8 +1,7 @@
 package org.calx.broker.journal;
 
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -32,11 +31,11 @@ public final class Codec {
     private int size;
 
     private interface Writer {
-        void write(Codec out, Object value) throws Throwable;
+        void write(Codec out, Object value) throws ReflectiveOperationException;
     }
 
     private interface Reader {
-        Object read(ByteBuffer in) throws Throwable;
+        Object read(ByteBuffer in) throws ReflectiveOperationException;
     }
 
     private record Form(Writer writer, Reader reader) {}
@@ -46,7 +45,7 @@ public final class Codec {
         size = 0;
         try {
             ENTRY.writer().write(this, entry);
-        } catch (Throwable e) {
+        } catch (ReflectiveOperationException | RuntimeException e) {
             throw new IllegalStateException("cannot encode " + entry, e);
         }
         return ByteBuffer.wrap(buffer.byteArray(), 0, size);
@@ -56,7 +55,7 @@ public final class Codec {
     public static Entry decode(ByteBuffer bytes) {
         try {
             return (Entry) ENTRY.reader().read(bytes);
-        } catch (Throwable e) {
+        } catch (ReflectiveOperationException | RuntimeException e) {
             throw new IllegalStateException("an entry cannot be read: " + e, e);
         }
     }
@@ -116,10 +115,15 @@ public final class Codec {
 
     private static Form plain(Type type) {
         return switch (type) {
-            case ParameterizedType generic when generic.getRawType() == List.class -> list(form(generic.getActualTypeArguments()[0]));
-            case ParameterizedType generic when generic.getRawType() == Map.class -> map(form(generic.getActualTypeArguments()[1]));
-            case Class<?> c when c == long.class || c == Long.class -> new Form((out, value) -> out.put((long) value), Codec::number);
-            case Class<?> c when c == boolean.class -> new Form((out, value) -> out.put((boolean) value ? 1 : 0), in -> number(in) != 0);
+            case ParameterizedType generic
+            when generic.getRawType() == List.class -> list(form(generic.getActualTypeArguments()[0]));
+            case ParameterizedType generic
+            when generic.getRawType() == Map.class -> map(form(generic.getActualTypeArguments()[1]));
+            case Class<?> c
+            when c == long.class || c == Long.class -> new Form((out, value) -> out.put((long) value), Codec::number);
+            case Class<?> c
+            when c == boolean.class ->
+                new Form((out, value) -> out.put((boolean) value ? 1 : 0), in -> number(in) != 0);
             case Class<?> c when c == String.class -> new Form((out, value) -> out.put((String) value), Codec::text);
             case Class<?> c when c.isEnum() -> constants(c);
             case Class<?> c when c.isRecord() -> components(c);
@@ -166,7 +170,8 @@ public final class Codec {
     private static Form constants(Class<?> type) {
         Map<String, Object> byName = new HashMap<>();
         Stream.of(type.getEnumConstants()).forEach(constant -> byName.put(((Enum<?>) constant).name(), constant));
-        return new Form((out, value) -> out.put(((Enum<?>) value).name()), in -> Objects.requireNonNull(byName.get(text(in))));
+        return new Form(
+                (out, value) -> out.put(((Enum<?>) value).name()), in -> Objects.requireNonNull(byName.get(text(in))));
     }
 
     private static Form choice(Class<?> type) {
@@ -190,24 +195,18 @@ public final class Codec {
     private static Form components(Class<?> type) {
         RecordComponent[] parts = type.getRecordComponents();
         Form[] forms = Stream.of(parts).map(part -> form(part.getGenericType())).toArray(Form[]::new);
-        MethodHandle[] getters = new MethodHandle[parts.length];
-        MethodHandle constructor;
+        Method[] getters = Stream.of(parts).map(RecordComponent::getAccessor).toArray(Method[]::new);
+        Constructor<?> constructor;
         try {
-            for (int i = 0; i < parts.length; i++) {
-                getters[i] = MethodHandles.publicLookup().unreflect(parts[i].getAccessor()).asType(MethodType.genericMethodType(1));
-            }
-            Class<?>[] types = Stream.of(parts).map(RecordComponent::getType).toArray(Class<?>[]::new);
-            constructor = MethodHandles.publicLookup()
-                    .findConstructor(type, MethodType.methodType(void.class, types))
-                    .asType(MethodType.genericMethodType(parts.length))
-                    .asSpreader(Object[].class, parts.length);
+            constructor = type.getConstructor(
+                    Stream.of(parts).map(RecordComponent::getType).toArray(Class<?>[]::new));
         } catch (ReflectiveOperationException e) {
             throw new IllegalArgumentException("the journal cannot store " + type, e);
         }
         return new Form(
                 (out, value) -> {
                     for (int i = 0; i < forms.length; i++) {
-                        forms[i].writer().write(out, (Object) getters[i].invokeExact(value));
+                        forms[i].writer().write(out, getters[i].invoke(value));
                     }
                 },
                 in -> {
@@ -215,7 +214,7 @@ public final class Codec {
                     for (int i = 0; i < forms.length; i++) {
                         values[i] = forms[i].reader().read(in);
                     }
-                    return (Object) constructor.invokeExact(values);
+                    return constructor.newInstance(values);
                 });
     }
 }

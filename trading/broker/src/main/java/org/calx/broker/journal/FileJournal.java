@@ -42,14 +42,20 @@ public final class FileJournal implements Journal, AutoCloseable {
             close();
         }
         List<Path> files = JournalReader.files(folder);
-        int last = files.isEmpty() ? 0 : Integer.parseInt(files.getLast().getFileName().toString().replaceAll("\\D", ""));
+        int last = files.isEmpty()
+                ? 0
+                : Integer.parseInt(files.getLast().getFileName().toString().replaceAll("\\D", ""));
         Path draft = folder.resolve("journal.new");
-        channel = FileChannel.open(draft, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING);
+        channel = FileChannel.open(
+                draft, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING);
         pending.put(JournalReader.MAGIC);
         first.forEach(this::append);
         flush(false);
         channel.force(true);
-        Files.move(draft, folder.resolve(String.format(Locale.ROOT, "journal-%06d.log", last + 1)), StandardCopyOption.ATOMIC_MOVE);
+        Files.move(
+                draft,
+                folder.resolve(String.format(Locale.ROOT, "journal-%06d.log", last + 1)),
+                StandardCopyOption.ATOMIC_MOVE);
         try (FileChannel directory = FileChannel.open(folder)) {
             directory.force(true);
         }

@@ -33,7 +33,9 @@ public final class JournalReader {
     /** The folder's journal files, oldest first. */
     public static List<Path> files(Path folder) throws IOException {
         try (Stream<Path> all = Files.list(folder)) {
-            return all.filter(path -> path.getFileName().toString().matches("journal-\\d{6}\\.log")).sorted().toList();
+            return all.filter(path -> path.getFileName().toString().matches("journal-\\d{6}\\.log"))
+                    .sorted()
+                    .toList();
         }
     }
 

@@ -38,7 +38,8 @@ public record Replay(
             counts[1] += entry.decisions().size();
             for (Decision decision : entry.decisions()) {
                 if (wanted.test(broker.reports().order(decision.orderId()))) {
-                    kept.computeIfAbsent(decision.orderId(), _ -> new ArrayList<>()).add(decision);
+                    kept.computeIfAbsent(decision.orderId(), _ -> new ArrayList<>())
+                            .add(decision);
                 }
             }
         });
@@ -47,8 +48,17 @@ public record Replay(
                 .filter(wanted)
                 .map(order -> reports.detail(order.client(), order.clientOrderId()))
                 .map(detail -> new Reports.OrderDetail(
-                        detail.order(), detail.children(), kept.getOrDefault(detail.order().orderId(), detail.decisions()), detail.costs()))
+                        detail.order(),
+                        detail.children(),
+                        kept.getOrDefault(detail.order().orderId(), detail.decisions()),
+                        detail.costs()))
                 .toList();
-        return new Replay(file.getFileName().toString(), counts[0], counts[1], reports.costs().byClient(), reports.costs().byVenue(), orders);
+        return new Replay(
+                file.getFileName().toString(),
+                counts[0],
+                counts[1],
+                reports.costs().byClient(),
+                reports.costs().byVenue(),
+                orders);
     }
 }

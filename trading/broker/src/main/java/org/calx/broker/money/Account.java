@@ -22,7 +22,8 @@ public final class Account {
     public record Position(long lots, long costMicros) {}
 
     /** An account whose cash and positions already include the day's lines. */
-    public Account(String name, Map<String, Long> cashMicros, Map<String, Position> positions, List<Statement.Line> lines) {
+    public Account(
+            String name, Map<String, Long> cashMicros, Map<String, Position> positions, List<Statement.Line> lines) {
         this.name = name;
         this.cashMicros = new TreeMap<>(cashMicros);
         this.positions = new TreeMap<>(positions);

@@ -46,7 +46,8 @@ public final class Amounts {
     /** Splits a total in proportion to weights, by largest remainder. The earlier part wins a tie. */
     public static long[] split(long total, long[] weights) {
         long sum = LongStream.of(weights).sum();
-        long[] parts = LongStream.of(weights).map(weight -> floor(total, weight, sum)).toArray();
+        long[] parts =
+                LongStream.of(weights).map(weight -> floor(total, weight, sum)).toArray();
         // A remainder is below the sum, so it is exact even where the products wrap.
         List<Integer> byRemainder = IntStream.range(0, parts.length)
                 .boxed()

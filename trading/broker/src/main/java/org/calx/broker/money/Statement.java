@@ -3,7 +3,8 @@ package org.calx.broker.money;
 import java.util.List;
 
 /** One account's business day. For each currency, the opening cash plus the lines is the closing cash. */
-public record Statement(String account, String date, List<Balance> balances, List<Holding> positions, List<Line> lines) {
+public record Statement(
+        String account, String date, List<Balance> balances, List<Holding> positions, List<Line> lines) {
     /** Why cash changed. */
     public enum Kind {
         PAYMENT,
@@ -18,7 +19,8 @@ public record Statement(String account, String date, List<Balance> balances, Lis
     public record Balance(String currency, long openingMicros, long cashMicros, long equityMicros, long marginMicros) {}
 
     /** An open position; lots are negative if it is short. */
-    public record Holding(String instrument, long lots, long averagePriceMicros, long markMicros, long floatingMicros) {}
+    public record Holding(
+            String instrument, long lots, long averagePriceMicros, long markMicros, long floatingMicros) {}
 
     /** A change of cash or position. Instrument, lots and price are empty unless it is a trade. */
     public record Line(

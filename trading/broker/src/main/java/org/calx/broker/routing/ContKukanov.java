@@ -19,10 +19,16 @@ public final class ContKukanov {
     public static long[] restingLots(long lots, List<Queue> queues, double halfSpread, double fee, double penalty) {
         double takingGain = penalty - halfSpread - fee;
         double low = Math.max(takingGain, Double.MIN_NORMAL);
-        double high = low + penalty + halfSpread + queues.stream().mapToDouble(Queue::rebate).max().orElse(0);
+        double high = low
+                + penalty
+                + halfSpread
+                + queues.stream().mapToDouble(Queue::rebate).max().orElse(0);
         for (int i = 0; i < BISECTIONS; i++) {
             double middle = (low + high) / 2;
-            if (queues.stream().mapToDouble(queue -> depth(queue, halfSpread + penalty, middle)).sum() > lots) {
+            if (queues.stream()
+                            .mapToDouble(queue -> depth(queue, halfSpread + penalty, middle))
+                            .sum()
+                    > lots) {
                 low = middle;
             } else {
                 high = middle;

@@ -58,7 +58,8 @@ public record Parameters(
             }
         }
         boolean immediate = isSecond(texts, "time_in_force", "gtc", "ioc");
-        if (immediate && (strategy.when() != Strategy.When.NOW || !strategy.how().takes())) {
+        if (immediate
+                && (strategy.when() != Strategy.When.NOW || !strategy.how().takes())) {
             throw new IllegalArgumentException(strategy.label() + " waits, so its time_in_force cannot be ioc");
         }
         long durationMs = strategy.where() == Strategy.Where.QUOTES ? 500 : 60_000;

@@ -20,7 +20,8 @@ public enum Strategy {
     SHORTEST_QUEUE(When.NOW, Where.SHORTEST_QUEUE, How.REST, "wait", "rest where queue over outflow is least"),
     PASSIVE_SPLIT(When.THEN_SWEEP, Where.SPLIT, How.REST, "cost with penalty", "rest and take, by Cont and Kukanov"),
     PEG(When.NOW, Where.CHEAPEST_REST, How.PEG, "spread paid", "follow the best or the middle price"),
-    POST_THEN_TAKE(When.THEN_SWEEP, Where.CHEAPEST_REST, How.PEG, "cost, completion", "rest until a deadline, then sweep"),
+    POST_THEN_TAKE(
+            When.THEN_SWEEP, Where.CHEAPEST_REST, How.PEG, "cost, completion", "rest until a deadline, then sweep"),
     ICEBERG(When.NOW, Where.CHEAPEST_REST, How.SLICES, "size shown", "the venue's iceberg, or slices of varied size"),
     LURK(When.AVAILABLE, Where.LADDER, How.TAKE, "size shown", "show nothing, and take when price and size appear"),
     TWAP(When.EVEN, Where.LADDER, How.TAKE, "against time average", "equal parts in time"),

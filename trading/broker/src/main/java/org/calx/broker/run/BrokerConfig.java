@@ -48,7 +48,8 @@ public record BrokerConfig(
         ConfigFile file = ConfigFile.read(path, union(KEYS, SetupReader.KEYS));
         Path folder = file.beside(file.text("data", "broker-data"));
         Map<String, VenuePort> ports = new TreeMap<>();
-        Setup setup = SetupReader.read(file, name -> ports.computeIfAbsent(name, _ -> port(file, name, folder)).features());
+        Setup setup = SetupReader.read(file, name -> ports.computeIfAbsent(name, _ -> port(file, name, folder))
+                .features());
         Map<String, String> secrets = new TreeMap<>(Map.of(OPERATOR, secret(file, "operator-secret")));
         for (Setup.Client client : setup.clients()) {
             String key = SetupReader.path("clients", client.name()) + ".secret";
@@ -84,9 +85,13 @@ public record BrokerConfig(
         if (!file.has("protocols")) {
             return List.of();
         }
-        List<ClientProtocol> all = ServiceLoader.load(ClientProtocol.class).stream().map(ServiceLoader.Provider::get).toList();
+        List<ClientProtocol> all = ServiceLoader.load(ClientProtocol.class).stream()
+                .map(ServiceLoader.Provider::get)
+                .toList();
         file.refuseUnknown("protocols", all.stream().map(ClientProtocol::name).collect(Collectors.toSet()));
-        List<ClientProtocol> chosen = all.stream().filter(protocol -> file.has("protocols." + protocol.name())).toList();
+        List<ClientProtocol> chosen = all.stream()
+                .filter(protocol -> file.has("protocols." + protocol.name()))
+                .toList();
         chosen.forEach(protocol -> file.refuseUnknown("protocols." + protocol.name(), protocol.configKeys()));
         return chosen;
     }

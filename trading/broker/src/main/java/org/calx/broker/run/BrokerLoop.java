@@ -79,7 +79,8 @@ final class BrokerLoop {
         waiting.add(result);
         if (stopping || waiting.size() > MAX_WAITING_REQUESTS) {
             waiting.remove(result);
-            return CompletableFuture.failedFuture(new BrokerException(BrokerException.Reason.UNAVAILABLE, "the broker is not taking requests"));
+            return CompletableFuture.failedFuture(
+                    new BrokerException(BrokerException.Reason.UNAVAILABLE, "the broker is not taking requests"));
         }
         enqueue(() -> {
             try {
@@ -113,8 +114,12 @@ final class BrokerLoop {
         Throwable failure = null;
         try {
             for (Setup.Venue venue : config.setup().venues()) {
-                Set<String> symbols = venue.contracts().stream().map(Setup.Contract::symbol).collect(Collectors.toCollection(TreeSet::new));
-                config.ports().get(venue.name()).start(symbols, new Inbox(venue.name(), input -> enqueue(() -> onVenue(input))));
+                Set<String> symbols = venue.contracts().stream()
+                        .map(Setup.Contract::symbol)
+                        .collect(Collectors.toCollection(TreeSet::new));
+                config.ports()
+                        .get(venue.name())
+                        .start(symbols, new Inbox(venue.name(), input -> enqueue(() -> onVenue(input))));
             }
             while (!stopping) {
                 cycle();

@@ -36,7 +36,8 @@ final class Feeds {
             for (int i = from; i < Math.min(items.size(), from + MAX_BATCH); i++) {
                 T item = items.get(i);
                 last[0] = source.sequence().applyAsLong(item);
-                if (client.equals(ClientPort.ALL_CLIENTS) || client.equals(source.client().apply(item))) {
+                if (client.equals(ClientPort.ALL_CLIENTS)
+                        || client.equals(source.client().apply(item))) {
                     listener.accept(item);
                 }
             }

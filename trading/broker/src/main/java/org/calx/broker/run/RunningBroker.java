@@ -45,10 +45,12 @@ import org.calx.broker.setup.Setup;
 /** An active broker with its venues and client protocols. */
 public final class RunningBroker implements ClientPort, Office, AutoCloseable {
     private static final Feeds.Source<Execution> EXECUTIONS =
-            new Feeds.Source<>(Checkpoint.Feed::executions, Execution::sequence, item -> item.order().client());
+            new Feeds.Source<>(Checkpoint.Feed::executions, Execution::sequence, item -> item.order()
+                    .client());
     private static final Feeds.Source<Confirmation> CONFIRMATIONS =
             new Feeds.Source<>(Checkpoint.Feed::confirmations, Confirmation::sequence, Confirmation::account);
-    private static final Feeds.Source<Payment> PAYMENTS = new Feeds.Source<>(Checkpoint.Feed::payments, Payment::sequence, Payment::client);
+    private static final Feeds.Source<Payment> PAYMENTS =
+            new Feeds.Source<>(Checkpoint.Feed::payments, Payment::sequence, Payment::client);
 
     private final BrokerConfig config;
     private final Map<String, HostPort> addresses = new LinkedHashMap<>();
@@ -61,7 +63,8 @@ public final class RunningBroker implements ClientPort, Office, AutoCloseable {
 
     /** Starts without a web page, once no other broker has the data folder. */
     public static RunningBroker start(Path config) {
-        return start(BrokerConfig.read(config), Optional.empty(), () -> false, () -> {}).orElseThrow();
+        return start(BrokerConfig.read(config), Optional.empty(), () -> false, () -> {})
+                .orElseThrow();
     }
 
     /**
@@ -72,13 +75,18 @@ public final class RunningBroker implements ClientPort, Office, AutoCloseable {
      * @return empty if it was stopped while waiting
      * @throws UserError if the journal cannot be used, or a port is taken
      */
-    public static Optional<RunningBroker> start(BrokerConfig config, Optional<Path> webPage, BooleanSupplier stopped, Runnable onStandby) {
+    public static Optional<RunningBroker> start(
+            BrokerConfig config, Optional<Path> webPage, BooleanSupplier stopped, Runnable onStandby) {
         long originNs = Duration.between(Instant.EPOCH, Instant.now()).toNanos() - System.nanoTime();
         return start(config, webPage, stopped, onStandby, () -> originNs + System.nanoTime());
     }
 
     static Optional<RunningBroker> start(
-            BrokerConfig config, Optional<Path> webPage, BooleanSupplier stopped, Runnable onStandby, LongSupplier clockNs) {
+            BrokerConfig config,
+            Optional<Path> webPage,
+            BooleanSupplier stopped,
+            Runnable onStandby,
+            LongSupplier clockNs) {
         RunningBroker broker = new RunningBroker(config);
         boolean started = false;
         try {
@@ -110,7 +118,8 @@ public final class RunningBroker implements ClientPort, Office, AutoCloseable {
         parts.push(http);
         addresses.put("http", new HostPort(config.http().host(), http.port()));
         for (ClientProtocol protocol : config.protocols()) {
-            Path folder = Files.createDirectories(config.folder().resolve("protocols").resolve(protocol.name()));
+            Path folder =
+                    Files.createDirectories(config.folder().resolve("protocols").resolve(protocol.name()));
             parts.push(protocol.start(this, config.file(), "protocols." + protocol.name(), folder, addresses));
         }
     }
@@ -153,7 +162,8 @@ public final class RunningBroker implements ClientPort, Office, AutoCloseable {
         String expected = name == null ? null : config.secrets().get(name);
         return expected != null
                 && secret != null
-                && MessageDigest.isEqual(secret.getBytes(StandardCharsets.UTF_8), expected.getBytes(StandardCharsets.UTF_8));
+                && MessageDigest.isEqual(
+                        secret.getBytes(StandardCharsets.UTF_8), expected.getBytes(StandardCharsets.UTF_8));
     }
 
     @Override
@@ -172,7 +182,8 @@ public final class RunningBroker implements ClientPort, Office, AutoCloseable {
     }
 
     @Override
-    public CompletableFuture<OrderView> replace(String client, String clientOrderId, String newClientOrderId, long lots, long limitPriceMicros) {
+    public CompletableFuture<OrderView> replace(
+            String client, String clientOrderId, String newClientOrderId, long lots, long limitPriceMicros) {
         return request(new Input.Replace(client, clientOrderId, newClientOrderId, lots, limitPriceMicros));
     }
 

@@ -82,7 +82,8 @@ public record Setup(
      *
      * @param priceBandPpm how far a limit price may be through the mark, in millionths
      */
-    public record Limits(long orderLots, long orderValueMicros, long positionLots, long openOrders, long priceBandPpm) {}
+    public record Limits(
+            long orderLots, long orderValueMicros, long positionLots, long openOrders, long priceBandPpm) {}
 
     /**
      * What a client pays. Rates are in millionths.

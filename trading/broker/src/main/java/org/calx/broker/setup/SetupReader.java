@@ -18,17 +18,38 @@ public final class SetupReader {
     public static final Set<String> KEYS = Set.of("currency", "rates", "instruments", "venues", "clients", "policy");
 
     /** The keys of every venue, whatever its type. */
-    public static final Set<String> VENUE_KEYS = Set.of("type", "currency", "latency", "dark", "taker-fee", "maker-fee", "listings");
+    public static final Set<String> VENUE_KEYS =
+            Set.of("type", "currency", "latency", "dark", "taker-fee", "maker-fee", "listings");
 
     private static final Set<String> INSTRUMENT_KEYS =
             Set.of("currency", "units-per-lot", "tick", "margin", "hedge-limit", "volume-curve", "substitutes");
-    private static final Set<String> LISTING_KEYS = Set.of("symbol", "lot-size", "price-scale", "tick", "taker-fee", "maker-fee");
+    private static final Set<String> LISTING_KEYS =
+            Set.of("symbol", "lot-size", "price-scale", "tick", "taker-fee", "maker-fee");
     private static final Set<String> CLIENT_KEYS = Set.of(
-            "secret", "manager", "credit-line", "max-order-lots", "max-order-value", "max-position-lots", "max-open-orders",
-            "price-band-percent", "commission-per-lot", "commission-bps", "min-commission", "markup-bps");
+            "secret",
+            "manager",
+            "credit-line",
+            "max-order-lots",
+            "max-order-value",
+            "max-position-lots",
+            "max-open-orders",
+            "price-band-percent",
+            "commission-per-lot",
+            "commission-bps",
+            "min-commission",
+            "markup-bps");
     private static final Set<String> POLICY_KEYS = Set.of(
-            "timeout", "lost-after", "reconcile-every", "exposure", "freeze-percent", "day-ends", "deviation-percent",
-            "stale-after", "reopen-after", "anti-sniping", "max-books-per-second");
+            "timeout",
+            "lost-after",
+            "reconcile-every",
+            "exposure",
+            "freeze-percent",
+            "day-ends",
+            "deviation-percent",
+            "stale-after",
+            "reopen-after",
+            "anti-sniping",
+            "max-books-per-second");
     private static final long MILLION = 1_000_000;
     private static final long MAX_PRICE_MICROS = 10 * MILLION * MILLION;
     private static final long MAX_AMOUNT_MICROS = 10_000 * MILLION * MILLION;
@@ -65,12 +86,21 @@ public final class SetupReader {
         for (String name : reader.names("instruments", "[\\w.-]{1,64}", "1 to 64 letters, digits, dots or hyphens")) {
             reader.products.put(name, reader.product(name));
         }
-        List<Setup.Venue> venues = reader.names("venues").stream().map(name -> reader.venue(name, features.apply(name))).toList();
+        List<Setup.Venue> venues = reader.names("venues").stream()
+                .map(name -> reader.venue(name, features.apply(name)))
+                .toList();
         if (venues.isEmpty() || venues.size() > MAX_VENUES) {
             throw file.wrong("venues", "must have 1 to " + MAX_VENUES + " venues");
         }
-        List<Setup.Client> clients = reader.names("clients").stream().map(reader::client).toList();
-        return new Setup(reader.currency, reader.rateNanos, List.copyOf(reader.products.values()), venues, clients, reader.policy());
+        List<Setup.Client> clients =
+                reader.names("clients").stream().map(reader::client).toList();
+        return new Setup(
+                reader.currency,
+                reader.rateNanos,
+                List.copyOf(reader.products.values()),
+                venues,
+                clients,
+                reader.policy());
     }
 
     /** The path of a named section. The name is quoted, because it may contain a dot. */
@@ -83,7 +113,8 @@ public final class SetupReader {
     }
 
     private List<String> names(String section, String pattern, String allowed) {
-        List<String> names = file.has(section) ? file.names(section).stream().sorted().toList() : List.of();
+        List<String> names =
+                file.has(section) ? file.names(section).stream().sorted().toList() : List.of();
         for (String name : names) {
             if (!name.matches(pattern)) {
                 throw file.wrong(path(section, name), "must be named with " + allowed);
@@ -108,7 +139,9 @@ public final class SetupReader {
                         file.decimal(at + ".margin", MICRO_DIGITS, 0, MAX_PRICE_MICROS)),
                 file.whole(at + ".hedge-limit", 0, MAX_LOTS, -1),
                 curve.stream().map(Long::valueOf).toList(),
-                names(at + ".substitutes").stream().map(each -> substitute(path(at + ".substitutes", each), each)).toList());
+                names(at + ".substitutes").stream()
+                        .map(each -> substitute(path(at + ".substitutes", each), each))
+                        .toList());
     }
 
     private Setup.Substitute substitute(String at, String name) {
@@ -130,21 +163,24 @@ public final class SetupReader {
     private String currency(String at) {
         String named = file.text(at + ".currency", currency);
         if (!rateNanos.containsKey(named)) {
-            throw file.wrong(at + ".currency", "needs an entry in rates; known are " + String.join(", ", rateNanos.keySet()));
+            throw file.wrong(
+                    at + ".currency", "needs an entry in rates; known are " + String.join(", ", rateNanos.keySet()));
         }
         return named;
     }
 
     private Setup.Venue venue(String name, Set<VenuePort.Feature> features) {
         String at = path("venues", name);
-        List<Setup.Contract> contracts = new TreeSet<>(file.names(at + ".listings")).stream().map(each -> contract(at, each)).toList();
+        List<Setup.Contract> contracts = new TreeSet<>(file.names(at + ".listings"))
+                .stream().map(each -> contract(at, each)).toList();
         if (contracts.stream().map(Setup.Contract::symbol).distinct().count() < contracts.size()) {
             throw file.wrong(at + ".listings", "must not use a symbol twice");
         }
         return new Setup.Venue(
                 name,
                 currency(at),
-                file.duration(at + ".latency", Duration.ZERO, Duration.ofSeconds(1), Duration.ZERO).toNanos(),
+                file.duration(at + ".latency", Duration.ZERO, Duration.ofSeconds(1), Duration.ZERO)
+                        .toNanos(),
                 file.yes(at + ".dark", false),
                 features.stream().sorted().toList(),
                 contracts);
@@ -163,7 +199,9 @@ public final class SetupReader {
                 file.text(at + ".symbol", instrument),
                 file.whole(at + ".lot-size", 1, 1_000_000, 1),
                 decimal(at + ".price-scale", NANO_DIGITS, 1, 1_000 * Setup.ONE_NANOS, Setup.ONE_NANOS),
-                samePrices && !file.has(at + ".tick") ? terms.tickMicros() : file.decimal(at + ".tick", MICRO_DIGITS, 1, MAX_PRICE_MICROS),
+                samePrices && !file.has(at + ".tick")
+                        ? terms.tickMicros()
+                        : file.decimal(at + ".tick", MICRO_DIGITS, 1, MAX_PRICE_MICROS),
                 fee(at + ".taker-fee", fee(venue + ".taker-fee", 0)),
                 fee(at + ".maker-fee", fee(venue + ".maker-fee", 0)));
     }
@@ -175,7 +213,7 @@ public final class SetupReader {
     private Setup.Client client(String name) {
         String at = path("clients", name);
         file.refuseUnknown(at, CLIENT_KEYS);
-        if (name.equals(Setup.HOUSE) || name.equals("operator")) {
+        if (name.equals(Setup.HOUSE) || "operator".equals(name)) {
             throw file.wrong(at, "has a reserved name");
         }
         String manager = file.text(at + ".manager", "");
@@ -223,7 +261,8 @@ public final class SetupReader {
     }
 
     private long nanos(String key, int seconds) {
-        return file.duration("policy." + key, Duration.ofMillis(100), Duration.ofHours(1), Duration.ofSeconds(seconds)).toNanos();
+        return file.duration("policy." + key, Duration.ofMillis(100), Duration.ofHours(1), Duration.ofSeconds(seconds))
+                .toNanos();
     }
 
     private long decimal(String key, int digits, long min, long max, long otherwise) {

@@ -31,7 +31,9 @@ public record Crowd(SimulatedBook book, long tickMicros, long levelLots, Splitta
         long bid = fairMicros / tickMicros * tickMicros;
         for (Side side : Side.values()) {
             long best = side == Side.BUY ? bid : bid + tickMicros;
-            book.withdraw(side, price -> side.sign() * (price - best) > 0 || side.sign() * (best - price) >= LEVELS * tickMicros);
+            book.withdraw(
+                    side,
+                    price -> side.sign() * (price - best) > 0 || side.sign() * (best - price) >= LEVELS * tickMicros);
         }
         for (Side side : Side.values()) {
             for (int level = 0; level < LEVELS; level++) {

@@ -41,14 +41,20 @@ public final class FaultRun {
     /** What runs went through. */
     public record Tally(long orders, long fills, long crashes, long stepsWithUnknownLots) {
         public Tally plus(Tally other) {
-            return new Tally(orders + other.orders, fills + other.fills, crashes + other.crashes, stepsWithUnknownLots + other.stepsWithUnknownLots);
+            return new Tally(
+                    orders + other.orders,
+                    fills + other.fills,
+                    crashes + other.crashes,
+                    stepsWithUnknownLots + other.stepsWithUnknownLots);
         }
     }
 
     private FaultRun(long seed) {
         random = new SplittableRandom(seed);
         rig = new Rig(Samples.setup(
-                List.of(Samples.venue("a", 10, FEE_MICROS, FEE_MICROS), Samples.venue("b", 120, FEE_MICROS, FEE_MICROS)),
+                List.of(
+                        Samples.venue("a", 10, FEE_MICROS, FEE_MICROS),
+                        Samples.venue("b", 120, FEE_MICROS, FEE_MICROS)),
                 List.of(
                         Samples.client("ann", "", new Setup.Charges(2_000_000, 0, 7_000_000, 0)),
                         Samples.client("bob", "", new Setup.Charges(0, 133, 0, 77)),
@@ -85,7 +91,9 @@ public final class FaultRun {
             checkOpenOrders();
         }
         inject(0);
-        rig.setup().venues().stream().filter(venue -> !rig.venue(venue.name()).link().isConnected()).forEach(rig::connect);
+        rig.setup().venues().stream()
+                .filter(venue -> !rig.venue(venue.name()).link().isConnected())
+                .forEach(rig::connect);
         orders().forEach(order -> request(new Input.Cancel(order.client(), order.clientOrderId())));
         rig.pace(500, () -> {});
         rig.run(25_000);
@@ -104,21 +112,44 @@ public final class FaultRun {
             Strategy strategy = Strategy.values()[random.nextInt(Strategy.values().length)];
             String client = CLIENTS.get(random.nextInt(2));
             Side side = random.nextBoolean() ? Side.BUY : Side.SELL;
-            request(new Input.Submit(client, new OrderRequest(
-                    "o" + step, H100, side, random.nextLong(1, 120), random.nextInt(3) == 0 ? 0 : limit, strategy.label(), parameters(strategy, client))));
+            request(new Input.Submit(
+                    client,
+                    new OrderRequest(
+                            "o" + step,
+                            H100,
+                            side,
+                            random.nextLong(1, 120),
+                            random.nextInt(3) == 0 ? 0 : limit,
+                            strategy.label(),
+                            parameters(strategy, client))));
         } else if (draw < 17 && !open.isEmpty()) {
             OrderView order = open.get(random.nextInt(open.size()));
-            request(draw < 14
-                    ? new Input.Cancel(order.client(), order.clientOrderId())
-                    : new Input.Replace(order.client(), order.clientOrderId(), "r" + step, random.nextLong(1, 120), limit));
+            request(
+                    draw < 14
+                            ? new Input.Cancel(order.client(), order.clientOrderId())
+                            : new Input.Replace(
+                                    order.client(), order.clientOrderId(), "r" + step, random.nextLong(1, 120), limit));
         }
     }
 
     private Map<String, String> parameters(Strategy strategy, String client) {
         Map<String, String> parameters = new TreeMap<>(Map.of(
-                "venue", "b", "duration", "2s", "rate", "0.4", "volatility", "10", "temporary_impact", "0.05", "risk_aversion", "0.0002"));
-        parameters.keySet().retainAll(Strategy.descriptions().get(strategy.ordinal()).parameters());
-        if (client.equals("bob") && random.nextBoolean()) {
+                "venue",
+                "b",
+                "duration",
+                "2s",
+                "rate",
+                "0.4",
+                "volatility",
+                "10",
+                "temporary_impact",
+                "0.05",
+                "risk_aversion",
+                "0.0002"));
+        parameters
+                .keySet()
+                .retainAll(Strategy.descriptions().get(strategy.ordinal()).parameters());
+        if ("bob".equals(client) && random.nextBoolean()) {
             parameters.put("allocate", "bob:2,fund:1");
         }
         return parameters;
@@ -150,7 +181,10 @@ public final class FaultRun {
     private void checkOpenOrders() {
         boolean unknown = false;
         for (OrderView order : rig.reports().orders(ClientPort.ALL_CLIENTS, 0)) {
-            check(order.filledLots() + order.workingLots() + order.unknownLots() <= order.lots(), "overcommitted", order);
+            check(
+                    order.filledLots() + order.workingLots() + order.unknownLots() <= order.lots(),
+                    "overcommitted",
+                    order);
             unknown |= order.unknownLots() > 0;
         }
         unknowns += unknown ? 1 : 0;
@@ -166,7 +200,8 @@ public final class FaultRun {
         long position = 0;
         long cash = CLIENTS.size() * DEPOSIT_MICROS;
         for (Setup.Venue venue : rig.setup().venues()) {
-            for (Map.Entry<ChildOrder, List<VenueFill>> order : rig.venue(venue.name()).history().entrySet()) {
+            for (Map.Entry<ChildOrder, List<VenueFill>> order :
+                    rig.venue(venue.name()).history().entrySet()) {
                 for (VenueFill fill : order.getValue()) {
                     int sign = order.getKey().side().sign();
                     fills++;
@@ -177,7 +212,10 @@ public final class FaultRun {
             }
         }
         for (OrderView order : orders()) {
-            check(order.status() == OrderView.Status.FILLED || order.status() == OrderView.Status.CANCELLED, "still open", order);
+            check(
+                    order.status() == OrderView.Status.FILLED || order.status() == OrderView.Status.CANCELLED,
+                    "still open",
+                    order);
             check(order.filledLots() <= order.lots() && !order.client().equals(Setup.HOUSE), "overfilled", order);
             lots -= order.filledLots();
         }
@@ -197,7 +235,9 @@ public final class FaultRun {
     private void judgeClient(Reports.AccountView account, Account.Position held) {
         long expected = DEPOSIT_MICROS;
         for (Confirmation trade : rig.broker().feed().confirmations()) {
-            expected -= trade.account().equals(account.client()) ? trade.side().sign() * trade.amountMicros() + trade.commissionMicros() : 0;
+            expected -= trade.account().equals(account.client())
+                    ? trade.side().sign() * trade.amountMicros() + trade.commissionMicros()
+                    : 0;
         }
         check(account.cashMicros() - held.costMicros() == expected, "money differs from the confirmations", account);
     }

@@ -71,7 +71,8 @@ public final class Link {
     }
 
     private void schedule(Runnable delivery) {
-        inFlight.add(new Message(nowNs + latencyNs + (fails() ? random.nextLong(MAX_LATENESS_NS) : 0), sent++, delivery));
+        inFlight.add(
+                new Message(nowNs + latencyNs + (fails() ? random.nextLong(MAX_LATENESS_NS) : 0), sent++, delivery));
     }
 
     private boolean fails() {

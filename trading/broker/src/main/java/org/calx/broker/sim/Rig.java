@@ -40,13 +40,16 @@ public final class Rig {
 
     public Rig(Setup setup) {
         this.setup = setup;
-        setup.venues().forEach(venue -> venues.put(venue.name(), new SimulatedVenue(venue.latencyNs(), Set.copyOf(venue.features()))));
+        setup.venues()
+                .forEach(venue ->
+                        venues.put(venue.name(), new SimulatedVenue(venue.latencyNs(), Set.copyOf(venue.features()))));
         restart(0);
     }
 
     /** Kills the broker, whose journal keeps at most this many entries that were not flushed, and starts another. */
     public void restart(int survivingEntries) {
-        journal.subList(Math.min(journal.size(), flushed + survivingEntries), journal.size()).clear();
+        journal.subList(Math.min(journal.size(), flushed + survivingEntries), journal.size())
+                .clear();
         venues.values().forEach(venue -> venue.link().disconnect());
         inputs.clear();
         Broker broker = new Broker();
@@ -57,7 +60,8 @@ public final class Rig {
     }
 
     public void connect(Setup.Venue venue) {
-        Set<String> symbols = venue.contracts().stream().map(Setup.Contract::symbol).collect(Collectors.toSet());
+        Set<String> symbols =
+                venue.contracts().stream().map(Setup.Contract::symbol).collect(Collectors.toSet());
         venues.get(venue.name()).start(symbols, new Inbox(venue.name(), inputs::add));
     }
 

@@ -13,7 +13,8 @@ public final class Samples {
     public static final Instrument H100 = new Instrument("H100", "USD", 730, 10_000, 200_000_000);
 
     /** Limits that no simulation reaches. */
-    public static final Setup.Limits LIMITS = new Setup.Limits(100_000, 1_000_000_000_000_000L, 1_000_000, 1_000, 100_000);
+    public static final Setup.Limits LIMITS =
+            new Setup.Limits(100_000, 1_000_000_000_000_000L, 1_000_000, 1_000, 100_000);
 
     public static final Setup.Charges FREE = new Setup.Charges(0, 0, 0, 0);
 
@@ -30,7 +31,14 @@ public final class Samples {
                 TimeUnit.MILLISECONDS.toNanos(latencyMs),
                 false,
                 List.of(VenuePort.Feature.values()),
-                List.of(new Setup.Contract(H100.name(), H100.name(), 1, Setup.ONE_NANOS, H100.tickMicros(), takerFeeMicros, makerFeeMicros)));
+                List.of(new Setup.Contract(
+                        H100.name(),
+                        H100.name(),
+                        1,
+                        Setup.ONE_NANOS,
+                        H100.tickMicros(),
+                        takerFeeMicros,
+                        makerFeeMicros)));
     }
 
     /** A client with ample credit. */
@@ -41,7 +49,12 @@ public final class Samples {
     /** The default policy. */
     public static Setup.Policy policy(boolean antiSniping) {
         return new Setup.Policy(
-                2 * SECOND_NS, 10 * SECOND_NS, 10 * SECOND_NS, 5 * SECOND_NS, 300_000, 0,
+                2 * SECOND_NS,
+                10 * SECOND_NS,
+                10 * SECOND_NS,
+                5 * SECOND_NS,
+                300_000,
+                0,
                 new Setup.Protection(50_000, 3 * SECOND_NS, 5 * SECOND_NS, antiSniping, 2_000));
     }
 

@@ -94,7 +94,8 @@ public final class SimulatedBook {
     }
 
     void cancel(ChildOrder order) {
-        sides.get(order.side().ordinal()).removeIf(resting -> resting.owner != null && resting.owner.id() == order.id());
+        sides.get(order.side().ordinal())
+                .removeIf(resting -> resting.owner != null && resting.owner.id() == order.id());
     }
 
     /** What everybody sees of one side. */

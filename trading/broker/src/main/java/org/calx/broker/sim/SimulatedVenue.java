@@ -61,11 +61,13 @@ public final class SimulatedVenue implements VenuePort {
     }
 
     public SimulatedBook book(String symbol) {
-        return books.computeIfAbsent(symbol, _ -> new SimulatedBook((maker, taker, priceMicros, lots) -> {
-            fill(maker, priceMicros, lots);
-            fill(taker, priceMicros, lots);
-            link.toBroker(to -> to.onTrade(symbol, priceMicros, lots));
-        }));
+        return books.computeIfAbsent(
+                symbol,
+                _ -> new SimulatedBook((maker, taker, priceMicros, lots) -> {
+                    fill(maker, priceMicros, lots);
+                    fill(taker, priceMicros, lots);
+                    link.toBroker(to -> to.onTrade(symbol, priceMicros, lots));
+                }));
     }
 
     /** Runs at each poll, with the time: the venue's other participants. */
@@ -190,13 +192,21 @@ public final class SimulatedVenue implements VenuePort {
             VenueFill fill = new VenueFill(terms.id(), "sim-" + ++executions, lots, priceMicros, VenueFill.FEE_UNKNOWN);
             order.fills.add(fill);
             long filled = order.report.filledLots() + lots;
-            order.report = new ChildReport(terms.id(), filled == terms.lots() ? ChildReport.Status.DONE : ChildReport.Status.WORKING, filled, "");
+            order.report = new ChildReport(
+                    terms.id(),
+                    filled == terms.lots() ? ChildReport.Status.DONE : ChildReport.Status.WORKING,
+                    filled,
+                    "");
             link.toBroker(to -> to.onFill(fill));
         }
     }
 
     private void report(Order order, ChildReport.Status status) {
-        ChildReport report = new ChildReport(order.terms.id(), status, order.report.filledLots(), status == ChildReport.Status.REJECTED ? rejection : "");
+        ChildReport report = new ChildReport(
+                order.terms.id(),
+                status,
+                order.report.filledLots(),
+                status == ChildReport.Status.REJECTED ? rejection : "");
         order.report = report;
         link.toBroker(to -> to.onReport(report));
     }
@@ -215,7 +225,10 @@ public final class SimulatedVenue implements VenuePort {
     @Override
     public void reconcile(long requestId, List<ChildOrder> asked) {
         link.toVenue(() -> {
-            List<Order> known = asked.stream().map(terms -> orders.get(terms.id())).filter(Objects::nonNull).toList();
+            List<Order> known = asked.stream()
+                    .map(terms -> orders.get(terms.id()))
+                    .filter(Objects::nonNull)
+                    .toList();
             VenueState state = new VenueState(
                     known.stream().map(order -> order.report).toList(),
                     known.stream().flatMap(order -> order.fills.stream()).toList(),

@@ -40,15 +40,26 @@ public final class SimulatedVenues implements VenueFactory {
         Duration latency = config.duration(section + ".latency", Duration.ZERO, Duration.ofSeconds(1), Duration.ZERO);
         SimulatedVenue venue = new SimulatedVenue(
                 latency.toNanos(),
-                EnumSet.of(VenuePort.Feature.FILL_OR_KILL, VenuePort.Feature.ICEBERG, VenuePort.Feature.MIN_QUANTITY, VenuePort.Feature.SELF_MATCH));
+                EnumSet.of(
+                        VenuePort.Feature.FILL_OR_KILL,
+                        VenuePort.Feature.ICEBERG,
+                        VenuePort.Feature.MIN_QUANTITY,
+                        VenuePort.Feature.SELF_MATCH));
         int levelLots = config.whole(section + ".level-lots", 1, 1_000_000, 50);
         List<Listed> listings = new ArrayList<>();
         for (String instrument : config.names(section + ".listings")) {
             String at = SetupReader.path(section + ".listings", instrument);
             String symbol = config.text(at + ".symbol", instrument);
-            long tick = config.decimal((config.has(at + ".tick") ? at : SetupReader.path("instruments", instrument)) + ".tick", 6, 1, MAX_PRICE_MICROS);
+            long tick = config.decimal(
+                    (config.has(at + ".tick") ? at : SetupReader.path("instruments", instrument)) + ".tick",
+                    6,
+                    1,
+                    MAX_PRICE_MICROS);
             long price = config.decimal(SetupReader.path(section + ".prices", instrument), 6, 1, MAX_PRICE_MICROS);
-            listings.add(new Listed(symbol, new Crowd(venue.book(symbol), tick, levelLots, new SplittableRandom(at.hashCode())), price));
+            listings.add(new Listed(
+                    symbol,
+                    new Crowd(venue.book(symbol), tick, levelLots, new SplittableRandom(at.hashCode())),
+                    price));
         }
         long[] nextStepNs = {0};
         venue.populate(nowNs -> {

@@ -26,9 +26,15 @@ public final class Trials {
      * @return the shortfall in basis points, with venue fees
      */
     public static double shortfallBps(long seed, String strategy, Map<String, String> parameters) {
-        Rig rig = rig(true, Samples.venue("a", 0, 1_500_000, 0), Samples.venue("b", 0, 3_000_000, 0), Samples.venue("c", 0, 10_000_000, 0));
+        Rig rig = rig(
+                true,
+                Samples.venue("a", 0, 1_500_000, 0),
+                Samples.venue("b", 0, 3_000_000, 0),
+                Samples.venue("c", 0, 10_000_000, 0));
         SplittableRandom path = new SplittableRandom(seed);
-        List<Crowd> crowds = rig.setup().venues().stream().map(venue -> new Crowd(rig.venue(venue.name()).book(H100), TICK, 30, path.split())).toList();
+        List<Crowd> crowds = rig.setup().venues().stream()
+                .map(venue -> new Crowd(rig.venue(venue.name()).book(H100), TICK, 30, path.split()))
+                .toList();
         crowds.forEach(crowd -> crowd.open(START_MICROS));
         rig.run(10);
         rig.apply(new Input.Submit(CLIENT, new OrderRequest("o", H100, Side.BUY, 600, 0, strategy, parameters)));
@@ -42,7 +48,9 @@ public final class Trials {
             }
         }
         Shortfall shortfall = rig.reports().detail(CLIENT, "o").costs().shortfall();
-        long fees = rig.reports().costs().byVenue().stream().mapToLong(Costs.OfVenue::feesMicros).sum();
+        long fees = rig.reports().costs().byVenue().stream()
+                .mapToLong(Costs.OfVenue::feesMicros)
+                .sum();
         return 1e4 * (shortfall.totalMicros() + fees) / shortfall.paperValueMicros();
     }
 
@@ -58,7 +66,9 @@ public final class Trials {
     public static Sniped sniping(long seed, boolean defended, int sniperMs) {
         Rig rig = rig(defended, Samples.venue("follower", 2, 0, 0), Samples.venue("leader", 2, 0, 500_000));
         SplittableRandom random = new SplittableRandom(seed);
-        List<Crowd> crowds = rig.setup().venues().stream().map(venue -> new Crowd(rig.venue(venue.name()).book(H100), TICK, 30, random)).toList();
+        List<Crowd> crowds = rig.setup().venues().stream()
+                .map(venue -> new Crowd(rig.venue(venue.name()).book(H100), TICK, 30, random))
+                .toList();
         crowds.forEach(crowd -> crowd.open(START_MICROS));
         rig.run(10);
         rig.apply(new Input.Submit(CLIENT, new OrderRequest("o", H100, Side.BUY, 1_000, 0, "peg", Map.of())));
@@ -74,7 +84,9 @@ public final class Trials {
             // The makers are as fast as the sniper in pulling their quotes, and slow only in placing new ones.
             long stale = fair;
             slow.withdraw(Side.BUY, price -> price > stale);
-            long price = slow.levels(Side.BUY).isEmpty() ? 0 : slow.levels(Side.BUY).getFirst().priceMicros();
+            long price = slow.levels(Side.BUY).isEmpty()
+                    ? 0
+                    : slow.levels(Side.BUY).getFirst().priceMicros();
             long taken = slow.take(Side.SELL, fair, 10);
             lots += taken;
             loss += taken * (price - fair) * Samples.H100.unitsPerLot();

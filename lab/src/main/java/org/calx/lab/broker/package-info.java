@@ -1,0 +1,2 @@
+/** The demo's broker. */
+package org.calx.lab.broker;

@@ -1,0 +1,132 @@
+import { useEffect, useState } from 'react';
+
+export interface Level {
+  venue: string;
+  price: number;
+  net_price: number;
+  lots: number;
+}
+
+export interface Book {
+  instrument: string;
+  bids: Level[];
+  asks: Level[];
+}
+
+export interface Order {
+  order_id: number;
+  client: string;
+  client_order_id: string;
+  instrument: string;
+  side: 'buy' | 'sell';
+  lots: number;
+  strategy: string;
+  status: string;
+  filled_lots: number;
+  unknown_lots: number;
+  average_price: number;
+  reason: string;
+}
+
+export interface Child {
+  child_id: number;
+  venue: string;
+  type: string;
+  status: string;
+  lots: number;
+  price: number;
+  filled_lots: number;
+  average_price: number;
+}
+
+export interface Alternative {
+  name: string;
+  lots: number;
+  net_value: number;
+}
+
+export interface Detail {
+  order: Order;
+  children: Child[];
+  decisions: { alternatives: Alternative[]; excluded: { venue: string; reason: string }[] }[];
+  costs: Record<'shortfall_bps' | 'arrival_bps' | 'vwap_bps' | 'twap_bps', number> | null;
+}
+
+export interface Account {
+  client: string;
+  frozen: boolean;
+  cash: number;
+  floating: number;
+  credit_line: number;
+  margin: number;
+  reserve: number;
+  available: number;
+}
+
+export interface Route {
+  venue: string;
+  status: string;
+  reason: string;
+  latency_ms: number;
+  unknown_children: number[];
+  listings: { instrument: string; status: string; reason: string; fill_rate: number; position_lots: number }[];
+  breaks: string[];
+}
+
+export interface Desk {
+  user: string;
+  books: Book[];
+  orders: Order[];
+  accounts: Account[];
+  routes: Route[];
+  venue_costs: { venue: string; arrival_bps: number }[];
+}
+
+export interface Strategy {
+  name: string;
+  parameters: string[];
+}
+
+const POLL_MS = 300;
+
+/** Calls the broker with `name:secret`. A rejection throws the broker's message. */
+export async function call<T>(key: string, method: string, path: string, body?: object): Promise<T> {
+  const response = await fetch(`/api/${path}`, {
+    method,
+    headers: { Authorization: `Bearer ${key}` },
+    body: body ? JSON.stringify(body) : null,
+  });
+  const answer: unknown = await response.json();
+  if (!response.ok) throw new Error((answer as { error: { message: string } }).error.message);
+  return answer as T;
+}
+
+export const messageOf = (problem: unknown) => (problem instanceof Error ? problem.message : String(problem));
+
+export const pathOf = ({ client, client_order_id }: Order) =>
+  `orders/${encodeURIComponent(client_order_id)}?client=${encodeURIComponent(client)}`;
+
+/** The latest answer for a path, asked again after each one. It keeps the last value while there is an error. */
+export function usePolled<T>(key: string, path: string | null, everyMs = POLL_MS): { value?: T; error?: string } {
+  const [state, setState] = useState<{ path?: string; value?: T; error?: string }>({});
+  useEffect(() => {
+    if (path === null) return;
+    let timer: ReturnType<typeof setTimeout>;
+    let active = true;
+    const poll = async () => {
+      try {
+        const value = await call<T>(key, 'GET', path);
+        if (active) setState({ path, value });
+      } catch (problem) {
+        if (active) setState((last) => ({ ...(last.path === path && last), path, error: messageOf(problem) }));
+      }
+      if (active) timer = setTimeout(() => void poll(), everyMs);
+    };
+    void poll();
+    return () => {
+      active = false;
+      clearTimeout(timer);
+    };
+  }, [key, path, everyMs]);
+  return state.path === path ? state : {};
+}
