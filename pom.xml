@@ -38,6 +38,7 @@
     <module>exchange/gateway</module>
     <module>services/operations</module>
     <module>services/records</module>
+    <module>services/kafka</module>
     <module>services/venue</module>
     <module>services/supervision</module>
     <module>services/bridge</module>
@@ -123,6 +124,7 @@
       <dependency><groupId>org.calx</groupId><artifactId>fleet</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>maker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>connect</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.calx</groupId><artifactId>kafka</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>convert</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>protocols</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>broker</artifactId><version>${project.version}</version></dependency>
@@ -157,12 +159,17 @@
         <type>pom</type><scope>import</scope>
       </dependency>
       <dependency>
+        <groupId>io.grpc</groupId><artifactId>grpc-bom</artifactId><version>1.75.0</version>
+        <type>pom</type><scope>import</scope>
+      </dependency>
+      <dependency>
         <groupId>io.helidon</groupId><artifactId>helidon-dependencies</artifactId><version>${helidon.version}</version>
         <type>pom</type><scope>import</scope>
       </dependency>
       <dependency><groupId>org.projectnessie.cel</groupId><artifactId>cel-tools</artifactId><version>${cel.version}</version></dependency>
       <dependency><groupId>org.quickfixj</groupId><artifactId>quickfixj-core</artifactId><version>${quickfixj.version}</version></dependency>
       <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>${protobuf.version}</version></dependency>
+      <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>4.1.1</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>${snakeyaml.version}</version></dependency>
       <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId><version>${config.version}</version></dependency>

@@ -12,8 +12,26 @@
     <dependency><groupId>org.calx</groupId><artifactId>connect</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>convert</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>broker</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>kafka</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.quickfixj</groupId><artifactId>quickfixj-core</artifactId></dependency>
+    <dependency><groupId>io.helidon.webserver</groupId><artifactId>helidon-webserver</artifactId></dependency>
+    <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>
+    <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty-shaded</artifactId></dependency>
+    <dependency>
+      <groupId>io.grpc</groupId><artifactId>grpc-protobuf</artifactId>
+      <exclusions>
+        <exclusion><groupId>com.google.api.grpc</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <dependency><groupId>io.grpc</groupId><artifactId>grpc-stub</artifactId></dependency>
+    <dependency>
+      <groupId>io.grpc</groupId><artifactId>grpc-services</artifactId>
+      <exclusions>
+        <exclusion><groupId>com.google.api.grpc</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>com.google.protobuf</groupId><artifactId>protobuf-java-util</artifactId></exclusion>
+      </exclusions>
+    </dependency>
     <dependency><groupId>org.calx</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>testkit-gateway</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>fix</artifactId><scope>test</scope></dependency>

@@ -43,8 +43,9 @@ final class ModuleRules {
             entry("finance", List.of("model", "table", "api", "view", "service", "pricing")),
             entry("fleet", List.of("table", "service")),
             entry("connect", List.of()),
+            entry("kafka", List.of("model", "api", "view", "service")),
             entry("convert", List.of("table", "service")),
-            entry("protocols", List.of("model", "service", "connect", "convert", "broker")),
+            entry("protocols", List.of("model", "service", "connect", "convert", "broker", "kafka")),
             entry("maker", List.of("model", "pricing", "api", "view", "service", "connect")),
             entry("broker", List.of("model", "table", "api", "view", "service")),
             entry(

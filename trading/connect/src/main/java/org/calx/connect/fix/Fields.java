@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /**
  * What a message, or one entry of a group in it, tells, in the order in which it came. It needs no dictionary, so that fields of a venue's own are
@@ -81,6 +82,11 @@ public final class Fields {
             }
         }
         return -1;
+    }
+
+    /** The tags in the order in which they came. */
+    public IntStream tags() {
+        return Arrays.stream(tags, from, to);
     }
 
     public boolean has(Tag tag) {

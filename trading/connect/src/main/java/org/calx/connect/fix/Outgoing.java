@@ -74,7 +74,11 @@ public final class Outgoing extends Message {
 
     /** The time of what it asks for, which is now. */
     public Outgoing setTime() {
-        return set(Tag.TRANSACT_TIME, TIME.format(Instant.now()));
+        return setTime(Instant.now());
+    }
+
+    public Outgoing setTime(Instant time) {
+        return set(Tag.TRANSACT_TIME, TIME.format(time));
     }
 
     /** Adds entries of one field each. */

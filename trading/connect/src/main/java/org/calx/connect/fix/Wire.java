@@ -28,8 +28,6 @@ import org.calx.maker.port.Link;
 final class Wire implements Link {
     private static final int PATIENCE_MS = 10_000;
     private static final int MOST_BYTES = 16 << 20;
-    private static final byte END = 1;
-    private static final int TRAILER_BYTES = 7;
     private static final byte[] LAST = {};
 
     private final Queue<Told> inbox = new ConcurrentLinkedQueue<>();
@@ -67,7 +65,7 @@ final class Wire implements Link {
             inbox.add(Told.OPENED);
             Thread.ofVirtual().name("fix-write").start(() -> write(socket));
             DataInputStream in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
-            for (String message = read(in); message != null; message = read(in)) {
+            for (String message = Frames.read(in, MOST_BYTES); message != null; message = Frames.read(in, MOST_BYTES)) {
                 if (!message.isEmpty()) {
                     inbox.add(Told.heard(message));
                 }
@@ -132,46 +130,5 @@ final class Wire implements Link {
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         trust.init(store);
         return trust;
-    }
-
-    /** Reads {@code 8=…|9=LENGTH|…10=SUM|}. @return null at the end; empty for a message that was damaged, which the session asks for again */
-    private static String read(DataInputStream in) throws IOException {
-        StringBuilder text = new StringBuilder();
-        if (!field(in, text, "8=")) {
-            return null;
-        }
-        int start = text.length();
-        field(in, text, "9=");
-        String length = text.substring(start + 2, text.length() - 1);
-        if (!length.matches("[0-9]{1,8}") || Integer.parseInt(length) > MOST_BYTES) {
-            throw new IOException("a message of " + length + " bytes");
-        }
-        byte[] rest = new byte[Integer.parseInt(length) + TRAILER_BYTES];
-        in.readFully(rest);
-        text.append(new String(rest, StandardCharsets.ISO_8859_1));
-        int sum = 0;
-        for (int i = 0; i < text.length() - TRAILER_BYTES; i++) {
-            sum += text.charAt(i);
-        }
-        return text.toString().endsWith("10=%03d%c".formatted(sum & 0xff, END)) ? text.toString() : "";
-    }
-
-    /** @return false at the end */
-    private static boolean field(DataInputStream in, StringBuilder text, String begins) throws IOException {
-        int start = text.length();
-        for (int next = in.read(); next >= 0; next = in.read()) {
-            text.append((char) next);
-            int at = text.length() - start - 1;
-            if (at < begins.length() ? next != begins.charAt(at) : at > 20) {
-                throw new IOException("what answers does not speak FIX");
-            }
-            if (next == END) {
-                return true;
-            }
-        }
-        if (text.isEmpty()) {
-            return false;
-        }
-        throw new IOException("the connection was closed in the middle of a message");
     }
 }

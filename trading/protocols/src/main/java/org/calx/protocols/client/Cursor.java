@@ -1,0 +1,28 @@
+package org.calx.protocols.client;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+
+/** A sequence number in a file. It survives a killed process; after a power cut it may be older, so readers must accept repeats. */
+public record Cursor(Path file) {
+    /** The number, or 0 if there is none. */
+    public long read() throws IOException {
+        String text = Files.exists(file) ? Files.readString(file).strip() : "";
+        return text.matches("\\d{1,18}") ? Long.parseLong(text) : 0;
+    }
+
+    public void write(long sequence) throws IOException {
+        replace(file, Long.toString(sequence));
+    }
+
+    /** Writes a file so that a reader sees all of it or none. */
+    static void replace(Path target, String text) throws IOException {
+        Files.createDirectories(target.getParent());
+        Files.move(
+                Files.writeString(target.resolveSibling("." + target.getFileName() + ".new"), text),
+                target,
+                StandardCopyOption.ATOMIC_MOVE);
+    }
+}

@@ -1,0 +1,2 @@
+/** One port for all client protocols, with or without TLS. */
+package org.calx.protocols.detect;

@@ -1,0 +1,294 @@
+package org.calx.protocols.venue;
+
+import java.lang.reflect.Array;
+import java.lang.reflect.Executable;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.net.URI;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Date;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.calx.broker.venue.ChildOrder;
+import org.calx.broker.venue.ChildReport;
+import org.calx.broker.venue.VenueBook;
+import org.calx.model.Side;
+
+/** Calls XChange 5 by reflection, so that Calx ships none of its libraries. Calls block, and fail with {@link Failure}. */
+final class XchangeClient {
+    private static final String X = "org.knowm.xchange.";
+    private static final int DEPTH = 10;
+    private static final int HISTORY_PAGE = 500;
+    private static final long CLOCK_SKEW_MS = 60_000;
+    /** Exceptions that XChange throws only when the venue has refused a request. */
+    private static final Set<String> REFUSALS = Set.of(
+            "FundsExceededException",
+            "InstrumentNotValidException",
+            "CurrencyPairNotValidException",
+            "OrderNotValidException",
+            "OrderAmountUnderMinimumException",
+            "RateLimitExceededException",
+            "FrequencyLimitExceededException",
+            "ExchangeSecurityException",
+            "MarketSuspendedException",
+            "NotAvailableFromExchangeException",
+            "NotYetImplementedForExchangeException");
+
+    /** @param iocFlag an enum constant with its class, or empty @param lot the venue's amount for one lot @param readsHistory whether the adapter cannot query an order */
+    record Settings(
+            String exchange,
+            String key,
+            String secret,
+            String url,
+            Optional<Path> metadata,
+            String iocFlag,
+            BigDecimal lot,
+            boolean readsHistory) {
+        @Override
+        public String toString() {
+            return exchange;
+        }
+    }
+
+    /** @param averagePrice null without fills */
+    record State(ChildReport.Status status, long filledLots, BigDecimal averagePrice) {}
+
+    /** A failed call. */
+    static final class Failure extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        Failure(Throwable cause) {
+            super(cause.toString(), cause);
+        }
+
+        boolean isRefusal() {
+            return REFUSALS.contains(getCause().getClass().getSimpleName());
+        }
+    }
+
+    private final URLClassLoader loader;
+    private final Settings settings;
+    private volatile Object exchange;
+
+    XchangeClient(URLClassLoader loader, Settings settings) {
+        this.loader = loader;
+        this.settings = settings;
+    }
+
+    /** Loads the venue's markets, once. */
+    void connect() {
+        if (exchange == null) {
+            Object created = create(settings.exchange());
+            Object specification = call(created, "getDefaultExchangeSpecification");
+            call(specification, "setApiKey", settings.key());
+            call(specification, "setSecretKey", settings.secret());
+            if (!settings.url().isEmpty()) {
+                call(specification, "setSslUri", settings.url());
+                call(specification, "setHost", URI.create(settings.url()).getHost());
+            }
+            settings.metadata().ifPresent(file -> call(specification, "setMetaDataJsonFileOverride", file.toString()));
+            call(created, "applySpecification", specification);
+            exchange = created;
+        }
+    }
+
+    boolean hasImmediateOrders() {
+        return !settings.iocFlag().isEmpty();
+    }
+
+    private Object instrument(String symbol) {
+        return create(
+                X + (symbol.split("/").length > 2 ? "derivative.FuturesContract" : "currency.CurrencyPair"), symbol);
+    }
+
+    VenueBook book(String symbol) {
+        Object market = call(exchange, "getMarketDataService");
+        Object book = call(market, "getOrderBook", instrument(symbol), new Object[0]);
+        return new VenueBook(symbol, levels(call(book, "getBids")), levels(call(book, "getAsks")));
+    }
+
+    private List<VenueBook.Level> levels(Object orders) {
+        return ((List<?>) orders)
+                .stream()
+                        .limit(DEPTH)
+                        .map(order -> new VenueBook.Level(
+                                Micros.of((BigDecimal) call(order, "getLimitPrice")),
+                                lots(call(order, "getOriginalAmount"), RoundingMode.DOWN)))
+                        .filter(level -> level.lots() > 0)
+                        .toList();
+    }
+
+    private long lots(Object amount, RoundingMode rounding) {
+        return ((BigDecimal) amount).divide(settings.lot(), 0, rounding).longValueExact();
+    }
+
+    /** Builds the adapter's order without sending it. */
+    Object prepare(ChildOrder order, String name) {
+        Object builder = create(
+                X + "dto.trade.LimitOrder$Builder",
+                constant(X + "dto.Order$OrderType." + (order.side() == Side.BUY ? "BID" : "ASK")),
+                instrument(order.symbol()));
+        call(
+                builder,
+                "originalAmount",
+                settings.lot()
+                        .multiply(BigDecimal.valueOf(order.lots()))
+                        .stripTrailingZeros()
+                        .add(BigDecimal.ZERO));
+        call(builder, "limitPrice", Micros.decimal(order.priceMicros()).add(BigDecimal.ZERO));
+        call(builder, "userReference", name);
+        if (order.type() == ChildOrder.Type.IMMEDIATE_OR_CANCEL && hasImmediateOrders()) {
+            call(builder, "flag", constant(settings.iocFlag()));
+        }
+        return call(builder, "build");
+    }
+
+    /** @return the venue's id of the order */
+    String place(Object order) {
+        return (String) call(trading(), "placeLimitOrder", order);
+    }
+
+    void cancel(String symbol, String venueId) {
+        call(
+                trading(),
+                "cancelOrder",
+                create(
+                        X + "service.trade.params.DefaultCancelOrderByInstrumentAndIdParams",
+                        instrument(symbol),
+                        venueId));
+    }
+
+    Optional<State> order(ChildOrder child, String venueId) {
+        String symbol = child.symbol();
+        if (settings.readsHistory()) {
+            return openOrders()
+                    .filter(order -> venueId.equals(call(order, "getId")))
+                    .map(this::state)
+                    .findFirst()
+                    .or(() -> Optional.of(closedOrder(child, venueId)));
+        }
+        Object queries = Array.newInstance(type(X + "service.trade.params.orders.OrderQueryParams"), 1);
+        Array.set(
+                queries,
+                0,
+                create(
+                        X + "service.trade.params.orders.DefaultQueryOrderParamInstrument",
+                        instrument(symbol),
+                        venueId));
+        return ((Collection<?>) call(trading(), "getOrder", queries))
+                .stream().map(this::state).findFirst();
+    }
+
+    /** The order is not open, so its trades are final. */
+    private State closedOrder(ChildOrder order, String venueId) {
+        Object query = call(trading(), "createTradeHistoryParams");
+        long sentMs = TimeUnit.NANOSECONDS.toMillis(order.sentNs());
+        call(query, "setInstrument", instrument(order.symbol()));
+        call(query, "setStartTime", new Date(sentMs - CLOCK_SKEW_MS));
+        call(query, "setEndTime", new Date(System.currentTimeMillis() + CLOCK_SKEW_MS));
+        call(query, "setLimit", HISTORY_PAGE);
+        List<?> trades = (List<?>) call(call(trading(), "getTradeHistory", query), "getUserTrades");
+        if (trades.size() >= HISTORY_PAGE) {
+            throw new IllegalStateException(
+                    "there are too many trades since order " + venueId + " to be sure of its own");
+        }
+        BigDecimal amount = BigDecimal.ZERO;
+        BigDecimal cost = BigDecimal.ZERO;
+        for (Object trade : trades) {
+            if (venueId.equals(call(trade, "getOrderId"))) {
+                BigDecimal part = (BigDecimal) call(trade, "getOriginalAmount");
+                amount = amount.add(part);
+                cost = cost.add(part.multiply((BigDecimal) call(trade, "getPrice")));
+            }
+        }
+        return new State(
+                ChildReport.Status.DONE,
+                lots(amount, RoundingMode.UNNECESSARY),
+                amount.signum() == 0 ? null : cost.divide(amount, MathContext.DECIMAL128));
+    }
+
+    private Stream<?> openOrders() {
+        return ((List<?>) call(call(trading(), "getOpenOrders"), "getOpenOrders")).stream();
+    }
+
+    Optional<String> venueIdOfOpenOrder(String name) {
+        return openOrders()
+                .filter(order -> name.equals(call(order, "getUserReference")))
+                .map(order -> (String) call(order, "getId"))
+                .findFirst();
+    }
+
+    private State state(Object order) {
+        ChildReport.Status status =
+                switch (String.valueOf(call(order, "getStatus"))) {
+                    case "FILLED", "CANCELED", "PARTIALLY_CANCELED", "EXPIRED", "CLOSED" -> ChildReport.Status.DONE;
+                    case "REJECTED" -> ChildReport.Status.REJECTED;
+                    default -> ChildReport.Status.WORKING;
+                };
+        Object filled = call(order, "getCumulativeAmount");
+        if (filled == null) {
+            throw new Failure(new IllegalStateException("the adapter does not say how much of an order has filled"));
+        }
+        return new State(status, lots(filled, RoundingMode.UNNECESSARY), (BigDecimal) call(order, "getAveragePrice"));
+    }
+
+    private Object trading() {
+        return call(exchange, "getTradeService");
+    }
+
+    private Class<?> type(String name) {
+        return reflect(() -> loader.loadClass(name));
+    }
+
+    private Object constant(String name) {
+        int dot = name.lastIndexOf('.');
+        return reflect(() ->
+                type(name.substring(0, dot)).getField(name.substring(dot + 1)).get(null));
+    }
+
+    private Object create(String name, Object... arguments) {
+        return reflect(() ->
+                fitting(Stream.of(type(name).getConstructors()), arguments).newInstance(arguments));
+    }
+
+    /** Of overloads it takes the most general, because adapters implement the one for any instrument. */
+    private Object call(Object target, String name, Object... arguments) {
+        Stream<Method> named = Stream.of(target.getClass().getMethods())
+                .filter(method -> method.getName().equals(name) && !method.isBridge())
+                .sorted(Comparator.comparing(
+                        method -> Arrays.toString(method.getParameterTypes()).contains("CurrencyPair")));
+        return reflect(() -> fitting(named, arguments).invoke(target, arguments));
+    }
+
+    private static <E extends Executable> E fitting(Stream<E> candidates, Object[] arguments) {
+        return candidates
+                .filter(each -> each.getParameterCount() == arguments.length
+                        && IntStream.range(0, arguments.length)
+                                .allMatch(i -> each.getParameterTypes()[i].isInstance(arguments[i])))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("the jars are not those of XChange 5"));
+    }
+
+    private <T> T reflect(Callable<T> action) {
+        Thread.currentThread().setContextClassLoader(loader);
+        try {
+            return action.call();
+        } catch (Failure e) {
+            throw e;
+        } catch (Exception | LinkageError e) {
+            throw new Failure(e instanceof InvocationTargetException ? e.getCause() : e);
+        }
+    }
+}

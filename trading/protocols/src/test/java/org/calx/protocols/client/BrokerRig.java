@@ -1,0 +1,74 @@
+package org.calx.protocols.client;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.calx.broker.client.ClientPort;
+import org.calx.broker.client.OrderRequest;
+import org.calx.broker.client.OrderView;
+import org.calx.broker.run.RunningBroker;
+import org.calx.model.Side;
+import org.calx.testkit.gateway.GatewayVenue;
+import org.calx.testkit.process.Poll;
+
+/** A broker in front of a real gateway, whose best asks are 10 at 2.51 and 11 at 2.52. Its clients are acme and other. */
+public final class BrokerRig implements AutoCloseable {
+    public static final String SYMBOL = GatewayVenue.SYMBOL;
+    public static final String SECRET = "a-secret-of-the-client";
+
+    public final GatewayVenue venue = new GatewayVenue();
+    public RunningBroker broker;
+    private final Path config;
+
+    /** @param protocols the content of that section */
+    public BrokerRig(Path folder, String protocols) throws IOException {
+        config = Files.writeString(folder.resolve("broker.conf"), """
+                http = "127.0.0.1:0", operator-secret = a-secret-of-the-operator, sync = false
+                policy { stale-after = 60s }
+                instruments.%1$s { units-per-lot = 730, tick = 0.01, margin = 200 }
+                venues.alpha { type = calx, url = "%2$s", key = %3$s, secret = %4$s, cancel-on-disconnect = false, listings.%1$s {} }
+                clients.acme { secret = %5$s, credit-line = 1000000, commission-per-lot = 1.005 }
+                clients.other { secret = %5$s }
+                protocols { %6$s }
+                """.formatted(
+                        SYMBOL, venue.url(), GatewayVenue.KEY, GatewayVenue.SECRET, SECRET, protocols));
+        start();
+    }
+
+    /** Starts the broker, again after it was closed, and waits until it routes. */
+    public void start() {
+        broker = RunningBroker.start(config);
+        AtomicBoolean hasBook = new AtomicBoolean();
+        try (ClientPort.Subscription _ =
+                broker.books(book -> hasBook.set(!book.asks().isEmpty()))) {
+            Poll.until("the broker has a book", hasBook::get);
+        }
+    }
+
+    public int port(String protocol) {
+        return broker.addresses().get(protocol).port();
+    }
+
+    public Socket connect(String protocol) throws IOException {
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), port(protocol));
+        socket.setSoTimeout(60_000);
+        return socket;
+    }
+
+    /** Buys for acme, and waits until the order is filled. */
+    public void buy(String id, long lots) {
+        broker.submit("acme", new OrderRequest(id, SYMBOL, Side.BUY, lots, 2_550_000, "", Map.of()))
+                .join();
+        Poll.until("the order is filled", () -> broker.status("acme", id).join().status() == OrderView.Status.FILLED);
+    }
+
+    @Override
+    public void close() {
+        broker.close();
+        venue.close();
+    }
+}
