@@ -51,7 +51,7 @@ contract HashedTimeLock is ReentrancyGuard {
 
     /// @notice Pays the recipient. Anybody who knows the secret may call it.
     function claim(Terms calldata terms, bytes32 secret) external nonReentrant {
-        require(sha256(abi.encodePacked(secret)) == terms.hashlock, WrongSecret());
+        require(_hashlock(secret) == terms.hashlock, WrongSecret());
         require(block.timestamp < terms.deadline, TooLate());
         emit Claimed(_move(terms, State.Locked, State.Claimed), terms.hashlock, secret);
         terms.token.safeTransfer(terms.recipient, terms.amount);
@@ -62,6 +62,10 @@ contract HashedTimeLock is ReentrancyGuard {
         require(block.timestamp >= terms.deadline, TooEarly());
         emit Refunded(_move(terms, State.Locked, State.Refunded));
         terms.token.safeTransfer(terms.sender, terms.amount);
+    }
+
+    function _hashlock(bytes32 secret) internal pure virtual returns (bytes32) {
+        return sha256(abi.encodePacked(secret));
     }
 
     function _move(Terms calldata terms, State from, State to) private returns (bytes32 id) {

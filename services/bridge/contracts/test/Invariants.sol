@@ -25,6 +25,13 @@ contract AnySigners is Portal {
     }
 }
 
+/// @dev halmos 0.3.3 fails on the SHA-256 precompile. It treats either hash as an unknown function.
+contract KeccakLock is HashedTimeLock {
+    function _hashlock(bytes32 secret) internal pure override returns (bytes32) {
+        return keccak256(abi.encode(secret));
+    }
+}
+
 contract Counting is Committee {
     constructor(Rules memory first) Committee(first) {}
 
@@ -45,7 +52,7 @@ contract Invariants {
 
     function setUp() public {
         dollar = new TestDollar(6);
-        locks = new HashedTimeLock();
+        locks = new KeccakLock();
         address[] memory signers = new address[](3);
         (signers[0], signers[1], signers[2]) = (address(11), address(12), address(13));
         portal = new AnySigners(dollar, Committee.Rules(signers, 2, 2, 3, LIMIT));
@@ -141,7 +148,7 @@ contract Invariants {
             (bool ok,) = address(locks).call(claims[i] ? abi.encodeCall(locks.claim, (terms, secret)) : abi.encodeCall(locks.refund, (terms)));
             if (ok) {
                 paid++;
-                assert(claims[i] ? times[i] < deadline && sha256(abi.encode(secret)) == hashlock : times[i] >= deadline);
+                assert(claims[i] ? times[i] < deadline && keccak256(abi.encode(secret)) == hashlock : times[i] >= deadline);
             }
         }
         assert(paid <= 1 && dollar.balanceOf(address(locks)) == RESERVE + (paid == 0 ? amount : 0));

@@ -74,6 +74,7 @@ record CustomerMethods(Bridge bridge, Methods methods) {
                 destination,
                 (book, caller, _) -> destinations(book, caller));
         transfers();
+        locks();
     }
 
     private void transfers() {
@@ -115,7 +116,11 @@ record CustomerMethods(Bridge bridge, Methods methods) {
                 new NoParams(),
                 new PendingDeposit(ADDRESS, BigDecimal.TEN, 100),
                 this::pending);
-        example.kind = Kind.LOCK;
+    }
+
+    private void locks() {
+        Transfer example = new Transfer(Kind.LOCK, State.HOLDING, 1);
+        example.micros = 10_000_000;
         methods.command(
                 new Head(
                         "lock",

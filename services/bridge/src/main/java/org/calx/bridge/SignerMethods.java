@@ -69,6 +69,10 @@ record SignerMethods(Bridge bridge, Methods methods) {
                 new AddSignature(7, "0x" + "11".repeat(64) + "1b"),
                 example,
                 this::addSignature);
+        operators();
+    }
+
+    private void operators() {
         methods.command(
                 new Head("halt", Access.OPERATOR, "Stops all traffic with the chain. Locks go on."),
                 new Halt("The issuer has lost its peg."),

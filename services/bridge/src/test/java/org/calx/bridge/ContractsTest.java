@@ -48,7 +48,7 @@ class ContractsTest {
 
     @Test
     void halmosProvesTheInvariantsAndRefutesTheFalseClaims() throws IOException, InterruptedException {
-        String output = run("sh", "symbolic.sh");
+        String output = run("sh", "symbolic.sh").replaceAll("\\e\\[[0-9;]*m", "");
         List<String> verdicts = Pattern.compile("function ((check|refute)_\\w+)")
                 .matcher(Files.readString(FOLDER.resolve("test/Invariants.sol")))
                 .results()

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.time.LocalDate;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import org.calx.bridge.chain.Abi;
@@ -16,7 +18,9 @@ import org.calx.grid.client.Rpc;
 import org.calx.model.Fixing;
 import org.calx.model.FixingStatus;
 import org.calx.service.method.ApiJson;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.web3j.crypto.Hash;
 
 class OracleTest extends BridgeTestBase {
     private static final LocalDate DAY = LocalDate.of(2027, 1, 14);
@@ -56,5 +60,27 @@ class OracleTest extends BridgeTestBase {
                 .containsExactly(DAY.toEpochDay(), 281_000_000L, world.nowS, world.nowS, DAY.toEpochDay());
         assertThatThrownBy(() -> world.view(feed, "getRoundData(uint80)", DAY.toEpochDay() - 1))
                 .isInstanceOf(ChainException.class);
+    }
+
+    @Test
+    @Tag("long")
+    void checkpointsAreAnchoredAtTheInterval() throws IOException {
+        world.configure("anchor-interval = 1h");
+        assertThat(world.info().path("health").asString())
+                .as("while supervision is down")
+                .isEqualTo("running");
+        for (int size : List.of(7, 8, 9)) {
+            String root = Base64.getEncoder().encodeToString(Hash.sha256(new byte[size]));
+            world.otherServices = (_, _) -> ApiJson.MAPPER.valueToTree(
+                    Map.of("checkpoint", "calx/audit\n" + size + "\n" + root + "\n\n— calx/audit AAAA\n"));
+            world.pass(Duration.ofMinutes(40));
+            world.settle();
+        }
+        assertThat(List.of(7, 8, 9))
+                .map(size -> world.view(world.portal.address(), "anchors(uint64)", size))
+                .containsExactly(
+                        new BigInteger(1, Hash.sha256(new byte[7])),
+                        BigInteger.ZERO,
+                        new BigInteger(1, Hash.sha256(new byte[9])));
     }
 }
