@@ -22,6 +22,7 @@ import org.calx.bridge.tool.Cosigner;
 import org.calx.grid.client.HttpRpc;
 import org.calx.grid.client.Rpc;
 import org.calx.grid.client.RpcException;
+import org.calx.model.Currency;
 import org.calx.service.method.ApiJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -128,7 +129,7 @@ public final class BridgeCommand {
                         "signers must differ, each quorum must be from 1 to their number, --large-quorum at least"
                                 + " --quorum, and --daily-limit 0 or more");
             }
-            return new Rules(addresses, quorum, priceQuorum, largeQuorum, dailyLimit * org.calx.model.Currency.MICROS);
+            return new Rules(addresses, quorum, priceQuorum, largeQuorum, dailyLimit * Currency.MICROS);
         }
     }
 

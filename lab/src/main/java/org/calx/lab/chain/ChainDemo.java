@@ -15,6 +15,7 @@ import org.calx.bridge.tool.Anvil;
 import org.calx.lab.demo.DemoParticipant;
 import org.calx.lab.run.DemoService;
 import org.calx.model.ApiKey;
+import org.calx.model.Currency;
 import org.calx.service.method.ApiJson;
 
 /** The demo's bridge, on an anvil that makes a block each second. Its chain and keys are kept in the service's folder. */
@@ -25,9 +26,9 @@ public final class ChainDemo implements DemoService {
     static final int TREASURY_ACCOUNT = 761;
     static final int SENDER = 76;
 
-    private static final long FUNDS_MICROS = 100_000_000 * org.calx.model.Currency.MICROS;
-    private static final long VAULT_MICROS = 1_000_000 * org.calx.model.Currency.MICROS;
-    private static final long DAILY_LIMIT_MICROS = 250_000 * org.calx.model.Currency.MICROS;
+    private static final long FUNDS_MICROS = 100_000_000 * Currency.MICROS;
+    private static final long VAULT_MICROS = 1_000_000 * Currency.MICROS;
+    private static final long DAILY_LIMIT_MICROS = 250_000 * Currency.MICROS;
 
     private final Path cache;
     private final Set<String> neighbours;

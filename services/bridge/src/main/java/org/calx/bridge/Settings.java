@@ -20,6 +20,7 @@ import org.calx.bridge.chain.Rules;
 import org.calx.bridge.chain.Wallet;
 import org.calx.grid.client.HttpRpc;
 import org.calx.grid.client.Rpc;
+import org.calx.model.Currency;
 
 /**
  * The bridge's configuration; the manual describes each key.
@@ -40,7 +41,7 @@ record Settings(
         long stallAfterS,
         long orderLifetimeS,
         int accountId,
-        org.calx.model.Currency currency,
+        Currency currency,
         long minWithdrawalMicros,
         long accountLimitMicros,
         long destinationWaitS,
@@ -91,7 +92,7 @@ record Settings(
                 file.duration("order-lifetime", Duration.ofMinutes(1), MONTH, Duration.ofDays(1))
                         .toSeconds(),
                 hasChain ? file.whole("account", 1, Integer.MAX_VALUE) : 0,
-                file.oneOf("currency", org.calx.model.Currency.class, org.calx.model.Currency.USD),
+                file.oneOf("currency", Currency.class, Currency.USD),
                 decimal(file, "min-withdrawal", 6, 10_000_000L),
                 decimal(file, "account-daily-limit", 6, 100_000_000_000L),
                 file.duration("destination-wait", Duration.ZERO, MONTH, Duration.ofDays(1))

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.EventFeed;
 import org.calx.api.client.ExchangeClient;
+import org.calx.api.client.SigningKey;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.app.config.ConfigFile;
 import org.calx.bridge.chain.Abi;
@@ -41,6 +42,7 @@ import org.calx.grid.client.RpcException;
 import org.calx.grid.client.SimulatedCluster;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.protocol.Enrolment.Price;
+import org.calx.model.Currency;
 import org.calx.model.PrivilegeSet;
 import org.calx.model.SenderRole;
 import org.calx.service.Connection;
@@ -76,7 +78,7 @@ final class BridgedVenue implements AutoCloseable {
     static final List<Wallet> SIGNERS =
             IntStream.range(0, 4).mapToObj(n -> wallet("signer " + n)).toList();
 
-    private static final int GRID = 20;
+    static final int GRID = 20;
     private static final int GATEWAY = 21;
     private static final long STEP_NS = 100_000_000;
     private static final Standby.Timing TIMING =
@@ -90,6 +92,7 @@ final class BridgedVenue implements AutoCloseable {
     final String dollar;
     final Portal portal;
     final Path folder;
+    final ExchangeClient operator;
 
     /** What the bridge uses from its next start. */
     List<Node> nodes = List.of(chain);
@@ -106,6 +109,7 @@ final class BridgedVenue implements AutoCloseable {
     private final EventFeed feed = venue.exchange.feed(0);
     private final ExchangeClient gateway = venue.exchange.client(GATEWAY, 1);
     private final List<Hosted> neighbours = new ArrayList<>();
+    private final Map<Integer, SigningKey> keys = new HashMap<>();
     private Settings settings;
     private Hosted bridge;
     private SimulatedCluster cluster;
@@ -126,12 +130,14 @@ final class BridgedVenue implements AutoCloseable {
             person.send(dollar, "approve(address,uint256)", portal.address(), units.shiftLeft(8));
         }
         anvil.mine(Anvil.FINALITY_BLOCKS);
-        venue.done(venue.operator.registerSender(GATEWAY, SenderRole.GATEWAY, 0));
-        venue.done(venue.operator.registerSender(SENDER, SenderRole.SERVICE, 0));
-        venue.done(venue.operator.setPrivileges(SENDER, PrivilegeSet.of(new BridgeProvider().privileges())));
+        venue.done(venue.operator.setOperatorKey(1, SenderRole.OPERATOR, key(1).publicKey()));
+        operator = venue.exchange.client(1, 2, key(1));
+        done(operator.registerSender(GATEWAY, SenderRole.GATEWAY, 0));
+        done(operator.setOperatorKey(SENDER, SenderRole.SERVICE, key(SENDER).publicKey()));
+        done(operator.setPrivileges(SENDER, PrivilegeSet.of(new BridgeProvider().privileges())));
         for (int account = ALICE; account <= TREASURY; account++) {
-            venue.done(venue.operator.openAccount(account, "account " + account));
-            venue.done(venue.operator.deposit(account, org.calx.model.Currency.USD, FUNDS * DOLLAR));
+            done(operator.openAccount(account, "account " + account));
+            done(operator.deposit(account, Currency.USD, FUNDS * DOLLAR));
             allow(account, SENDER, 10 * FUNDS);
         }
         configure(config);
@@ -174,8 +180,8 @@ final class BridgedVenue implements AutoCloseable {
 
     /** Runs another real service, which every account allows to hold its cash. */
     void host(ServiceProvider provider, int sender, String config) throws IOException {
-        venue.done(venue.operator.registerSender(sender, SenderRole.SERVICE, 0));
-        venue.done(venue.operator.setPrivileges(sender, PrivilegeSet.of(provider.privileges())));
+        done(operator.setOperatorKey(sender, SenderRole.SERVICE, key(sender).publicKey()));
+        done(operator.setPrivileges(sender, PrivilegeSet.of(provider.privileges())));
         IntStream.rangeClosed(ALICE, TREASURY).forEach(account -> allow(account, sender, FUNDS));
         ConfigFile file =
                 ConfigFile.readWithAnyKeys(Files.writeString(folder.resolve(provider.name() + ".conf"), config));
@@ -187,7 +193,7 @@ final class BridgedVenue implements AutoCloseable {
         Store store = Store.sqlite(folder.resolve(provider.name() + ".db"));
         store.migrate(provider.name(), provider.migrations());
         ServiceRuntime runtime = new ServiceRuntime(
-                Connection.of(venue.exchange, venue.exchange::feed), sender, null, TIMING, provider.detail());
+                Connection.of(venue.exchange, venue.exchange::feed), sender, key(sender), TIMING, provider.detail());
         ServiceApi api = new ServiceApi(provider.name());
         runtime.start(create.apply(runtime, api), store);
         return new Hosted(store, runtime, api);
@@ -280,12 +286,19 @@ final class BridgedVenue implements AutoCloseable {
     }
 
     void allow(int account, int agent, long dollars) {
-        CompletableFuture<CommandOutcome> allowed =
-                gateway.setAllowance(account, agent, dollars * DOLLAR, org.calx.model.Currency.USD);
-        while (!allowed.isDone()) {
+        done(gateway.setAllowance(account, agent, dollars * DOLLAR, Currency.USD));
+    }
+
+    void done(CompletableFuture<CommandOutcome> command) {
+        while (!command.isDone()) {
             gateway.poll();
+            operator.poll();
         }
-        venue.done(allowed);
+        venue.done(command);
+    }
+
+    private SigningKey key(int sender) {
+        return keys.computeIfAbsent(sender, _ -> SigningKey.generate());
     }
 
     /** The API of all services, as an account sees it. */
@@ -346,7 +359,7 @@ final class BridgedVenue implements AutoCloseable {
 
     /** How an account's free cash has changed, in dollars. */
     double gain(int account) {
-        return (double) books.accounts().get(account).balanceMicros(org.calx.model.Currency.USD) / DOLLAR - FUNDS;
+        return (double) books.accounts().get(account).balanceMicros(Currency.USD) / DOLLAR - FUNDS;
     }
 
     long heldMicros(int account) {

@@ -26,7 +26,7 @@ class OracleTest extends BridgeTestBase {
     private static final LocalDate DAY = LocalDate.of(2027, 1, 14);
 
     private void fix(LocalDate day, long micros, FixingStatus status) {
-        world.venue.done(world.venue.operator.publishFixing(new Fixing(1, (int) day.toEpochDay(), micros, 5, status)));
+        world.done(world.operator.publishFixing(new Fixing(1, (int) day.toEpochDay(), micros, 5, status)));
         world.work();
     }
 

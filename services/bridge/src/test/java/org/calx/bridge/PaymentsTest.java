@@ -141,7 +141,7 @@ class PaymentsTest extends BridgeTestBase {
         world.pass(Duration.ofHours(1));
         Object[] request = {"request_id", "r", "address", world.bob.wallet().address(), "amount", 100};
         assertThat(world.call(BOB, "bridge.withdraw", request)).isEqualTo(world.call(BOB, "bridge.withdraw", request));
-        world.venue.done(world.venue.operator.setAccountStatus(BOB, AccountStatus.FROZEN));
+        world.done(world.operator.setAccountStatus(BOB, AccountStatus.FROZEN));
         world.work();
         world.settle();
         assertThatThrownBy(() -> world.withdraw(BOB, world.bob, 100)).hasMessageContaining("restricted");

@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.calx.bridge.BridgedVenue.ALICE;
 import static org.calx.bridge.BridgedVenue.BOB;
+import static org.calx.bridge.BridgedVenue.SELLER;
 import static org.calx.bridge.BridgedVenue.TREASURY;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.calx.bridge.chain.ChainException;
 import org.calx.bridge.chain.Transactor;
+import org.calx.finance.FinanceProvider;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -88,5 +91,41 @@ class TokensTest extends BridgeTestBase {
         world.settle();
         assertThat(world.view(contract("leases"), "hoursLeft(uint256)", token)).isZero();
         assertThatThrownBy(() -> redeem(world.alice, token, ALICE)).isInstanceOf(ChainException.class);
+    }
+
+    @Test
+    void aTitleIsMintedSoldAndRedeemedThroughCrashes() throws IOException {
+        world.host(
+                new FinanceProvider(() -> Instant.ofEpochSecond(world.nowS)), 22, "grid-sender = " + BridgedVenue.GRID);
+        world.configure("titles = true");
+        world.crashes.enabled = true;
+        world.as(SELLER).call("private/finance.register_titles", world.call(SELLER, "grid.get_title_statement"));
+        long title = world.call(SELLER, "finance.get_titles").at("/0/title_id").asLong();
+        String seller = world.alice.wallet().address();
+        world.call(SELLER, "finance.transfer_title", "title_id", title, "to_account", TREASURY, "reference", seller);
+        world.settle();
+        long id = world.lastTransfer(SELLER).path("transfer_id").asLong();
+        world.alice.send(
+                contract("titles"),
+                "transferFrom(address,address,uint256)",
+                seller,
+                world.bob.wallet().address(),
+                id);
+        world.bob.send(world.portal.address(), "redeemTitle(uint64,uint32)", id, BOB);
+        world.finalise();
+        assertThat(world.call(BOB, "finance.get_titles").at("/0/title_id").asLong())
+                .isEqualTo(title);
+        assertThat(lastState(BOB)).isEqualTo("done");
+        assertThat(world.view(
+                        contract("titles"),
+                        "balanceOf(address)",
+                        world.bob.wallet().address()))
+                .isZero();
+
+        world.call(BOB, "finance.transfer_title", "title_id", title, "to_account", TREASURY, "reference", seller);
+        Registry.TITLES.handOver(world.as(TREASURY), title, BOB, "bridge-" + id);
+        assertThat(world.call(TREASURY, "finance.get_titles"))
+                .as("after a late repeat")
+                .hasSize(1);
     }
 }

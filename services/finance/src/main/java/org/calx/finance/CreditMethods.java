@@ -91,7 +91,7 @@ record CreditMethods(FinanceService service, Methods methods) {
                 Access.TRADE,
                 "transfer_title",
                 "Gives an unpledged title to another account.",
-                new TransferTitle(1, 14, "invoice 7"),
+                new TransferTitle(1, 14, "invoice 7", Optional.empty()),
                 Examples.TITLE,
                 (books, account, request) ->
                         new Titles(books).transfer(account, request).view());

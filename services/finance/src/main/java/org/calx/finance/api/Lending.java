@@ -21,7 +21,14 @@ public interface Lending {
             @Field(value = "The new owner.", min = 1) int toAccount,
 
             @Field(value = "A text for the new owner.", max = 100)
-            String reference) {}
+            String reference,
+
+            @Field(
+                    value =
+                            "The caller's id of this request. A repeat of its last one does nothing, even if the title has come back.",
+                    min = 1,
+                    max = 64)
+            Optional<String> requestId) {}
 
     /** The ownership of one node's GPUs. */
     record TitleView(

@@ -1,7 +1,9 @@
 package org.calx.finance.credit;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.calx.finance.api.Lending.TitleView;
 import org.calx.finance.state.Document;
 
@@ -20,6 +22,9 @@ public final class Title extends Document {
     public int fromAccount;
 
     public String reference;
+
+    /** The id of the last transfer request of each account that gave one. */
+    public Map<Integer, String> transferRequests = new TreeMap<>();
 
     int gpus() {
         return uuids.size();

@@ -68,9 +68,12 @@ public record Titles(Books books) {
 
     /** Gives an unpledged title to another account. A repeat of its last transfer changes nothing. */
     public Title transfer(int accountId, TransferTitle request) {
-        Predicate<Title> isRepeat = title -> title.fromAccount == accountId
-                && title.accountId == request.toAccount()
-                && request.reference().equals(title.reference);
+        Predicate<Title> isRepeat = title -> request.requestId()
+                        .filter(id -> id.equals(title.transferRequests.get(accountId)))
+                        .isPresent()
+                || title.fromAccount == accountId
+                        && title.accountId == request.toAccount()
+                        && request.reference().equals(title.reference);
         Title title = books.get(Title.class, request.titleId(), isRepeat.or(each -> each.accountId == accountId));
         if (isRepeat.test(title)) {
             return title;
@@ -86,6 +89,7 @@ public record Titles(Books books) {
         Books.require(title.loanId == 0, "it is pledged to loan " + title.loanId);
         requireFree(accountId, title.model, title.gpus());
         title.transfer(request.toAccount(), request.reference());
+        request.requestId().ifPresent(id -> title.transferRequests.put(accountId, id));
         return title;
     }
 
