@@ -5,6 +5,7 @@
 # Libraries mention java.compiler, java.desktop and java.sql for what Calx does not do with them.
 runtime_modules=java.base,java.logging,java.management,java.naming,java.net.http,java.sql,java.xml,jdk.httpserver
 runtime_modules=$runtime_modules,jdk.jfr,jdk.management,jdk.unsupported,jdk.crypto.ec,jdk.incubator.vector,jdk.zipfs
+runtime_modules=$runtime_modules,java.security.jgss,java.security.sasl
 
 build_runtime() {
   wanted="$runtime_modules $jdk $(cat "$jdk/release")"

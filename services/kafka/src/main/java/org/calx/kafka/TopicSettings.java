@@ -21,13 +21,16 @@ public record TopicSettings(String topic, Map<String, Object> client) {
     /** The keys of its section. */
     public static final Set<String> KEYS = Set.of("servers", "topic", "properties");
 
+    private static final List<HostPort> DEFAULT_SERVERS = List.of(new HostPort("127.0.0.1", 9092));
+
     /** @param prefix empty, or a section's path and a dot @throws UserError if a key is wrong */
     public static TopicSettings read(ConfigFile config, String prefix, String defaultTopic) {
         String topic = config.text(prefix + "topic", defaultTopic);
         if (!topic.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,199}")) {
             throw config.wrong(prefix + "topic", "must be up to 200 letters, digits, dots, dashes and underscores");
         }
-        List<HostPort> servers = config.addresses(prefix + "servers");
+        List<HostPort> servers =
+                config.has(prefix + "servers") ? config.addresses(prefix + "servers") : DEFAULT_SERVERS;
         if (servers.isEmpty()) {
             throw config.wrong(prefix + "servers", "must list at least one Kafka broker, such as [\"127.0.0.1:9092\"]");
         }
