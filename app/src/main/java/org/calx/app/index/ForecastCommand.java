@@ -16,6 +16,7 @@ import org.calx.index.forecast.ArimaFit;
 import org.calx.index.forecast.ArimaOrder;
 import org.calx.index.forecast.DieboldMariano;
 import org.calx.index.forecast.Factors;
+import org.calx.index.forecast.JobDemand;
 import org.calx.index.forecast.SeriesFile;
 import org.calx.index.forecast.SeriesForecast;
 import org.calx.index.forecast.Steps;
@@ -35,6 +36,7 @@ public final class ForecastCommand implements Callable<Integer> {
     private static final JsonMapper JSON =
             JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
     private static final int MOST_FACTORS = 20;
+    private static final int DAY_HOURS = 24;
     private static final double INTERVAL = 0.95;
 
     @Option(
@@ -102,6 +104,12 @@ public final class ForecastCommand implements Callable<Integer> {
     @Option(names = "--log", description = "Forecast the logarithm of the values.")
     private boolean logarithm;
 
+    @Option(
+            names = "--jobs",
+            description =
+                    "The input is a job trace with submit_s, duration_s and gpus: forecast the GPUs in use by hour.")
+    private boolean isJobTrace;
+
     @Override
     public Integer call() throws IOException {
         if (horizon < 1 || horizon > SeriesForecast.MAX_HORIZON) {
@@ -114,11 +122,16 @@ public final class ForecastCommand implements Callable<Integer> {
                     ExitCode.USAGE,
                     "--factors and --known-factors are at most " + MOST_FACTORS + " columns, each once");
         }
+        if (isJobTrace && (column != null || !columns.isEmpty() || !seriesColumns.isEmpty())) {
+            throw new UserError(ExitCode.USAGE, "--jobs takes no columns or factors");
+        }
         ZoneId zone = IndexInputs.timeZone(
                 timeZone, spec.commandLine().getParseResult().hasMatchedOption("--time-zone"), input);
         Map<String, SeriesFile.Series> all = IndexInputs.refusing(
                 List.of(input),
-                () -> SeriesFile.read(input, column, columns, seriesColumns, zone, horizon, IndexInputs::tell));
+                () -> isJobTrace
+                        ? Map.of("gpus", JobDemand.read(input))
+                        : SeriesFile.read(input, column, columns, seriesColumns, zone, horizon, IndexInputs::tell));
         if (only != null && !all.containsKey(only)) {
             throw new UserError(
                     ExitCode.USAGE, "there is no series '" + only + "'; there are " + String.join(", ", all.keySet()));
@@ -145,7 +158,9 @@ public final class ForecastCommand implements Callable<Integer> {
     private boolean add(ObjectNode node, SeriesFile.Series series) {
         double[] values =
                 logarithm ? Arrays.stream(series.values()).map(Math::log).toArray() : series.values();
-        int candidate = season != null ? season : series.steps().spacing().season();
+        int candidate = season != null
+                ? season
+                : isJobTrace ? DAY_HOURS : series.steps().spacing().season();
         series.notes().forEach(note -> IndexInputs.tell(input + ": " + name(node) + note));
         try {
             int last = series.steps().place(horizon);

@@ -215,7 +215,7 @@ public final class SeriesFile {
         }
     }
 
-    private static double number(UserTable table, String text) {
+    static double number(UserTable table, String text) {
         try {
             double value = Double.parseDouble(text);
             // Java also reads hexadecimal numbers and letters for types.

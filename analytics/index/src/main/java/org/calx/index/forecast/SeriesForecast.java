@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The forecast of one series by all models, and how good they were before.
@@ -25,6 +26,9 @@ public record SeriesForecast(
     public static final String CHOSEN = "combination";
 
     private static final int MOST_ORIGINS = 182;
+    /** The origins of the backtest, and those before them by which the combination is weighted. */
+    private static final int DAY_AHEAD_DAYS = MOST_ORIGINS + ShrunkCombination.PAST_ORIGINS + 2;
+
     private static final double SEASONAL_CORRELATION = 0.3;
     private static final int SUDDEN = 8;
     private static final int HOURS = 24;
@@ -52,7 +56,10 @@ public record SeriesForecast(
         int season = order != null ? order.season() : recurs(values, candidateSeason) ? candidateSeason : 1;
         ArimaFit arima = order != null ? ArimaEstimator.fit(order, values) : new AutomaticArima(season).fit(values);
         Forecaster arimaModel = order != null ? arima : new AutomaticArima(season);
-        List<Forecaster> models = models(season, candidateSeason, arimaModel, factors);
+        Optional<Forecaster> dayAhead = DayAhead.suits(values.length, season, horizon, factors)
+                ? Optional.of(new DayAhead(values, factors.known(), DAY_AHEAD_DAYS))
+                : Optional.empty();
+        List<Forecaster> models = models(season, candidateSeason, arimaModel, factors, dayAhead);
         int spacing = Math.max(1, season);
         int room = (values.length - horizon - Math.max(20, values.length / 3)) / spacing;
         WalkForward walk = WalkForward.run(values, models, horizon, spacing, Math.clamp(room, 1, MOST_ORIGINS));
@@ -65,7 +72,8 @@ public record SeriesForecast(
      * All models. With a season the combination joins the two regressions and the trees; without one, where little but the last value is
      * known to help, ARIMA and smoothing; either with the regression on factors where there are any, and shrunk to the naive forecasts.
      */
-    private static List<Forecaster> models(int season, int candidateSeason, Forecaster arima, Factors factors) {
+    private static List<Forecaster> models(
+            int season, int candidateSeason, Forecaster arima, Factors factors, Optional<Forecaster> dayAhead) {
         List<Forecaster> models = new ArrayList<>(List.of(new SeasonalNaive(1)));
         if (candidateSeason > 1 || season > 1) {
             models.add(new SeasonalNaive(season > 1 ? season : candidateSeason));
@@ -92,6 +100,14 @@ public record SeriesForecast(
             Forecaster onFactors = RidgeRegression.withFactors(season, factors);
             models.add(onFactors);
             joined.add(onFactors);
+        }
+        if (dayAhead.isPresent()) {
+            models.add(dayAhead.get());
+            // It does not see observed factors, so with those it joins the others instead of replacing them.
+            if (factors.observed().isEmpty()) {
+                joined.clear();
+            }
+            joined.add(dayAhead.get());
         }
         models.add(new ShrunkCombination(joined, season, season == 1 ? REFIT_SERIES : REFIT_SEASONS));
         return List.copyOf(models);

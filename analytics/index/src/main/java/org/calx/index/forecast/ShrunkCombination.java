@@ -14,7 +14,7 @@ import java.util.Map;
  * <p>Forecasts at earlier origins are kept for later calls on the same series.
  */
 public final class ShrunkCombination implements Forecaster {
-    private static final int PAST_ORIGINS = 84;
+    static final int PAST_ORIGINS = 84;
     private static final int FEWEST_SEASONS = 16;
     private static final int DEGREES = 21;
     /** Losses of this many origins before count half. */

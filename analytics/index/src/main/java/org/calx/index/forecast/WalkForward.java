@@ -117,7 +117,7 @@ public final class WalkForward {
         return quantile(losses(model, step), share);
     }
 
-    private static double quantile(double[] losses, double share) {
+    static double quantile(double[] losses, double share) {
         Arrays.sort(losses);
         int rank = (int) Math.ceil(share * (losses.length + 1));
         return losses[Math.clamp(rank - 1, 0, losses.length - 1)];
