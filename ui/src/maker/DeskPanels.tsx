@@ -2,6 +2,7 @@ import { useState } from 'react';
 import type { Desk, VenueDesk } from './desk';
 import { DutiesPanel } from './DutiesPanel';
 import { ExpiriesPanel } from './ExpiriesPanel';
+import { FlowPanel } from './FlowPanel';
 import type { WatchersFill } from './following';
 import { GridPanel } from './GridPanel';
 import { LimitsPanel } from './LimitsPanel';
@@ -40,6 +41,7 @@ export function DeskPanels({ desk, venue, watchers }: { desk: Desk; venue: Venue
       </ul>
       {month && <ExpiriesPanel months={desk.months} chosen={month} onChoose={setName} />}
       {month && <SmilePanel month={month} />}
+      {desk.flow && <FlowPanel flow={desk.flow} />}
       <TradesPanel trades={venue.trades ?? []} watchers={watchers} />
       <LimitsPanel gauges={desk.limits.filter((gauge) => !venue.untold.includes(gauge.name))} />
       {month && <StrikesPanel month={month} />}

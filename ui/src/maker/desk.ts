@@ -43,7 +43,25 @@ export const PARTS = ['total', 'delta', 'gamma', 'vega', 'theta', 'trades', 'hed
 
 export type DayProfit = Record<`${(typeof PARTS)[number]}Micros` | 'businessDay', number>;
 
+export interface FlowOrder {
+  number: number;
+  timeMs: number;
+  month: string;
+  strike: number;
+  call: boolean;
+  lots: number;
+  weight: number;
+  movePoints: number;
+}
+
+export interface FlowDesk {
+  armed: boolean;
+  shifts: Record<string, Record<'level' | 'skew' | 'curvature' | 'term', number>>;
+  orders: FlowOrder[];
+}
+
 export interface Desk {
+  flow?: FlowDesk | null;
   months: Month[];
   limits: Gauge[];
   grid: { price: number; volatility: number; days: number; gain: number }[];

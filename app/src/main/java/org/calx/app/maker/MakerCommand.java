@@ -29,7 +29,12 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "maker",
         description = "Run the market maker: quote and hedge option chains, or quote futures, within risk limits.",
-        subcommands = {ReplayMakerCommand.class, PlayMakerCommand.class, PanicMakerCommand.class})
+        subcommands = {
+            ReplayMakerCommand.class,
+            TrainMakerCommand.class,
+            PlayMakerCommand.class,
+            PanicMakerCommand.class
+        })
 public final class MakerCommand implements Callable<Integer> {
     private final Map<String, MakerAtVenue> makers = new TreeMap<>();
 

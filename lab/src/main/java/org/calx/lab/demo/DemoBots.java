@@ -8,6 +8,7 @@ import org.calx.view.VenueMirror;
 /** What each of {@link DemoRoster#BOTS} does with its turns. */
 final class DemoBots {
     private static final int BLOCK_PERCENT = 5;
+    private static final int INFORMED_PERCENT = 50;
     private static final int POSITION_PERCENT = 40;
     private static final int POWER_SPREAD_PERCENT = 15;
 
@@ -18,8 +19,10 @@ final class DemoBots {
     private final Map<DemoParticipant, OrderDesk> desks;
     private final VenueMirror venue;
     private final Sentiment sentiment;
+    private final VolatilityNews news;
 
-    DemoBots(Map<DemoParticipant, OrderDesk> desks, VenueMirror venue, Sentiment sentiment) {
+    DemoBots(Map<DemoParticipant, OrderDesk> desks, VenueMirror venue, Sentiment sentiment, VolatilityNews news) {
+        this.news = news;
         this.desks = desks;
         this.venue = venue;
         this.sentiment = sentiment;
@@ -36,7 +39,10 @@ final class DemoBots {
             return new HedgingBot(desk, venue, sentiment, Side.BUY, random);
         }
         if (participant == DemoRoster.FUND) {
-            return new TakingBot(desk, venue, random);
+            Bot taker = new TakingBot(desk, venue, random);
+            return news == VolatilityNews.NONE
+                    ? taker
+                    : mixed(desk, taker, new InformedBot(desk, venue, news, random), INFORMED_PERCENT, random);
         }
         if (participant == DemoRoster.DESK) {
             Bot positions = new PositionBot(desk, venue, sentiment, random);

@@ -73,7 +73,15 @@ public final class DemoMarket implements AutoCloseable {
             DemoConfig config,
             DemoPace pace,
             Consumer<String> notices) {
-        this(connector, prices, roster, config, pace, notices, usualMaker(), told -> {});
+        this(
+                connector,
+                prices,
+                roster,
+                config,
+                pace,
+                notices,
+                config.informed() ? FlowTrial.trained(usualMaker(), config.dayNs()) : usualMaker(),
+                told -> {});
     }
 
     /** The settings of the maker of options. */
@@ -102,6 +110,31 @@ public final class DemoMarket implements AutoCloseable {
             Consumer<String> notices,
             MakerSettings makerSettings,
             Consumer<Decision> makerTells) {
+        this(
+                connector,
+                prices,
+                roster,
+                config,
+                pace,
+                notices,
+                makerSettings,
+                makerTells,
+                DecisionLog.NONE,
+                products(prices));
+    }
+
+    /** The same with other products, and a log of what the maker of options sees and decides. */
+    DemoMarket(
+            Connector connector,
+            ReferencePrices prices,
+            DemoRoster roster,
+            DemoConfig config,
+            DemoPace pace,
+            Consumer<String> notices,
+            MakerSettings makerSettings,
+            Consumer<Decision> makerTells,
+            DecisionLog makerLog,
+            List<DemoProduct> products) {
         this.prices = prices;
         this.config = config;
         operator = connector.connect(DemoRoster.OPERATOR_SENDER, roster.keys().operator());
@@ -110,16 +143,7 @@ public final class DemoMarket implements AutoCloseable {
         publisher = connector.connect(DemoRoster.MARKS_SENDER, null);
         clients.add(publisher);
         conductor = new VenueConductor(
-                operator,
-                publisher,
-                venue,
-                products(prices),
-                roster,
-                startDate(prices),
-                config.dayNs(),
-                pace,
-                statistics,
-                notice -> {
+                operator, publisher, venue, products, roster, startDate(prices), config, pace, statistics, notice -> {
                     statistics.onNotice(notice);
                     notices.accept(notice);
                 });
@@ -127,10 +151,10 @@ public final class DemoMarket implements AutoCloseable {
         turns = random.split();
         addBots(connector, random);
         makerDesk = new TraderDesk(makerSettings, List.of(), Optional.empty(), () -> MAKER_STATUS, line -> {});
-        optionMaker = optionMaker(connector, makerSettings, makerTells.andThen(makerDesk::tell));
+        optionMaker = optionMaker(connector, makerSettings, makerTells.andThen(makerDesk::tell), makerLog);
     }
 
-    private Maker optionMaker(Connector connector, MakerSettings settings, Consumer<Decision> told) {
+    private Maker optionMaker(Connector connector, MakerSettings settings, Consumer<Decision> told, DecisionLog log) {
         ExchangeClient client = connector.connect(DemoRoster.OPTIONS.senderId(), null);
         clients.add(client);
         CalxVenue makersVenue = new CalxVenue(
@@ -139,7 +163,7 @@ public final class DemoMarket implements AutoCloseable {
                 DemoRoster.OPTIONS.accountId(),
                 settings.products(),
                 QuoteProtection.usual(settings.lots()));
-        return new Maker(settings, List.of(), makersVenue, MAKER_PACE, makerDesk.watch(DecisionLog.NONE), told);
+        return new Maker(settings, List.of(), makersVenue, MAKER_PACE, makerDesk.watch(log), told);
     }
 
     /** The business date on which a fresh market starts. */
@@ -172,7 +196,7 @@ public final class DemoMarket implements AutoCloseable {
             clients.add(client);
             desks.put(participant, new OrderDesk(client, participant.accountId(), venue, statistics));
         }
-        DemoBots programs = new DemoBots(desks, venue, new Sentiment(random.split()));
+        DemoBots programs = new DemoBots(desks, venue, new Sentiment(random.split()), VolatilityNews.of(config));
         DemoRoster.BOTS.forEach(participant -> bots.add(programs.of(participant, random.split())));
     }
 

@@ -28,13 +28,14 @@ final class DemoPrices implements DayWork {
     private final VenueMirror venue;
     private final List<DemoProduct> products;
     private final ExchangeClient publisher;
-    private final OptionMarks options = new OptionMarks();
+    private final OptionMarks options;
 
     /** The date of an instrument's last mark: an array tells it where there is one, and after a restart it is marked once more. */
     private final Map<Integer, LocalDate> markedWithoutArray = new HashMap<>();
 
     /** @param publisher sends as {@link DemoRoster#MARKS_SENDER} */
-    DemoPrices(VenueMirror venue, List<DemoProduct> products, ExchangeClient publisher) {
+    DemoPrices(VenueMirror venue, List<DemoProduct> products, ExchangeClient publisher, VolatilityNews news) {
+        options = new OptionMarks(news);
         this.venue = venue;
         this.products = products;
         this.publisher = publisher;

@@ -93,9 +93,9 @@ final class MonthPicker {
 
     private List<InstrumentView> trading() {
         return venue.listings().live().stream()
-                .filter(instrument -> (instrument.isOpen() || instrument.isCall())
+                .filter(instrument -> QUOTED.contains(instrument.spec.kind())
+                        && (instrument.isOpen() || instrument.isCall())
                         && instrument.hasMark()
-                        && QUOTED.contains(instrument.spec.kind())
                         && (looksFar || isNear(instrument)))
                 .toList();
     }

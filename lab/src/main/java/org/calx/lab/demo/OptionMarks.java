@@ -25,6 +25,11 @@ final class OptionMarks {
     private static final double DAY_YEARS = 1 / 365.0;
 
     private final RiskArrays arrays = new RiskArrays();
+    private final VolatilityNews news;
+
+    OptionMarks(VolatilityNews news) {
+        this.news = news;
+    }
 
     /** Volatility per root of a year at a strike over the price, of the days that are not fixed. */
     static double volatility(double strikeOverPrice) {
@@ -34,14 +39,19 @@ final class OptionMarks {
 
     /** Micros per unit. @param monthMicros mark of the option's month */
     long markMicros(InstrumentView option, long monthMicros) {
+        return valueMicros(option, monthMicros, news.today(option));
+    }
+
+    /** The same with any shift of its volatility. */
+    static long valueMicros(InstrumentView option, long monthMicros, double shift) {
         OptionMarket market = OptionMarket.of(option, monthMicros);
-        return market.priceMicros(volatility(market));
+        return market.priceMicros(volatility(market) + shift);
     }
 
     /** The loss of a long lot by scenario, in micros. @param rangeMicros price scan range of its month, per unit */
     long[] lossMicrosPerLot(InstrumentView option, long monthMicros, long rangeMicros) {
         OptionMarket market = OptionMarket.of(option, monthMicros);
-        double volatility = volatility(market);
+        double volatility = volatility(market) + news.today(option);
         ScanRange range = ScanRange.usual(
                 (double) rangeMicros / Currency.MICROS,
                 volatility * SCANNED_SHARE,

@@ -58,7 +58,7 @@ final class VenueConductor implements DayListener {
      *
      * @param publisher sends marks and risk arrays
      * @param venue is told the operator's events
-     * @param dayNs real length of a day, by which auctions and marks last
+     * @param config has the real length of a day, by which auctions and marks last
      * @param pace how fast days pass now
      */
     VenueConductor(
@@ -68,17 +68,17 @@ final class VenueConductor implements DayListener {
             List<DemoProduct> products,
             DemoRoster roster,
             LocalDate startDate,
-            long dayNs,
+            DemoConfig config,
             DemoPace pace,
             DemoStatistics statistics,
             Consumer<String> notices) {
+        dayNs = config.dayNs();
         this.operator = operator;
         this.venue = venue;
         this.products = products;
         this.statistics = statistics;
         this.notices = notices;
         this.startDate = startDate;
-        this.dayNs = dayNs;
         steps = new StepRunner(statistics);
         setup = new VenueSetup(operator, venue, products, roster, startDate);
         clock = new DemoClock(operator, venue, pace);
@@ -89,7 +89,7 @@ final class VenueConductor implements DayListener {
                                 .collect(Collectors.toMap(
                                         product -> product.spec().code(), Function.identity())),
                         dayNs),
-                new DemoPrices(venue, products, publisher).and(new DutyTiers(venue, null)));
+                new DemoPrices(venue, products, publisher, VolatilityNews.of(config)).and(new DutyTiers(venue, null)));
         days = new DayRunner(operator, venue, plan, clock::now, this);
         appendOpening();
         steps.then("read the state", batch -> batch.add("image", operator.requestImage()));

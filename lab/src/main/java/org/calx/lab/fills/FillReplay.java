@@ -123,11 +123,15 @@ public final class FillReplay implements RecordingReader.Listener {
     public void flow(Flow flow) {
         nowNs = Math.max(nowNs, flow.timeNs());
         flowRows++;
+        strategy.observe(flow);
         switch (flow.kind()) {
             case SENT -> orders.sent(flow);
             case REFUSED -> orders.refused(flow);
             case ARRIVED -> orders.arrived(flow);
             case TAKEN -> taken.add(flow);
+            case TRADED -> {
+                // Its HIT follows.
+            }
             default -> {
                 orders.deliver(nowNs - 1);
                 settleTaken();

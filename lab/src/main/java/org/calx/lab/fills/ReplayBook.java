@@ -45,7 +45,7 @@ final class ReplayBook {
             case LEFT, TAKEN -> trim(others.slotOf(flow.instrumentId(), flow.id()), flow.lots());
             case PULLED -> trim(ownSlots[index(flow.side())], 0);
             case FILL -> live.add(flow.timeNs(), flow.side(), flow.priceTicks(), flow.lots());
-            case SENT, REFUSED, ARRIVED -> throw new IllegalStateException("not of a book: " + flow);
+            case SENT, REFUSED, ARRIVED, TRADED -> throw new IllegalStateException("not of a book: " + flow);
         }
     }
 

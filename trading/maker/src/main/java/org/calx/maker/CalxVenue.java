@@ -92,9 +92,11 @@ public final class CalxVenue implements Venue {
     }
 
     /** Lets it keep the orders of others from the first picture on, for {@link #flow}. */
+    @Override
     public void keepFlow() {
-        tape.switchOn();
-        client.addReader(tape);
+        if (tape.switchOn()) {
+            client.addReader(tape);
+        }
     }
 
     @Override

@@ -4,14 +4,17 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.agrona.collections.Long2LongHashMap;
 import org.calx.maker.Picture.Month;
 import org.calx.maker.Picture.Option;
+import org.calx.maker.flow.SurfaceShift;
 import org.calx.pricing.OptionType;
 import org.calx.pricing.surface.ChainQuote;
 import org.calx.pricing.surface.EssviFit;
 import org.calx.pricing.surface.ExpiryQuotes;
 import org.calx.pricing.surface.VolatilitySurface;
+import org.calx.pricing.vanilla.Black76;
 
 /**
  * The volatilities of a chain: a surface without arbitrage through the venue's marks, fitted again when these have changed, and the trader's
@@ -32,6 +35,9 @@ final class ChainSurface {
 
     private static final double USUAL_VOLATILITY = 0.6;
 
+    /** The strikes to which a shifted smile is fitted, in standard deviations from the forward. */
+    private static final double[] SHIFTED_DEVIATIONS = {-2, -1, 0, 1, 2};
+
     /** The bits of no volatility. */
     private static final long UNTOLD = -1;
 
@@ -45,6 +51,13 @@ final class ChainSurface {
 
     private List<Long> fittedTo = List.of();
     private VolatilitySurface surface;
+
+    /** The surface with the shift of order flow, and what it was fitted to. Null until there is a shift. */
+    private ChainSurface moved;
+
+    private VolatilitySurface movedFrom;
+    private SurfaceShift movedBy = SurfaceShift.NONE;
+    private boolean isMoved;
 
     /** Options on one future that end together. @param years of variance that are left to them */
     record Smile(Month month, double years, List<Option> options) {}
@@ -66,10 +79,43 @@ final class ChainSurface {
                     .filter(quotes -> quotes != null)
                     .toList();
             if (!expiries.isEmpty()) {
-                surface = fit.fit(expiries);
-                told.values().forEach(Long2LongHashMap::clear);
+                fit(expiries);
             }
         }
+    }
+
+    private void fit(List<ExpiryQuotes> expiries) {
+        surface = fit.fit(expiries);
+        told.values().forEach(Long2LongHashMap::clear);
+    }
+
+    /** Applies the shift of order flow. The shifted volatilities are fitted again, so they have no arbitrage either. */
+    void move(SurfaceShift shift) {
+        isMoved = isFitted() && !shift.equals(SurfaceShift.NONE);
+        if (isMoved && (movedFrom != surface || !shift.equals(movedBy))) {
+            moved = moved == null ? new ChainSurface() : moved;
+            moved.fit(IntStream.range(0, surface.expiries())
+                    .mapToObj(expiry -> shifted(surface.expiryYears(expiry), shift))
+                    .toList());
+            movedFrom = surface;
+            movedBy = shift;
+        }
+    }
+
+    private ExpiryQuotes shifted(double years, SurfaceShift shift) {
+        double root = Math.sqrt(years);
+        double deviation = fitted(years, 1) * root;
+        List<ChainQuote> quotes = new ArrayList<>();
+        for (double deviations : SHIFTED_DEVIATIONS) {
+            double strike = StrictMath.exp(deviations * deviation);
+            double points = shift.points(SurfaceShift.moneyness(strike, deviation), SurfaceShift.tenor(years));
+            double marked = fitted(years, strike);
+            double volatility = Math.max(marked / 2, marked + points / 100);
+            OptionType type = strike < 1 ? OptionType.PUT : OptionType.CALL;
+            double price = Black76.undiscounted(type, 1, strike, volatility * root);
+            quotes.add(new ChainQuote(type, strike, Math.max(0, price - MARK_WIDTH / 2), price + MARK_WIDTH / 2));
+        }
+        return new ExpiryQuotes(years, 1, quotes);
     }
 
     /** Whether there is a surface: some mark has told time value. */
@@ -111,10 +157,12 @@ final class ChainSurface {
         return Double.longBitsToDouble(bits);
     }
 
-    /** The same with the trader's shifts. @param strikeShift of this strike alone */
+    /** The same with the shifts of order flow and of the trader. @param strikeShift of this strike alone */
     double volatility(double years, double strike, MakerSettings settings, double strikeShift) {
-        double shifted =
-                fitted(years, strike) + settings.levelShift() + settings.skewShift() * Math.log(strike) + strikeShift;
+        double shifted = (isMoved ? moved : this).fitted(years, strike)
+                + settings.levelShift()
+                + settings.skewShift() * Math.log(strike)
+                + strikeShift;
         return Math.round(Math.max(LEAST_VOLATILITY, shifted) * MICROS) / MICROS;
     }
 }

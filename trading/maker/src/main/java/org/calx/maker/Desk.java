@@ -11,6 +11,7 @@ import java.util.Set;
  * @param today profit of the business date so far
  * @param rules names of those that hold
  * @param events likewise
+ * @param flow null unless order flow is in shadow mode or armed
  */
 public record Desk(
         List<DeskMonth> months,
@@ -19,7 +20,20 @@ public record Desk(
         DayProfit today,
         List<String> rules,
         List<String> events,
-        List<Decision.Proposed> proposals) {
+        List<Decision.Proposed> proposals,
+        FlowDesk flow) {
+
+    /** A desk without order flow. */
+    public Desk(
+            List<DeskMonth> months,
+            List<Gauge> limits,
+            List<RiskGrid.Cell> grid,
+            DayProfit today,
+            List<String> rules,
+            List<String> events,
+            List<Decision.Proposed> proposals) {
+        this(months, limits, grid, today, rules, events, proposals, null);
+    }
 
     /**
      * A figure and its limit.

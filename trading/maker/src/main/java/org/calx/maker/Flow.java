@@ -4,8 +4,8 @@ import java.util.Arrays;
 import org.calx.model.Side;
 
 /**
- * Something that happened in a book, or to a command of the maker, in the venue's own order. No decision depends on it: it is what fills are
- * replayed by.
+ * Something that happened in a book, or to a command of the maker, in the venue's own order. Fills are replayed by it, and decisions
+ * depend on it only where {@link FlowSettings} are armed.
  *
  * @param timeNs log time
  * @param id of an order, or the number of a command
@@ -40,7 +40,9 @@ public record Flow(Kind kind, long timeNs, int instrumentId, long id, Side side,
         /** The venue has refused a side of the command that arrives next, and not for a freeze. */
         REFUSED,
         /** The venue has carried a command out. */
-        ARRIVED
+        ARRIVED,
+        /** Another's order with this id has traded as the aggressor. Unlike {@link #HIT}, it is always executed. */
+        TRADED
     }
 
     String text() {

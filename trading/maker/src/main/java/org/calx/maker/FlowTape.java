@@ -31,8 +31,11 @@ final class FlowTape implements EventReader {
         this.accountId = accountId;
     }
 
-    void switchOn() {
+    /** @return whether it was off */
+    boolean switchOn() {
+        boolean wasOff = !isOn;
         isOn = true;
+        return wasOff;
     }
 
     /** What was noted since the last call. */
@@ -130,6 +133,7 @@ final class FlowTape implements EventReader {
         if (isTaker) {
             note(Kind.FILL, id, 0, side, it.priceTicks(), it.quantityLots());
         } else if (it.restingOrderId() != 0) {
+            note(Kind.TRADED, id, it.aggressorOrderId(), side, it.priceTicks(), it.quantityLots());
             note(Kind.HIT, id, 0, side, it.priceTicks(), it.quantityLots());
             // In an auction both orders have rested.
             note(Kind.LEFT, id, it.aggressorOrderId(), side, 0, it.aggressorRemainingLots());

@@ -110,6 +110,9 @@ public final class Maker {
     }
 
     private int look(long nowNs) {
+        if (settings.tactics().flow().isOn()) {
+            venue.keepFlow();
+        }
         long ageNs = nowNs - venue.heardNs();
         Picture picture = (settings.tactics().futures().isOn() ? venue.takeFutures(ageNs) : venue.take(ageNs))
                 .with(venue.protection().state());
@@ -135,7 +138,7 @@ public final class Maker {
             strategy.change(changed);
             changed = null;
         }
-        List<Flow> flow = venue.flow();
+        List<Flow> flow = observeFlow();
         List<Decision> decisions = strategy.decide(picture);
         venue.quote(strategy.quotes());
         for (Decision decision : decisions) {
@@ -159,6 +162,14 @@ public final class Maker {
             viewer = null;
         }
         return 1;
+    }
+
+    private List<Flow> observeFlow() {
+        List<Flow> flow = venue.flow();
+        for (int i = 0; i < flow.size(); i++) {
+            strategy.observe(flow.get(i));
+        }
+        return flow;
     }
 
     private void explainIdle(long nowNs) {
@@ -192,7 +203,7 @@ public final class Maker {
             if (bidTicks != seenTicks[2 * i] || askTicks != seenTicks[2 * i + 1]) {
                 seenTicks[2 * i] = bidTicks;
                 seenTicks[2 * i + 1] = askTicks;
-                List<Flow> flow = venue.flow();
+                List<Flow> flow = observeFlow();
                 strategy.tick(futureId, bidTicks, askTicks);
                 venue.quote(strategy.quotes());
                 log.addFlow(flow);

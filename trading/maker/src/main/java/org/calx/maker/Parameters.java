@@ -78,6 +78,9 @@ public final class Parameters {
      */
     public static MakerSettings change(MakerSettings settings, Map<String, String> changes) {
         Map<String, String> texts = of(settings);
+        if (changes.containsKey(FlowSettings.MODEL)) {
+            texts.remove(FlowSettings.MODEL_HASH);
+        }
         new TreeMap<>(changes).forEach((key, text) -> {
             if (!text.isBlank()) {
                 texts.put(key, text);

@@ -62,6 +62,11 @@ public record Replay(long pictures, long decisions, String difference) {
         }
 
         @Override
+        public void flow(Flow flow) {
+            strategy.observe(flow);
+        }
+
+        @Override
         public void decision(String line) {
             recorded.add(line);
         }

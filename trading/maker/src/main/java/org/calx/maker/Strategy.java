@@ -10,12 +10,13 @@ import org.calx.pricing.vanilla.Kernels;
 import org.calx.pricing.vanilla.VanillaKernel;
 
 /**
- * Decides what to quote and to hedge. What it decides is a function of the settings and of all pictures that it was given, and of nothing
+ * Decides what to quote and to hedge. What it decides is a function of the settings and of all pictures and flow that it was given, and of nothing
  * else. One thread at a time.
  */
 public final class Strategy {
 
-    private final Surfaces surfaces = new Surfaces();
+    final Surfaces surfaces = new Surfaces();
+    final FlowWatch flow = new FlowWatch();
     private final VanillaKernel kernel = Kernels.fastest();
     private final LimitWatch limits = new LimitWatch();
     private final RuleWatch rules;
@@ -49,12 +50,27 @@ public final class Strategy {
         settings = newSettings;
         hedger = new Hedger(settings);
         limits.change(settings);
+        flow.change(settings.tactics().flow());
+    }
+
+    /** Takes what has happened in a book. It counts from the next picture on. Allocates nothing. */
+    public void observe(Flow event) {
+        flow.add(event);
+    }
+
+    /** The first part of {@link #decide}, which is all that training needs. */
+    ChainValues value(Picture picture) {
+        flow.finishOrder();
+        surfaces.update(picture);
+        flow.move(picture, surfaces);
+        ChainValues chain = ChainValues.of(picture, surfaces, settings, kernel);
+        flow.setValues(chain);
+        return chain;
     }
 
     /** What to do next, in this order. The quotes among it are those of {@link #quotes}. */
     public List<Decision> decide(Picture picture) {
-        surfaces.update(picture);
-        ChainValues chain = ChainValues.of(picture, surfaces, settings, kernel);
+        ChainValues chain = value(picture);
         List<Decision> decisions = new ArrayList<>();
         profit.add(picture, chain).ifPresent(day -> decisions.add(new Decision.DayEnded(day)));
         conduct.add(picture);
@@ -164,7 +180,8 @@ public final class Strategy {
                 figures.profit,
                 rules.holding(),
                 events.holding(),
-                proposals.standing());
+                proposals.standing(),
+                flow.desk());
     }
 
     /**

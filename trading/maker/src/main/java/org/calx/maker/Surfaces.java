@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import org.calx.maker.ChainSurface.Smile;
 import org.calx.maker.Picture.Month;
 import org.calx.maker.Picture.Option;
+import org.calx.maker.flow.SurfaceShift;
 
 /**
  * All volatilities of a picture: a surface for each product through the options that end with their months, and one for each future through the
@@ -16,6 +17,10 @@ import org.calx.maker.Picture.Option;
  */
 final class Surfaces {
     private final Map<Integer, ChainSurface> byProduct = new HashMap<>();
+
+    /** By product: its own surface, or where only options on its futures have marks, that of the last of them. */
+    private final Map<Integer, ChainSurface> marked = new HashMap<>();
+
     private Map<Integer, ChainSurface> byFuture = Map.of();
 
     /** Takes in the marks of the next picture. */
@@ -39,6 +44,11 @@ final class Surfaces {
         ofProducts.forEach((product, smiles) ->
                 byProduct.computeIfAbsent(product, _ -> new ChainSurface()).update(smiles));
         byFuture = ofFutures;
+        for (Month month : picture.months()) {
+            if (of(month).isFitted() || !marked.containsKey(month.productId())) {
+                marked.put(month.productId(), of(month));
+            }
+        }
     }
 
     private static List<Smile> smiles(Month month, List<Option> options) {
@@ -48,6 +58,19 @@ final class Surfaces {
                 .stream()
                 .map(each -> new Smile(month, each.getKey(), each.getValue()))
                 .toList();
+    }
+
+    /** Moves the surfaces of a month's options until the next call. */
+    void move(Month month, SurfaceShift shift) {
+        byProduct.get(month.productId()).move(shift);
+        if (byFuture.containsKey(month.instrumentId())) {
+            byFuture.get(month.instrumentId()).move(shift);
+        }
+    }
+
+    /** A product's volatility by the marks alone, in points, rounded so that machines agree. */
+    double markPoints(int productId, double years, double strikeOverForward) {
+        return Math.round(marked.get(productId).fitted(years, strikeOverForward) * 1e6) / 1e4;
     }
 
     /** That of an option of the last picture; its product's for as long as no mark of its own kind has told time value. */

@@ -16,6 +16,7 @@ import java.util.TreeMap;
  * @param vegaBand likewise
  * @param greeks the user's formulas by name, compiled by who reads them and not by the thread that quotes
  * @param futures whether and how futures are quoted instead of options
+ * @param flow whether and how order flow moves the surface
  */
 public record Tactics(
         List<StrikeShift> shifts,
@@ -28,7 +29,8 @@ public record Tactics(
         double vegaBand,
         RiskGrid grid,
         Map<String, OwnGreek> greeks,
-        FutureQuotes futures) {
+        FutureQuotes futures,
+        FlowSettings flow) {
     /** Nothing is set. */
     public static final Tactics NONE = new Tactics(
             List.of(),
@@ -46,6 +48,34 @@ public record Tactics(
         shifts = List.copyOf(shifts);
         events = List.copyOf(events);
         greeks = Collections.unmodifiableMap(new TreeMap<>(greeks));
+    }
+
+    /** Tactics without order flow. */
+    public Tactics(
+            List<StrikeShift> shifts,
+            Adverse adverse,
+            Ladder ladder,
+            VegaBuckets buckets,
+            List<PlannedEvent> events,
+            double monthBandLots,
+            double gammaBand,
+            double vegaBand,
+            RiskGrid grid,
+            Map<String, OwnGreek> greeks,
+            FutureQuotes futures) {
+        this(
+                shifts,
+                adverse,
+                ladder,
+                buckets,
+                events,
+                monthBandLots,
+                gammaBand,
+                vegaBand,
+                grid,
+                greeks,
+                futures,
+                FlowSettings.OFF);
     }
 
     /** Tactics of a maker that quotes options. */

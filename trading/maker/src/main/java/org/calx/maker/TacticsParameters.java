@@ -39,6 +39,7 @@ final class TacticsParameters {
         put.accept("futures.on", tactics.futures().isOn());
         put.accept("futures.half-spread-ticks", tactics.futures().halfSpreadTicks());
         put.accept("futures.max-position-lots", tactics.futures().maxPositionLots());
+        tactics.flow().write(put);
         for (Tactics.StrikeShift shift : tactics.shifts()) {
             String key = "shifts." + shift.name();
             put.accept(key + ".months", shift.months());
@@ -94,7 +95,8 @@ final class TacticsParameters {
                 new FutureQuotes(
                         values.flag("futures.on"),
                         values.whole("futures.half-spread-ticks", 1),
-                        values.whole("futures.max-position-lots", 1)));
+                        values.whole("futures.max-position-lots", 1)),
+                FlowSettings.read(values));
     }
 
     private static List<Double> axis(ParameterValues values, String key, double least, double most) {

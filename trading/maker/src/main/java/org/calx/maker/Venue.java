@@ -60,6 +60,9 @@ public interface Venue extends OrderPort, AutoCloseable {
         return List.of();
     }
 
+    /** Starts collecting the {@link #flow}, if the venue reports single orders. */
+    default void keepFlow() {}
+
     /** What has happened in the books since the last call, order by order; nothing if the venue does not tell. */
     default List<Flow> flow() {
         return List.of();

@@ -1,5 +1,10 @@
 package org.calx.app.config;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.calx.maker.FlowSettings;
 import org.calx.maker.MakerSettings;
 import org.calx.maker.Parameters;
 import org.calx.maker.Rule;
@@ -16,9 +22,10 @@ import org.calx.maker.WrongParameter;
 
 /** The part of a maker's file that its trader may change while it works: handed to {@link Parameters} as texts by keys. */
 final class MakerParameters {
+    private static final int MAX_MODEL_BYTES = 1 << 20;
     private static final Set<String> NAMED = Set.of("limits", "shifts", "events");
     private static final Set<String> SECTIONS =
-            Set.of("inventory", "adverse", "ladder", "buckets", "grid", "proposals", "greeks", "futures");
+            Set.of("inventory", "adverse", "ladder", "buckets", "grid", "proposals", "greeks", "futures", "flow");
 
     /** Those at the top of the file. */
     static final Set<String> KEYS = Stream.of(
@@ -38,12 +45,24 @@ final class MakerParameters {
             int depth = SECTIONS.contains(key) ? 1 : 0;
             collect(config, key, NAMED.contains(key) ? 2 : depth, texts);
         }
+        texts.computeIfPresent(FlowSettings.MODEL, (_, _) -> model(config));
         try {
             MakerSettings settings = Parameters.read(texts);
             elsewhere.ifPresent(door -> door.refuseUntold(settings, rules));
+            elsewhere.ifPresent(_ -> settings.tactics().flow().requireOff());
             return settings;
         } catch (WrongParameter e) {
             throw config.wrong(e.key(), e.what());
+        }
+    }
+
+    /** In the file, the model is the path of what {@code calx maker train} wrote. */
+    private static String model(ConfigFile config) {
+        Path file = config.path(FlowSettings.MODEL);
+        try (InputStream in = Files.newInputStream(file)) {
+            return new String(in.readNBytes(MAX_MODEL_BYTES), StandardCharsets.UTF_8);
+        } catch (IOException _) {
+            throw config.wrong(FlowSettings.MODEL, "names " + file + ", which cannot be read");
         }
     }
 

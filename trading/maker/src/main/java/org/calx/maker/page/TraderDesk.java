@@ -14,6 +14,7 @@ import org.calx.maker.DayProfit;
 import org.calx.maker.Decision;
 import org.calx.maker.DecisionLog;
 import org.calx.maker.Desk;
+import org.calx.maker.FlowSettings;
 import org.calx.maker.Limit;
 import org.calx.maker.Maker;
 import org.calx.maker.MakerSettings;
@@ -74,6 +75,7 @@ public final class TraderDesk {
     public synchronized void change(Map<String, String> changes) {
         MakerSettings changed = Parameters.change(settings, changes);
         elsewhere.ifPresent(door -> door.refuseUntold(changed, rules));
+        elsewhere.ifPresent(_ -> changed.tactics().flow().requireOff());
         settings = changed;
         changes.forEach((key, text) ->
                 note(text.isBlank() ? "unset " + key : "set " + key + " = " + text.replaceAll("\\s+", " ")));
@@ -163,7 +165,10 @@ public final class TraderDesk {
         view.put("days", List.copyOf(days));
         view.put("trades", List.copyOf(trades));
         view.put("notices", List.copyOf(notices));
-        view.put("parameters", Parameters.of(settings));
+        Map<String, String> parameters = Parameters.of(settings);
+        // The model is several kilobytes; its hash names it.
+        parameters.remove(FlowSettings.MODEL);
+        view.put("parameters", parameters);
         return view;
     }
 }

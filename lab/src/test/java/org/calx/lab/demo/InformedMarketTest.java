@@ -1,0 +1,34 @@
+package org.calx.lab.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.calx.maker.FlowExamples;
+import org.calx.maker.MakerSettings;
+import org.calx.maker.Recording;
+import org.calx.maker.Replay;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class InformedMarketTest {
+    @Test
+    void anArmedMakerReplaysFromItsRecordingAloneAndOnlyWithItsFlow(@TempDir Path folder) throws IOException {
+        Path file = folder.resolve("day.txt");
+        MakerSettings settings = FlowTrial.trained(FlowTrial.plain(), FlowTrial.DAY_NS);
+        try (Recording recording = Recording.create(file, settings)) {
+            FlowTrial.run(1, 3, settings, recording, false);
+        }
+        List<String> lines = Files.readAllLines(file);
+        assertThat(lines.getFirst()).contains(settings.tactics().flow().model().sha256());
+        assertThat(Replay.of(file).difference()).isEmpty();
+        assertThat(FlowExamples.read(file, FlowTrial.DAY_NS / 4)).isNotEmpty();
+
+        Files.write(
+                file,
+                lines.stream().filter(line -> !line.startsWith("f TRADED")).toList());
+        assertThat(Replay.of(file).difference()).isNotEmpty();
+    }
+}
