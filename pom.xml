@@ -31,6 +31,7 @@
     <module>analytics/risk</module>
     <module>analytics/files</module>
     <module>analytics/fleet</module>
+    <module>analytics/federation</module>
     <module>trading/connect</module>
     <module>trading/maker</module>
     <module>trading/convert</module>
@@ -42,6 +43,7 @@
     <module>services/venue</module>
     <module>services/supervision</module>
     <module>services/bridge</module>
+    <module>services/analytics</module>
     <module>services/finance</module>
     <module>services/grid</module>
     <module>services/provider</module>
@@ -122,6 +124,7 @@
       <dependency><groupId>org.calx</groupId><artifactId>files</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>finance</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>fleet</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.calx</groupId><artifactId>federation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>maker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>connect</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>kafka</artifactId><version>${project.version}</version></dependency>
@@ -136,6 +139,7 @@
       <dependency><groupId>org.calx</groupId><artifactId>provider</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>supervision</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>bridge</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.calx</groupId><artifactId>analytics</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>grid</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>identity</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>lab</artifactId><version>${project.version}</version></dependency>

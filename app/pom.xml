@@ -24,6 +24,7 @@
     <dependency><groupId>org.calx</groupId><artifactId>provider</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>supervision</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>bridge</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>analytics</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>grid</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>identity</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>lab</artifactId></dependency>
@@ -32,6 +33,7 @@
     <dependency><groupId>org.calx</groupId><artifactId>risk</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>finance</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>fleet</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>federation</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>maker</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>convert</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>kafka</artifactId></dependency>

@@ -28,6 +28,7 @@ import org.calx.lab.demo.DemoGuests;
 import org.calx.lab.demo.KeyFile;
 import org.calx.lab.finance.FinanceDemo;
 import org.calx.lab.grid.GridDemo;
+import org.calx.lab.run.DemoAnalytics;
 import org.calx.lab.run.DemoRecords;
 import org.calx.lab.run.DemoRun;
 import org.calx.lab.run.DemoService;
@@ -122,6 +123,12 @@ final class DemoCommand implements Callable<Integer> {
             description = "Also offer this machine's cores in the compute market, so that jobs really run.")
     private String provider;
 
+    @Option(
+            names = "--informed",
+            description =
+                    "Add traders who know tomorrow's volatility, and let the market maker learn it from their orders.")
+    private boolean informed;
+
     @Spec
     private CommandSpec spec;
 
@@ -156,6 +163,7 @@ final class DemoCommand implements Callable<Integer> {
         if (broker) {
             services.add(new BrokerDemo());
         }
+        services.add(new DemoAnalytics());
         if (supervision) {
             services.add(new SupervisionDemo());
         }
@@ -177,7 +185,7 @@ final class DemoCommand implements Callable<Integer> {
     private DemoSettings settings(Path folder) {
         Path page = Path.of(System.getProperty("calx.ui", ""));
         boolean built = Files.isRegularFile(page.resolve("index.html"));
-        DemoConfig market = new DemoConfig(day.toNanos(), seed, DemoConfig.DEFAULT.commandsPerSecond());
+        DemoConfig market = new DemoConfig(day.toNanos(), seed, DemoConfig.DEFAULT.commandsPerSecond(), informed);
         return new DemoSettings(
                 folder,
                 port,

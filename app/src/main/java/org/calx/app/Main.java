@@ -7,6 +7,7 @@ import org.calx.app.compute.ComputeCommand;
 import org.calx.app.emergency.EmergencyCommand;
 import org.calx.app.emergency.ProtocolCommand;
 import org.calx.app.export.ExportCommand;
+import org.calx.app.federation.FederateCommand;
 import org.calx.app.finance.FinanceCommand;
 import org.calx.app.index.ForecastCommand;
 import org.calx.app.index.IndexCommand;
@@ -112,6 +113,7 @@ public final class Main implements Runnable {
             PerpetualMarkCommand.class,
             IndexCommand.class,
             ComputeCommand.class,
+            FederateCommand.class,
             ForecastCommand.class);
 
     @Option(names = "--debug", scope = ScopeType.INHERIT, description = "Print the stack trace of a failure.")

@@ -108,6 +108,7 @@ record BuyerMethods(GridService service, Methods methods) {
                                 "north-1",
                                 "infiniband",
                                 false,
+                                64,
                                 56,
                                 PRICE,
                                 Optional.of(new BigDecimal("1.20")),

@@ -71,6 +71,9 @@ public final class Renting {
             @Field("What joins its nodes.") String interconnect,
             @Field("Whether the machines are simulated.") boolean simulated,
 
+            @Field("GPUs or cores on these nodes, booked or not; 0 for resold time.")
+            int capacity,
+
             @Field("GPUs or cores that a lease could get for the next hour.")
             int available,
 

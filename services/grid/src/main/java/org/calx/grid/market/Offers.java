@@ -79,6 +79,7 @@ public final class Offers {
                         cluster.name,
                         cluster.interconnect,
                         cluster.simulated,
+                        nodes.stream().mapToInt(node -> node.spec.units()).sum(),
                         rooms.stream()
                                 .filter(room -> room.node().spec.grade().gradeClass() == grade)
                                 .mapToInt(Packing.Room::units)
@@ -109,6 +110,7 @@ public final class Offers {
                                 Instant.ofEpochSecond(lease.endS)),
                 cluster.interconnect,
                 cluster.simulated,
+                0,
                 lease.units,
                 Amounts.decimal(lease.resale.priceMicros()),
                 Optional.empty(),

@@ -48,6 +48,8 @@ final class ModuleRules {
             entry("protocols", List.of("model", "service", "connect", "convert", "broker", "kafka")),
             entry("maker", List.of("model", "pricing", "api", "view", "service", "connect")),
             entry("broker", List.of("model", "table", "api", "view", "service")),
+            entry("federation", List.of("model", "table", "api", "service")),
+            entry("analytics", List.of("model", "table", "api", "view", "service", "index")),
             entry(
                     "venue",
                     List.of(

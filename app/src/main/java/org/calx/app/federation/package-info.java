@@ -1,0 +1,2 @@
+/** The commands of federated learning. */
+package org.calx.app.federation;

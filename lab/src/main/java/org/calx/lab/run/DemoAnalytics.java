@@ -1,0 +1,14 @@
+package org.calx.lab.run;
+
+/** The Analytics page of the demo. */
+public final class DemoAnalytics implements DemoService {
+    @Override
+    public String name() {
+        return "analytics";
+    }
+
+    @Override
+    public int senderId() {
+        return 77;
+    }
+}

@@ -1,0 +1,44 @@
+package org.calx.analytics;
+
+import java.util.List;
+import java.util.Set;
+import org.calx.app.config.ConfigFile;
+import org.calx.service.Service;
+import org.calx.service.ServiceProvider;
+import org.calx.service.ServiceRuntime;
+import org.calx.service.method.ServiceApi;
+
+/** Registers the service {@code analytics}. */
+public final class AnalyticsProvider implements ServiceProvider {
+    @Override
+    public String name() {
+        return "analytics";
+    }
+
+    @Override
+    public String summary() {
+        return "forecast each index from the venue's own data, for the Analytics page";
+    }
+
+    @Override
+    public Set<String> configKeys() {
+        return Set.of("factors-file");
+    }
+
+    @Override
+    public List<String> migrations() {
+        return List.of("""
+            CREATE TABLE product_day (
+                product_id INTEGER NOT NULL,
+                day INTEGER NOT NULL,
+                net_lots BIGINT NOT NULL,
+                lots BIGINT NOT NULL,
+                forward_micros BIGINT NOT NULL,
+                PRIMARY KEY (product_id, day))""");
+    }
+
+    @Override
+    public Service create(ServiceRuntime runtime, ServiceApi api, ConfigFile config) {
+        return new Analytics(runtime, api, config.optionalPath("factors-file").map(FactorFile::new));
+    }
+}

@@ -1,0 +1,54 @@
+package org.calx.bench;
+
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.calx.federation.OfferFile;
+import org.calx.federation.PriceSums.Offer;
+import org.calx.federation.Privacy;
+import org.calx.federation.SharingStudy;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code bench federation}. */
+@Command(
+        name = "federation",
+        mixinStandardHelpOptions = true,
+        description = "Where a shared price model beats a provider's own.")
+final class FederationBench implements Callable<Integer> {
+    private static final double DELTA = 1e-5;
+
+    @Parameters(paramLabel = "FILE", description = "Prices of many providers.")
+    private Path file;
+
+    @Option(names = "--models", required = true, split = ",", description = "The GPU models.")
+    private List<String> models;
+
+    @Option(names = "--split", required = true, description = "The first day that is scored.")
+    private LocalDate split;
+
+    @Option(names = "--until", required = true, description = "The last day that is scored.")
+    private LocalDate until;
+
+    @Override
+    public Integer call() {
+        OfferFile offers = new OfferFile(file);
+        Map<String, List<Offer>> earlier = offers.byProvider(models, LocalDate.MIN, split.minusDays(1));
+        Map<String, List<Offer>> later = offers.byProvider(models, split, until);
+        System.out.println(earlier.size() + " providers, "
+                + earlier.values().stream().mapToInt(List::size).sum() + " rows");
+        for (int minSellers : new int[] {1, 3}) {
+            System.out.println("min-sellers " + minSellers + ": "
+                    + SharingStudy.of(models.size(), earlier, later, minSellers, Optional.empty()));
+        }
+        for (int epsilon : new int[] {1, 8}) {
+            System.out.println("epsilon " + epsilon + ": "
+                    + SharingStudy.of(models.size(), earlier, later, 1, Optional.of(new Privacy(epsilon, DELTA))));
+        }
+        return 0;
+    }
+}
