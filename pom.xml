@@ -44,6 +44,7 @@
     <module>services/supervision</module>
     <module>services/bridge</module>
     <module>services/analytics</module>
+    <module>services/contracts</module>
     <module>services/finance</module>
     <module>services/grid</module>
     <module>services/provider</module>
@@ -122,6 +123,7 @@
       <dependency><groupId>org.calx</groupId><artifactId>pricing</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>risk</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>files</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.calx</groupId><artifactId>contracts</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>finance</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>fleet</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>federation</artifactId><version>${project.version}</version></dependency>

@@ -31,6 +31,7 @@
     <dependency><groupId>org.calx</groupId><artifactId>index</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>margin</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>risk</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>contracts</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>finance</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>fleet</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>federation</artifactId></dependency>

@@ -24,6 +24,7 @@
     <dependency><groupId>org.calx</groupId><artifactId>sdk</artifactId></dependency>
     <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>contracts</artifactId></dependency>
   </dependencies>
   <build>
     <plugins>

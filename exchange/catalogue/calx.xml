@@ -179,6 +179,10 @@
             <validValue name="UNKNOWN_API_KEY" description="The account has no such API key, or it is already revoked.">107</validValue>
             <validValue name="TOO_MANY_API_KEYS" description="The account has its max number of API keys and sessions.">108</validValue>
             <validValue name="INSTRUMENT_IN_USE" description="The instrument has not expired, or another instrument, a delivery or a parameter set still refers to it.">109</validValue>
+            <validValue name="UNKNOWN_PAYOFF_CODE" description="No complete module with this digest has been staged.">110</validValue>
+            <validValue name="PAYOFF_CODE_REJECTED" description="The module does not have this digest or does not pass admission.">111</validValue>
+            <validValue name="CHANGE_OUT_OF_BOUNDS" description="The change is outside the bounds of the governance rules.">112</validValue>
+            <validValue name="TIME_LOCKED" description="The change is approved, but its time lock has not ended.">113</validValue>
         </enum>
         <enum name="CancelReason" encodingType="uint8" description="Why an order left the book unfilled, whole or in part.">
             <validValue name="REQUESTED" description="Its owner cancelled it.">0</validValue>
@@ -317,6 +321,9 @@
             <validValue name="SET_ACCOUNT_STATUS" description="Restricts, freezes or reactivates an account.">61</validValue>
             <validValue name="CLOSE_ACCOUNT" description="Closes an empty account permanently.">62</validValue>
             <validValue name="RAISE_LIMITS" description="Raises the venue's capacities.">63</validValue>
+            <validValue name="STAGE_PAYOFF_CODE" description="Stages a part of a payoff's module.">64</validValue>
+            <validValue name="LIST_PAYOFF" description="Lists a programmable payoff.">65</validValue>
+            <validValue name="SET_GOVERNANCE" description="Sets the quorum, time lock and bounds of changes.">66</validValue>
         </enum>
         <enum name="ParameterStatus" encodingType="uint8" description="What became of a staged set of margin parameters.">
             <validValue name="APPROVED" description="Two operators have ordered it: it waits for its date.">0</validValue>
@@ -502,6 +509,26 @@
         <composite name="PerpetualTerms" description="What makes an instrument a perpetual: its holders pay each other funding." calx:text="by hand">
             <type name="fundingLimitBps" primitiveType="int32" description="The most that one funding takes or gives, ten-thousandths of the index."/>
         </composite>
+        <composite name="PayoffTerms" description="What makes an instrument a programmable payoff." calx:codec="PayoffCodec" calx:text="by hand">
+            <ref name="module" type="Digest"/>
+            <type name="capMicros" primitiveType="int64" description="The max payout of a lot."/>
+            <type name="fallbackMicros" primitiveType="int64" description="The payout if the module traps or runs out of fuel."/>
+            <type name="fuel" primitiveType="int32" description="How much work the module may do."/>
+            <type name="secondProductId" primitiveType="int32" description="The product of a second index, or 0."/>
+            <type name="parameters" primitiveType="int64" length="8" description="Passed to the module."/>
+        </composite>
+        <enum name="PayoffOutcome" encodingType="uint8" description="How a run of a payoff's module ended.">
+            <validValue name="RETURNED" description="It returned an amount.">0</validValue>
+            <validValue name="TRAPPED" description="It trapped, so the fallback applies.">1</validValue>
+            <validValue name="OUT_OF_FUEL" description="It ran out of fuel, so the fallback applies.">2</validValue>
+        </enum>
+        <composite name="GovernanceRules" description="How parameters and the protocol may change. A bound of 0 is no bound.">
+            <type name="quorum" primitiveType="int32" description="Operators who must approve a change."/>
+            <type name="lockDurationNs" primitiveType="int64" description="Log time from the quorum until the change may be executed."/>
+            <type name="maxStepBps" primitiveType="int32" description="How far one change may move a band, limit, calendar charge or margin multiplier."/>
+            <type name="maxFeeMicrosPerLot" primitiveType="int64" description="The highest fee that a change may set."/>
+            <type name="maxCapMicros" primitiveType="int64" description="The highest cap of a new programmable payoff."/>
+        </composite>
         <enum name="PolicyKind" encodingType="uint8" description="How the margin of a product's positions is computed.">
             <validValue name="SPAN" description="Scanning in 16 scenarios, with charges and credits.">0</validValue>
             <validValue name="PERCENT" description="A percentage of the value at the settlement price.">1</validValue>
@@ -685,7 +712,7 @@
             <type name="states" primitiveType="int32" description="Bits: 1 those in the book, 2 those that wait for a price."/>
             <type name="sessionId" primitiveType="int64" description="Those entered in this session."/>
         </composite>
-        <composite name="InstrumentSpec" description="A listed month future; its symbol follows as variable data." calx:record="instrumentId symbol productId firstFixingDay lastFixingDay lastTradingDay unitsPerLot referencePriceMicros option quarter year spread perpetual" calx:text="instrument={instrumentId} symbol={symbol} product={productId} fixings={firstFixingDay}..{lastFixingDay} lastTradingDay={lastTradingDay} unitsPerLot={unitsPerLot} referencePrice={referencePriceMicros}{option}{quarter}{year}{spread}{perpetual}">
+        <composite name="InstrumentSpec" description="A listed month future; its symbol follows as variable data." calx:record="instrumentId symbol productId firstFixingDay lastFixingDay lastTradingDay unitsPerLot referencePriceMicros option quarter year spread perpetual payoff" calx:text="instrument={instrumentId} symbol={symbol} product={productId} fixings={firstFixingDay}..{lastFixingDay} lastTradingDay={lastTradingDay} unitsPerLot={unitsPerLot} referencePrice={referencePriceMicros}{option}{quarter}{year}{spread}{perpetual}{payoff}">
             <type name="instrumentId" primitiveType="int32" description="1 or above, never used again."/>
             <type name="productId" primitiveType="int32" description="Its product."/>
             <type name="firstFixingDay" primitiveType="int32" description="Days since 1970-01-01."/>
@@ -2523,5 +2550,58 @@
         <field name="firstHour" id="3" type="int32" description="From 0, the first of the period in UTC."/>
         <field name="hours" id="4" type="int32" description="1 to 24."/>
         <field name="gpuHours" id="5" type="int64" description="Of each hour; at most the delivery's GPUs."/>
+    </sbe:message>
+    <sbe:message name="StagePayoffCode" id="390" sinceVersion="12" description="Stages the next part of a payoff's WebAssembly module." calx:operator="true" calx:home="ClearingOrder" calx:protocol="OPEN_VENUE">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="module" id="2" type="Digest" description="Of the whole module."/>
+        <field name="lengthBytes" id="3" type="int32" description="Of the whole module."/>
+        <field name="offsetBytes" id="4" type="int32" description="A multiple of 960, the size of every part but the last."/>
+        <group name="content" id="5" dimensionType="groupSizeEncoding">
+            <field name="codeWords" id="6" type="int64" description="Eight bytes, the first highest; the last word is padded with zeros."/>
+        </group>
+    </sbe:message>
+    <sbe:message name="PayoffCodeStaged" id="391" sinceVersion="12" description="A part of a payoff's module was staged. State images repeat all parts." calx:text="slot={slot} module={module} length={lengthBytes} offset={offsetBytes}">
+        <field name="envelope" id="1" type="eventEnvelope"/>
+        <field name="slot" id="2" type="int32" description="From 0 to 255; the module replaces any other in this slot."/>
+        <field name="module" id="3" type="Digest" description="Of the whole module."/>
+        <field name="lengthBytes" id="4" type="int32" description="Of the whole module."/>
+        <field name="offsetBytes" id="5" type="int32"/>
+        <group name="content" id="6" dimensionType="groupSizeEncoding">
+            <field name="codeWords" id="7" type="int64" description="As in the command."/>
+        </group>
+    </sbe:message>
+    <sbe:message name="ListPayoff" id="392" sinceVersion="12" description="Lists a programmable payoff whose module has been staged; with instrument id 0, under a free id. Needs four-eyes approval." calx:operator="true" calx:home="ClearingOrder" calx:protocol="OPEN_VENUE">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="instrument" id="2" type="InstrumentSpec"/>
+        <field name="payoff" id="3" type="PayoffTerms"/>
+        <data name="symbol" id="4" type="varText"/>
+    </sbe:message>
+    <sbe:message name="PayoffListed" id="393" sinceVersion="12" description="A programmable payoff was listed." calx:formOf="InstrumentListed" calx:when="instrument.payoff() != null">
+        <field name="envelope" id="1" type="eventEnvelope"/>
+        <field name="instrument" id="2" type="InstrumentSpec"/>
+        <field name="payoff" id="3" type="PayoffTerms"/>
+        <data name="symbol" id="4" type="varText"/>
+    </sbe:message>
+    <sbe:message name="PayoffEvaluated" id="394" sinceVersion="12" description="A payoff's module was run at expiry; InstrumentExpired follows with the payout of a lot.">
+        <field name="envelope" id="1" type="eventEnvelope"/>
+        <field name="instrumentId" id="2" type="int32"/>
+        <field name="outcome" id="3" type="PayoffOutcome"/>
+        <field name="resultMicros" id="4" type="int64" description="What it returned, before the cap applies."/>
+        <field name="fuelUsed" id="5" type="int32"/>
+    </sbe:message>
+    <sbe:message name="SetGovernance" id="395" sinceVersion="12" description="Sets the quorum, time lock and bounds of parameter changes and upgrades." calx:operator="true" calx:home="AccessOrder" calx:protocol="OPEN_VENUE">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="rules" id="2" type="GovernanceRules"/>
+    </sbe:message>
+    <sbe:message name="GovernanceSet" id="396" sinceVersion="12" description="The governance rules were set.">
+        <field name="envelope" id="1" type="eventEnvelope"/>
+        <field name="rules" id="2" type="GovernanceRules"/>
+    </sbe:message>
+    <sbe:message name="ApprovalsCounted" id="397" sinceVersion="12" description="How many operators have approved a proposal under the governance rules.">
+        <field name="envelope" id="1" type="eventEnvelope"/>
+        <field name="proposalId" id="2" type="int64"/>
+        <field name="approvals" id="3" type="int32"/>
+        <field name="quorum" id="4" type="int32"/>
+        <field name="lockedUntilNs" id="5" type="int64" description="Log time from which it may be executed; 0 before the quorum is reached."/>
     </sbe:message>
 </sbe:messageSchema>

@@ -70,7 +70,7 @@ expected_skips() {
 
 # Tests of these modules only compute: none waits for a process, a socket or a deadline. They run at low priority beside the
 # others, on the cores that those leave idle while they wait.
-computing_modules='model table margin core view index pricing risk files fleet finance convert operations lab'
+computing_modules='model table margin core view index pricing risk files fleet finance contracts convert operations lab'
 low_priority='nice -n 5'
 
 # Runs Maven for some modules: `maven_for NAME MODULES ARGUMENT...`. The modules below them take part without their tests.

@@ -24,17 +24,22 @@ final class Blocks {
                 read(source, block, besides);
             }
         });
-        deprecatedRead(source, "", "null");
-        deprecatedRead(source, ", OptionTerms option", "option");
+        deprecatedRead(source, "", "null, null, null, null, null");
+        deprecatedRead(source, ", OptionTerms option", "option, null, null, null, null");
+        deprecatedRead(
+                source,
+                ", OptionTerms option, QuarterTerms quarter, YearTerms year, SpreadTerms spread,"
+                        + " PerpetualTerms perpetual",
+                "option, quarter, year, spread, perpetual");
         return source.line("}");
     }
 
-    /** The first release read an instrument with fewer arguments, since it knew futures and options only. */
-    private static void deprecatedRead(Source source, String parameter, String option) {
+    /** Earlier releases read an instrument with fewer arguments, since they knew fewer kinds. */
+    private static void deprecatedRead(Source source, String parameter, String terms) {
         source.line("").line("/** @deprecated use the method that takes the terms of every kind of instrument */");
         source.line("@Deprecated");
         source.line("public static InstrumentSpec read(InstrumentSpecDecoder block, String symbol" + parameter + ") {");
-        source.line("return read(block, symbol, " + option + ", null, null, null, null);");
+        source.line("return read(block, symbol, " + terms + ", null);");
         source.line("}");
     }
 

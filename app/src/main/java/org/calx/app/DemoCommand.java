@@ -29,6 +29,7 @@ import org.calx.lab.demo.KeyFile;
 import org.calx.lab.finance.FinanceDemo;
 import org.calx.lab.grid.GridDemo;
 import org.calx.lab.run.DemoAnalytics;
+import org.calx.lab.run.DemoContracts;
 import org.calx.lab.run.DemoRecords;
 import org.calx.lab.run.DemoRun;
 import org.calx.lab.run.DemoService;
@@ -164,6 +165,7 @@ final class DemoCommand implements Callable<Integer> {
             services.add(new BrokerDemo());
         }
         services.add(new DemoAnalytics());
+        services.add(new DemoContracts());
         if (supervision) {
             services.add(new SupervisionDemo());
         }

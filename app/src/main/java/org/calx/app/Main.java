@@ -4,6 +4,7 @@ import java.util.List;
 import org.calx.app.bridge.BridgeCommand;
 import org.calx.app.broker.BrokerCommand;
 import org.calx.app.compute.ComputeCommand;
+import org.calx.app.contract.ContractCommand;
 import org.calx.app.emergency.EmergencyCommand;
 import org.calx.app.emergency.ProtocolCommand;
 import org.calx.app.export.ExportCommand;
@@ -105,6 +106,7 @@ public final class Main implements Runnable {
             CreditCommand.class,
             ReportCommand.class,
             FinanceCommand.class,
+            ContractCommand.class,
             PriceCommand.class,
             AuctionCommand.class,
             ImpliedVolatilityCommand.class,

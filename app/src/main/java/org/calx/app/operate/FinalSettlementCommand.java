@@ -37,7 +37,7 @@ final class FinalSettlementCommand implements Callable<Integer> {
         return venue.send(instrument, "final settlements approved", operator -> {
             ClearingOptions.checked(operator.venue(), ProtocolVersion.OPEN_VENUE);
             InstrumentView month = ClearingOptions.instrument(operator, instrument);
-            if (month.spec.kind() != InstrumentKind.MONTH_FUTURE) {
+            if (month.spec.kind() != InstrumentKind.MONTH_FUTURE && month.spec.payoff() == null) {
                 throw new OperatorError(
                         OperatorError.Kind.FAILED, instrument + " does not settle on fixings; name a month future");
             }

@@ -50,6 +50,7 @@ import picocli.CommandLine.Spec;
             CloseOutCommand.class,
             DeliveryCommand.class,
             ListOptionsCommand.class,
+            GovernanceCommand.class,
             SettlementPriceCommand.class,
             FinalSettlementCommand.class,
             DayEndCommand.class,

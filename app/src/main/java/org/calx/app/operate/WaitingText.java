@@ -1,8 +1,10 @@
 package org.calx.app.operate;
 
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.calx.api.event.ExchangeEvent.ApprovalsCounted;
 import org.calx.operations.manual.StatusQuery;
 import org.calx.operations.manual.VenueStatus;
 import org.calx.view.VenueMirror;
@@ -18,6 +20,16 @@ public final class WaitingText {
      * @param verb what the other one does, such as {@code order}
      */
     public static String of(VenueMirror venue, long number, String verb) {
+        ApprovalsCounted ballot = venue.senders().ballot(number).orElse(null);
+        if (ballot != null) {
+            return "proposal " + number + " has " + ballot.approvals() + " of " + ballot.quorum() + " approvals"
+                    + (ballot.lockedUntilNs() == 0
+                            ? ""
+                            : "; approve it again to execute it from "
+                                    + Instant.EPOCH
+                                            .plusNanos(ballot.lockedUntilNs())
+                                            .truncatedTo(ChronoUnit.SECONDS));
+        }
         return "proposal " + number + ": another operator must " + verb + " the same"
                 + StatusQuery.proposal(venue, number).map(WaitingText::who).orElse("");
     }

@@ -164,7 +164,7 @@ class CommandDecoderTest {
         Object[] arguments = new Object[parameters.length];
         arguments[0] = 1L;
         for (int i = 1; i < arguments.length; i++) {
-            arguments[i] = samples.of(parameters[i].getType(), "");
+            arguments[i] = samples.of(parameters[i].getType(), command.getName());
         }
         try {
             return (int) command.invoke(encoder, arguments);

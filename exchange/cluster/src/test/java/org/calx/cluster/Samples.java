@@ -10,9 +10,11 @@ import java.util.stream.Stream;
 import org.calx.api.client.OrderTerms;
 import org.calx.model.AccountRating;
 import org.calx.model.CalendarSpread;
+import org.calx.model.ClearingOrder;
 import org.calx.model.CommoditySpread;
 import org.calx.model.CommoditySpreads;
 import org.calx.model.DeliveryCharge;
+import org.calx.model.Digest;
 import org.calx.model.InstrumentArray;
 import org.calx.model.InstrumentSpec;
 import org.calx.model.MarginCharges;
@@ -20,6 +22,7 @@ import org.calx.model.MarginPolicy;
 import org.calx.model.MassQuote;
 import org.calx.model.OperatorCommand;
 import org.calx.model.ParameterPart;
+import org.calx.model.PayoffTerms;
 import org.calx.model.PolicyKind;
 import org.calx.model.Quote;
 import org.calx.model.Rating;
@@ -60,7 +63,7 @@ final class Samples {
             return charges();
         }
         if (type == InstrumentSpec.class) {
-            return instrument();
+            return name.equals("listPayoff") ? payoff() : instrument();
         }
         if (type == MarginPolicy.class) {
             return policy();
@@ -92,19 +95,38 @@ final class Samples {
                 : Arrays.stream(type.getPermittedSubclasses()).flatMap(Samples::recordsOf);
     }
 
-    /** An instrument of any kind: of the terms that make it one, it has one or none. */
+    /** An instrument of any kind but a payoff, which has its own command: of the terms that make it one, it has one or none. */
     private InstrumentSpec instrument() {
         RecordComponent[] components = InstrumentSpec.class.getRecordComponents();
         int first = components.length - 1;
         while (components[first - 1].getType().isRecord()) {
             first--;
         }
-        int kind = first - 1 + random.nextInt(components.length - first + 1);
+        int kind = first - 1 + random.nextInt(components.length - first);
         Object[] values = new Object[components.length];
         for (int i = 0; i < values.length; i++) {
             values[i] = i < first || i == kind ? of(components[i].getType(), components[i].getName()) : null;
         }
         return make(InstrumentSpec.class, values);
+    }
+
+    private InstrumentSpec payoff() {
+        PayoffTerms terms = new PayoffTerms(
+                (Digest) record(Digest.class),
+                random.nextLong(),
+                random.nextLong(),
+                random.nextInt(),
+                random.nextInt(),
+                random.longs(PayoffTerms.PARAMETERS).boxed().toList());
+        return InstrumentSpec.payoff(
+                random.nextInt(),
+                text(),
+                random.nextInt(),
+                random.nextInt(),
+                random.nextInt(),
+                random.nextInt(),
+                random.nextLong(),
+                terms);
     }
 
     private MassQuote quotes() {
@@ -188,6 +210,9 @@ final class Samples {
     }
 
     private Object record(Class<?> type) {
+        if (type == ClearingOrder.ListPayoff.class) {
+            return new ClearingOrder.ListPayoff(payoff());
+        }
         return make(
                 type,
                 Arrays.stream(type.getRecordComponents())

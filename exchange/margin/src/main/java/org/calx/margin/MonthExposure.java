@@ -78,13 +78,29 @@ public record MonthExposure(
         return option != null;
     }
 
+    /** What each short lot of a programmable payoff requires; 0 for anything else. */
+    long capMicros() {
+        return isOption() ? option.capMicros() : 0;
+    }
+
+    /** Whether the account holds it, or could after fills. */
+    boolean couldBeHeld() {
+        return lowLots() != 0 || highLots() != 0;
+    }
+
     /** The least delta that fills can make, in lots. */
     long low() {
+        if (capMicros() != 0) {
+            return 0;
+        }
         return isOption() ? OptionValue.lowDelta(option.type(), lowLots(), highLots()) : lowLots();
     }
 
     /** The most. */
     long high() {
+        if (capMicros() != 0) {
+            return 0;
+        }
         return isOption() ? OptionValue.highDelta(option.type(), lowLots(), highLots()) : highLots();
     }
 

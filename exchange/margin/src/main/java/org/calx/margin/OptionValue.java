@@ -11,8 +11,19 @@ import org.calx.model.OptionType;
  *
  * @param type call or put
  * @param valueMicros what a long lot is worth at the valuation price
+ * @param capMicros of a programmable payoff, what each short lot requires outside the scan; else 0
  */
-public record OptionValue(OptionType type, long valueMicros) {
+public record OptionValue(OptionType type, long valueMicros, long capMicros) {
+
+    /** A call or a put. */
+    public OptionValue(OptionType type, long valueMicros) {
+        this(type, valueMicros, 0);
+    }
+
+    /** A programmable payoff. It has no type, and neither a value nor a delta that could offset anything. */
+    public static OptionValue ofPayoff(long capMicros) {
+        return new OptionValue(null, 0, capMicros);
+    }
 
     /** Takes an option's value off an array's losses, each no further than {@link ScenarioArray#MAX_LOSS_MICROS}. */
     public static void takeOff(long[] losses, int offset, long valueMicros) {

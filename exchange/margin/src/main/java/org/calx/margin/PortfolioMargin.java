@@ -55,7 +55,7 @@ public final class PortfolioMargin {
     /** No credit where options could be held: their price risk by delta is not known. */
     private static long creditMicros(ProductExposure product, long consumed, long units) {
         for (MonthExposure month : product.months()) {
-            if (month.isOption() && (month.low() != 0 || month.high() != 0)) {
+            if (month.isOption() && month.couldBeHeld()) {
                 return 0;
             }
         }
@@ -97,7 +97,16 @@ public final class PortfolioMargin {
                 valueMicros(months),
                 shortOptionMicros(months, charges),
                 atOnceMicros(months),
-                charges.concentrationMicros(reachLots(months)));
+                charges.concentrationMicros(reachLots(months)),
+                capsMicros(months));
+    }
+
+    private static long capsMicros(List<MonthExposure> months) {
+        long sum = 0;
+        for (MonthExposure month : months) {
+            sum = Math.addExact(sum, month.shortLots() * month.capMicros());
+        }
+        return sum;
     }
 
     private static long shortOptionMicros(List<MonthExposure> months, ProductCharges charges) {

@@ -15,6 +15,7 @@ package org.calx.margin;
  * @param shortOptionMicros the most that short options require at least over all fills
  * @param atOnceMicros what fills may cost at once, which no credit takes off
  * @param concentrationMicros what positions beyond the concentration threshold could cost
+ * @param payoffCapsMicros the caps of the programmable payoffs that fills could leave short
  */
 public record ProductMargin(
         long scanningMicros,
@@ -26,17 +27,44 @@ public record ProductMargin(
         long valueMicros,
         long shortOptionMicros,
         long atOnceMicros,
-        long concentrationMicros) {
+        long concentrationMicros,
+        long payoffCapsMicros) {
+
+    /** The margin of a product without programmable payoffs. */
+    public ProductMargin(
+            long scanningMicros,
+            int activeScenario,
+            long calendarSpreads,
+            long calendarMicros,
+            long deliveryMicros,
+            long creditMicros,
+            long valueMicros,
+            long shortOptionMicros,
+            long atOnceMicros,
+            long concentrationMicros) {
+        this(
+                scanningMicros,
+                activeScenario,
+                calendarSpreads,
+                calendarMicros,
+                deliveryMicros,
+                creditMicros,
+                valueMicros,
+                shortOptionMicros,
+                atOnceMicros,
+                concentrationMicros,
+                0);
+    }
 
     /** Nothing held, nothing needed. */
     public static final ProductMargin NONE = new ProductMargin(0, 1, 0, 0, 0, 0, 0, 0, 0, 0);
 
-    /** max(scanning + calendar + delivery − credit, value + short-option minimum, at once) + concentration. */
+    /** max(scanning + calendar + delivery − credit, value + short-option minimum, at once) + concentration + caps. */
     public long requirementMicros() {
         long charges = Math.addExact(calendarMicros, deliveryMicros);
         long less = Math.subtractExact(Math.addExact(scanningMicros, charges), creditMicros);
         long least = Math.max(Math.addExact(valueMicros, shortOptionMicros), atOnceMicros);
-        return Math.addExact(Math.max(less, least), concentrationMicros);
+        return Math.addExact(Math.max(less, least), Math.addExact(concentrationMicros, payoffCapsMicros));
     }
 
     /** The same with a credit. */
@@ -51,6 +79,7 @@ public record ProductMargin(
                 valueMicros,
                 shortOptionMicros,
                 atOnceMicros,
-                concentrationMicros);
+                concentrationMicros,
+                payoffCapsMicros);
     }
 }

@@ -22,4 +22,12 @@ public sealed interface AccessOrder extends OperatorCommand.OfAccess {
             return status == AccountStatus.CLOSED ? Privilege.CLOSE_ACCOUNT : Privilege.SET_ACCOUNT_STATUS;
         }
     }
+
+    /** Puts changes of parameters and upgrades under these rules, and drops those that are pending. */
+    record SetGovernance(GovernanceRules rules) implements AccessOrder {
+        @Override
+        public Privilege privilege() {
+            return Privilege.SET_GOVERNANCE;
+        }
+    }
 }

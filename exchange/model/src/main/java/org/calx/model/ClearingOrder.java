@@ -1,5 +1,7 @@
 package org.calx.model;
 
+import java.util.Arrays;
+
 /** What operators order about members, exercise, close-outs, delivery and the end of a day. */
 public sealed interface ClearingOrder extends OperatorCommand.OfClearing {
 
@@ -233,6 +235,40 @@ public sealed interface ClearingOrder extends OperatorCommand.OfClearing {
                     maxFillsPerCommand,
                     current.commandWindow(),
                     current.clientOrderIdWindow());
+        }
+    }
+
+    /**
+     * Stages the next part of a payoff's module. The last part is rejected unless the whole has this digest and passes admission.
+     *
+     * @param codeWords the part's bytes, first byte highest, padded with zeros: see {@link PayoffCode#partsOf}
+     */
+    record StagePayoffCode(Digest module, int lengthBytes, int offsetBytes, long[] codeWords) implements ClearingOrder {
+        @Override
+        public Privilege privilege() {
+            return Privilege.STAGE_PAYOFF_CODE;
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof StagePayoffCode that
+                    && module.equals(that.module)
+                    && lengthBytes == that.lengthBytes
+                    && offsetBytes == that.offsetBytes
+                    && Arrays.equals(codeWords, that.codeWords);
+        }
+
+        @Override
+        public int hashCode() {
+            return Arrays.hashCode(codeWords);
+        }
+    }
+
+    /** Lists an instrument with {@link PayoffTerms}, whose module has been staged. With id 0 the exchange chooses a free one. */
+    record ListPayoff(InstrumentSpec instrument) implements ClearingOrder {
+        @Override
+        public Privilege privilege() {
+            return Privilege.LIST_PAYOFF;
         }
     }
 }

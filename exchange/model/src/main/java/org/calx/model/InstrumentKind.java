@@ -16,7 +16,9 @@ public enum InstrumentKind {
     /** A European option on a month future, and so on the average of the month's fixings. */
     MONTH_OPTION("option", "month"),
     /** A future without a last day, whose holders pay each other funding. */
-    PERPETUAL("future", "perpetual");
+    PERPETUAL("future", "perpetual"),
+    /** A capped payout that a WebAssembly module computes from the fixings of a period. */
+    PAYOFF("payoff", "month");
 
     private final String word;
     private final String period;
@@ -26,7 +28,7 @@ public enum InstrumentKind {
         this.period = period;
     }
 
-    /** How programs name it: {@code future}, {@code option} or {@code future_combo}. */
+    /** How programs name it: {@code future}, {@code option}, {@code future_combo} or {@code payoff}. */
     public String word() {
         return word;
     }
@@ -51,6 +53,6 @@ public enum InstrumentKind {
      * held is worth its value, not the difference to what it has cost.
      */
     public boolean isPremiumStyle() {
-        return this == MONTH_OPTION;
+        return this == MONTH_OPTION || this == PAYOFF;
     }
 }

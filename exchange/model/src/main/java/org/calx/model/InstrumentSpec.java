@@ -18,6 +18,7 @@ package org.calx.model;
  * @param year what makes it a year future, likewise of its quarters
  * @param spread what makes it a spread, null for anything else; product and days are then those of its first leg
  * @param perpetual what makes it a perpetual, null for anything else
+ * @param payoff what makes it a programmable payoff, null for anything else
  */
 public record InstrumentSpec(
         int instrumentId,
@@ -32,12 +33,45 @@ public record InstrumentSpec(
         QuarterTerms quarter,
         YearTerms year,
         SpreadTerms spread,
-        PerpetualTerms perpetual) {
+        PerpetualTerms perpetual,
+        PayoffTerms payoff) {
 
     /** The most that one lot may be worth at any price, in micros: 4 million units of the currency. */
     public static final long MAX_LOT_VALUE_MICROS = 4_000_000_000_000L;
 
-    /** Anything but a perpetual. */
+    /** Anything but a programmable payoff. */
+    public InstrumentSpec(
+            int instrumentId,
+            String symbol,
+            int productId,
+            int firstFixingDay,
+            int lastFixingDay,
+            int lastTradingDay,
+            int unitsPerLot,
+            long referencePriceMicros,
+            OptionTerms option,
+            QuarterTerms quarter,
+            YearTerms year,
+            SpreadTerms spread,
+            PerpetualTerms perpetual) {
+        this(
+                instrumentId,
+                symbol,
+                productId,
+                firstFixingDay,
+                lastFixingDay,
+                lastTradingDay,
+                unitsPerLot,
+                referencePriceMicros,
+                option,
+                quarter,
+                year,
+                spread,
+                perpetual,
+                null);
+    }
+
+    /** Neither a perpetual nor a programmable payoff. */
     public InstrumentSpec(
             int instrumentId,
             String symbol,
@@ -161,8 +195,43 @@ public record InstrumentSpec(
                 terms);
     }
 
+    /** A programmable payoff on the fixings of a product's index from the first to the last day. */
+    public static InstrumentSpec payoff(
+            int instrumentId,
+            String symbol,
+            int productId,
+            int firstDay,
+            int lastDay,
+            int lastTradingDay,
+            long referencePriceMicros,
+            PayoffTerms terms) {
+        return new InstrumentSpec(
+                instrumentId,
+                symbol,
+                productId,
+                firstDay,
+                lastDay,
+                lastTradingDay,
+                1,
+                referencePriceMicros,
+                null,
+                null,
+                null,
+                null,
+                null,
+                terms);
+    }
+
+    /** The max payout of a lot of a programmable payoff; 0 for anything else. */
+    public long capMicros() {
+        return payoff == null ? 0 : payoff.capMicros();
+    }
+
     /** What kind of contract it is. */
     public InstrumentKind kind() {
+        if (payoff != null) {
+            return InstrumentKind.PAYOFF;
+        }
         if (perpetual != null) {
             return InstrumentKind.PERPETUAL;
         }
@@ -190,7 +259,7 @@ public record InstrumentSpec(
             case SPREAD -> new int[] {spread.firstLegId(), spread.secondLegId()};
             case QUARTER_FUTURE -> quarter.monthIds();
             case YEAR_FUTURE -> year.quarterIds();
-            case MONTH_FUTURE, PERPETUAL -> new int[0];
+            case MONTH_FUTURE, PERPETUAL, PAYOFF -> new int[0];
         };
     }
 }

@@ -134,7 +134,13 @@ public enum Privilege {
     /** Closes an empty account permanently. */
     CLOSE_ACCOUNT(2, SenderRole.OPERATOR),
     /** Raises the venue's capacities. */
-    RAISE_LIMITS(2, SenderRole.OPERATOR);
+    RAISE_LIMITS(2, SenderRole.OPERATOR),
+    /** Stages a part of a payoff's module. */
+    STAGE_PAYOFF_CODE(1, SenderRole.OPERATOR),
+    /** Lists a programmable payoff. */
+    LIST_PAYOFF(2, SenderRole.OPERATOR),
+    /** Sets the quorum, time lock and bounds of changes. */
+    SET_GOVERNANCE(2, SenderRole.OPERATOR);
 
     private static final Privilege[] VALUES = values();
 
@@ -161,6 +167,28 @@ public enum Privilege {
         return switch (this) {
             case OPEN_ACCOUNT, REGISTER_API_KEY, SET_ACCOUNT_RISK, SET_ACCOUNT_STATUS, CERTIFY_CAPACITY -> true;
             default -> roles.contains(SenderRole.SERVICE);
+        };
+    }
+
+    /** Whether it changes parameters or rules, and so waits for the time lock of the {@link GovernanceRules}. */
+    public boolean isTimeLocked() {
+        return switch (this) {
+            case SET_PRODUCT_PARAMETERS,
+                    SET_RISK_RULES,
+                    SET_PROTOCOL_VERSION,
+                    SET_MARGIN_CHARGES,
+                    SET_COMMODITY_SPREADS,
+                    ACTIVATE_PARAMETERS,
+                    SET_MARGIN_POLICY,
+                    SET_MARKET_GUARDS,
+                    SET_BLOCK_RULES,
+                    SET_FEE_TIER,
+                    SET_INTEREST_RATE,
+                    SET_COLLATERAL,
+                    SET_PAYMENT_TERM,
+                    LIST_PAYOFF,
+                    SET_GOVERNANCE -> true;
+            default -> false;
         };
     }
 

@@ -245,7 +245,11 @@ public enum RejectReason {
     TOO_MANY_API_KEYS("The account has its max number of API keys and sessions."),
     /** The instrument has not expired, or another instrument, a delivery or a parameter set still refers to it. */
     INSTRUMENT_IN_USE(
-            "The instrument has not expired, or another instrument, a delivery or a parameter set still refers to it.");
+            "The instrument has not expired, or another instrument, a delivery or a parameter set still refers to it."),
+    UNKNOWN_PAYOFF_CODE("No complete module with this digest has been staged."),
+    PAYOFF_CODE_REJECTED("The module does not have this digest or does not pass admission."),
+    CHANGE_OUT_OF_BOUNDS("The change is outside the bounds of the governance rules."),
+    TIME_LOCKED("The change is approved, but its time lock has not ended.");
 
     private static final RejectReason[] VALUES = values();
 

@@ -53,6 +53,7 @@ final class ListingEvents {
                 listings.market(e.marketId()).setDayEnd(e);
             case ExchangeEvent.HaltSet e -> halt(e);
             case ExchangeEvent.ExerciseStyleSet e -> touch(e.instrumentId()).exerciseStyle = e.style();
+            case ExchangeEvent.PayoffCodeStaged e -> listings.payoffCodes().add(e);
             case ExchangeEvent.DeliveryTermsSet e -> touch(e.instrumentId()).deliveryTerms = e;
             case ExchangeEvent.FinalSettlementApproved e -> touch(e.instrumentId()).finalSettlementApproved = true;
             default -> {

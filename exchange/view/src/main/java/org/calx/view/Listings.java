@@ -32,6 +32,7 @@ public final class Listings {
     private final ArrayDeque<SettlementView> settlements = new ArrayDeque<>();
     private final Detail detail;
     private final Map<Integer, InstrumentSpec> waiting = new TreeMap<>();
+    private final PayoffCodes payoffCodes = new PayoffCodes();
     private long removedTradesNs;
     private volatile CommoditySpreads spreads = CommoditySpreads.NONE;
 
@@ -190,6 +191,10 @@ public final class Listings {
     /** The spreads between products, by the products' present charges. */
     public CreditSpreads creditSpreads() {
         return new CreditSpreads(spreads, id -> product(id).spreadCharges());
+    }
+
+    public PayoffCodes payoffCodes() {
+        return payoffCodes;
     }
 
     public Collection<MarketView> markets() {

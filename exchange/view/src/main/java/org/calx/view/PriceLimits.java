@@ -23,11 +23,14 @@ public final class PriceLimits {
     public static long limitTicks(InstrumentView instrument, Side side, long nowNs) {
         long tick = instrument.product.spec.tickMicros();
         long reference = referenceMicros(instrument, nowNs);
-        long band = instrument.product.parameters().bandTicks();
+        long band = bandTicks(instrument);
         boolean negative = instrument.product.spec.productClass() == ProductClass.POWER
                         && !instrument.spec.kind().isPremiumStyle()
                 || instrument.spec.kind().hasLegs();
-        long highest = InstrumentSpec.MAX_LOT_VALUE_MICROS / instrument.spec.unitsPerLot() / tick;
+        long capMicros = instrument.spec.capMicros();
+        long highest = (capMicros == 0 ? InstrumentSpec.MAX_LOT_VALUE_MICROS : capMicros)
+                / instrument.spec.unitsPerLot()
+                / tick;
         DailyLimitsSet daily = instrument.limits();
         if (side == Side.BUY) {
             long most = daily == null ? highest : daily.highestTicks();
@@ -44,6 +47,12 @@ public final class PriceLimits {
         return side == Side.BUY
                 ? Math.min(bestOppositeTicks + protection, limit)
                 : Math.max(bestOppositeTicks - protection, limit);
+    }
+
+    private static long bandTicks(InstrumentView instrument) {
+        return instrument.spec.payoff() == null
+                ? instrument.product.parameters().bandTicks()
+                : Math.ceilDiv(instrument.spec.capMicros(), instrument.product.spec.tickMicros());
     }
 
     private static long referenceMicros(InstrumentView instrument, long nowNs) {
@@ -65,7 +74,7 @@ public final class PriceLimits {
         }
         long tick = instrument.product.spec.tickMicros();
         long mid = (bid.getKey() + ask.getKey()) * tick / 2;
-        return Math.abs(mid - settlement) <= parameters.bandTicks() * tick ? mid : settlement;
+        return Math.abs(mid - settlement) <= bandTicks(instrument) * tick ? mid : settlement;
     }
 
     private static long legMicros(InstrumentView leg, long nowNs) {

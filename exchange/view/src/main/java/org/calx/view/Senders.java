@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.api.event.ExchangeEvent.ProposalChanged;
+import org.calx.model.GovernanceRules;
 import org.calx.model.PrivilegeSet;
 import org.calx.model.ProposalStatus;
 import org.calx.model.ProposalTerms;
@@ -20,6 +21,8 @@ public final class Senders {
     private final Map<Integer, PrivilegeSet> privileges = new ConcurrentSkipListMap<>();
     private final Map<Long, ProposalChanged> waiting = new TreeMap<>();
     private final Map<Long, ProposalTerms> orders = new TreeMap<>();
+    private final Map<Long, ExchangeEvent.ApprovalsCounted> ballots = new TreeMap<>();
+    private GovernanceRules governance;
 
     boolean apply(ExchangeEvent event, long sequence, long timestampNs) {
         switch (event) {
@@ -38,9 +41,12 @@ public final class Senders {
                 } else {
                     waiting.remove(e.proposalId());
                     orders.remove(e.proposalId());
+                    ballots.remove(e.proposalId());
                 }
             }
             case ExchangeEvent.ProposalOrdered e -> orders.put(e.terms().proposalId(), e.terms());
+            case ExchangeEvent.ApprovalsCounted e -> ballots.put(e.proposalId(), e);
+            case ExchangeEvent.GovernanceSet e -> governance = e.rules();
             default -> {
                 return false;
             }
@@ -76,5 +82,15 @@ public final class Senders {
     /** What a proposal orders; nothing is known of it at a venue before protocol version 9. */
     public Optional<ProposalTerms> order(long proposalId) {
         return Optional.ofNullable(orders.get(proposalId));
+    }
+
+    /** The approvals of a proposal under the governance rules; empty for one that needs just a second operator. */
+    public Optional<ExchangeEvent.ApprovalsCounted> ballot(long proposalId) {
+        return Optional.ofNullable(ballots.get(proposalId));
+    }
+
+    /** The venue's governance rules, if it has any. */
+    public Optional<GovernanceRules> governance() {
+        return Optional.ofNullable(governance);
     }
 }

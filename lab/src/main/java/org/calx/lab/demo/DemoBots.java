@@ -39,7 +39,7 @@ final class DemoBots {
             return new HedgingBot(desk, venue, sentiment, Side.BUY, random);
         }
         if (participant == DemoRoster.FUND) {
-            Bot taker = new TakingBot(desk, venue, random);
+            Bot taker = new PayoffBot(new TakingBot(desk, venue, random), desk, venue, false);
             return news == VolatilityNews.NONE
                     ? taker
                     : mixed(desk, taker, new InformedBot(desk, venue, news, random), INFORMED_PERCENT, random);
@@ -53,7 +53,7 @@ final class DemoBots {
                 new QuotingBot(desk, venue, sentiment, random, DISTANCE_TICKS.getOrDefault(participant, 0L), isFar);
         return isFar
                 ? mixed(desk, quotes, new PowerSpreadBot(desk, venue, sentiment), POWER_SPREAD_PERCENT, random)
-                : quotes;
+                : participant == DemoRoster.WEST ? new PayoffBot(quotes, desk, venue, true) : quotes;
     }
 
     /** Gives so many turns of a hundred to a second program, unless the venue's protocol version is too old for it. */

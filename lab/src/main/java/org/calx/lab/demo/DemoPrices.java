@@ -145,9 +145,10 @@ final class DemoPrices implements DayWork {
                 / months;
     }
 
-    /** Options on power are for others to mark. */
+    /** Options on power are for others to mark, and so are programmable payoffs. */
     private static boolean isMarked(InstrumentView instrument) {
-        return !instrument.spec.isOption() || instrument.product.spec.productClass() == ProductClass.COMPUTE;
+        return instrument.spec.payoff() == null
+                && (!instrument.spec.isOption() || instrument.product.spec.productClass() == ProductClass.COMPUTE);
     }
 
     /** A mark goes stale in a long halt. */
@@ -168,7 +169,7 @@ final class DemoPrices implements DayWork {
                 : ScanRange.lossMicrosPerLot(rangeMicros, instrument.spec.unitsPerLot());
     }
 
-    private static DayStep step(MarketView market, String subject, DayStep.Command command) {
+    static DayStep step(MarketView market, String subject, DayStep.Command command) {
         return new DayStep(DayStep.Kind.PUBLISH, market.spec, market.businessDay(), subject, Instant.EPOCH, command);
     }
 

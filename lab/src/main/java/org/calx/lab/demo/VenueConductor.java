@@ -89,7 +89,9 @@ final class VenueConductor implements DayListener {
                                 .collect(Collectors.toMap(
                                         product -> product.spec().code(), Function.identity())),
                         dayNs),
-                new DemoPrices(venue, products, publisher, VolatilityNews.of(config)).and(new DutyTiers(venue, null)));
+                new DemoPrices(venue, products, publisher, VolatilityNews.of(config))
+                        .and(new DutyTiers(venue, null))
+                        .and(new DemoPayoffs(venue)));
         days = new DayRunner(operator, venue, plan, clock::now, this);
         appendOpening();
         steps.then("read the state", batch -> batch.add("image", operator.requestImage()));

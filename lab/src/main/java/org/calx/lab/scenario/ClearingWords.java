@@ -5,7 +5,6 @@ import java.util.function.IntSupplier;
 import org.calx.core.engine.AccountDesk;
 import org.calx.core.engine.CommandHeader;
 import org.calx.core.engine.Exchange;
-import org.calx.model.ClearingOrder;
 import org.calx.model.ClearingOrder.ApproveFinalSettlement;
 import org.calx.model.ClearingOrder.AssignAccount;
 import org.calx.model.ClearingOrder.CallBackstops;
@@ -26,6 +25,7 @@ import org.calx.model.ClearingOrder.WaiveDayStep;
 import org.calx.model.DayEndStep;
 import org.calx.model.ExerciseStyle;
 import org.calx.model.InstrumentSpec;
+import org.calx.model.OperatorCommand;
 import org.calx.model.OptionTerms;
 import org.calx.model.OptionType;
 import org.calx.model.ProtocolVersion;
@@ -36,15 +36,18 @@ import org.calx.model.TransferPurpose;
 final class ClearingWords {
     private final ScenarioDictionary names;
     private final SpecWords specs;
+    private final PayoffWords payoffs;
 
     ClearingWords(ScenarioDictionary names) {
         this.names = names;
         specs = new SpecWords(names);
+        payoffs = new PayoffWords(names);
     }
 
     /** Whether the verb is one of an operator's; if so, its command is given. */
     boolean order(String verb, Words words, Exchange exchange, CommandHeader header) {
-        ClearingOrder order =
+        OperatorCommand payoffOrder = payoffs.order(verb, words);
+        OperatorCommand order =
                 switch (verb) {
                     case "assign" ->
                         new AssignAccount(
@@ -74,9 +77,10 @@ final class ClearingWords {
                     case "remove" -> removal(words);
                     case "raise-limits" -> limits(words);
                     case "approve-final" -> new ApproveFinalSettlement(instrument(words), named(words, "fixings"));
-                    default -> null;
+                    default -> payoffOrder;
                 };
-        ProtocolVersion since = order instanceof ApproveFinalSettlement
+        ProtocolVersion since = payoffOrder != null
+                        || order instanceof ApproveFinalSettlement
                         || order instanceof RemoveInstrument
                         || order instanceof RaiseLimits
                 ? ProtocolVersion.OPEN_VENUE

@@ -7,6 +7,7 @@ import org.calx.model.Digest;
 import org.calx.model.FundPart;
 import org.calx.model.LongLabel;
 import org.calx.model.OptionTerms;
+import org.calx.model.PayoffTerms;
 import org.calx.model.PerpetualTerms;
 import org.calx.model.PublicKey;
 import org.calx.model.QuarterTerms;
@@ -129,6 +130,17 @@ final class EventWords {
     /** The most that a perpetual's funding takes, nothing for null. */
     String text(PerpetualTerms perpetual) {
         return perpetual == null ? "" : " fundingLimit=" + perpetual.fundingLimitBps();
+    }
+
+    /** The terms of a programmable payoff, nothing for null. */
+    String text(PayoffTerms payoff) {
+        return payoff == null
+                ? ""
+                : " module=" + text(payoff.module()) + " cap=" + money(payoff.capMicros()) + " fallback="
+                        + money(payoff.fallbackMicros()) + " fuel=" + payoff.fuel() + " second="
+                        + payoff.secondProductId()
+                        + " parameters="
+                        + payoff.parameters().stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 
     private String instruments(int... ids) {

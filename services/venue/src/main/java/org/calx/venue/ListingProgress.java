@@ -46,8 +46,9 @@ public record ListingProgress(VenueMirror venue, VenueCalendar calendar) {
                 && !listed.isEmpty()
                 && (product.policy().kind() != PolicyKind.SPAN
                         || listed.stream()
-                                .allMatch(instrument ->
-                                        instrument.spec.kind().hasLegs() || instrument.lossMicrosPerLot() != null));
+                                .allMatch(instrument -> instrument.spec.kind().hasLegs()
+                                        || instrument.spec.payoff() != null
+                                        || instrument.lossMicrosPerLot() != null));
     }
 
     /** A product's live instruments. */

@@ -19,6 +19,7 @@ import picocli.CommandLine.Command;
             RecoveryBench.class,
             MarginBench.class,
             SettlementBench.class,
+            ContractsBench.class,
             PricingBench.class,
             BrokerBench.class,
             MakerBench.class,

@@ -72,6 +72,7 @@ public final class VenueNames implements EventReader {
     /** A product's contracts that have not expired, by symbol. */
     public List<InstrumentSpec> contracts(int productId) {
         return mirror.listings().held().stream()
+                .filter(instrument -> instrument.spec.payoff() == null)
                 .map(instrument -> instrument.spec)
                 .filter(instrument -> instrument.productId() == productId)
                 .sorted(Comparator.comparing(InstrumentSpec::symbol))

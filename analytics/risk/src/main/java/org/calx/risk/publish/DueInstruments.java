@@ -3,6 +3,7 @@ package org.calx.risk.publish;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.calx.model.Fixing;
@@ -50,7 +51,7 @@ final class DueInstruments implements ChangeListener {
         changes.products().forEach(this::productChanged);
         if (changes.timestampNs() - checkedNs >= CHECK_NS) {
             checkedNs = changes.timestampNs();
-            mirror.listings().held().stream().filter(this::isMarkDue).forEach(due::add);
+            published().stream().filter(this::isMarkDue).forEach(due::add);
         }
     }
 
@@ -61,7 +62,7 @@ final class DueInstruments implements ChangeListener {
     }
 
     private void touch(InstrumentView instrument) {
-        if (instrument.spec.kind().hasLegs()) {
+        if (instrument.spec.kind().hasLegs() || instrument.spec.payoff() != null) {
             return;
         }
         if (instrument.isExpired()) {
@@ -74,9 +75,16 @@ final class DueInstruments implements ChangeListener {
         }
     }
 
+    /** A programmable payoff has no risk array, and its mark comes from its own module. */
+    private List<InstrumentView> published() {
+        return mirror.listings().held().stream()
+                .filter(instrument -> instrument.spec.payoff() == null)
+                .toList();
+    }
+
     private void fixed(Fixing fixing) {
         boolean all = model.onFixing(fixing);
-        for (InstrumentView instrument : mirror.listings().held()) {
+        for (InstrumentView instrument : published()) {
             boolean isOfProduct = instrument.product.spec.productId() == fixing.productId();
             if (isOfProduct && (all || AveragingMonths.has(instrument.spec, fixing.day()))) {
                 due.add(instrument);
@@ -85,9 +93,7 @@ final class DueInstruments implements ChangeListener {
     }
 
     private void productChanged(ProductView product) {
-        mirror.listings().held().stream()
-                .filter(instrument -> instrument.product == product)
-                .forEach(due::add);
+        published().stream().filter(instrument -> instrument.product == product).forEach(due::add);
     }
 
     /** Whether the instrument has a mark that is to be sent again, though nothing has moved. */

@@ -10,6 +10,7 @@ import org.calx.model.PrivilegeSet;
 final class AccessRows {
     private static final int SET_PRIVILEGES = 1;
     private static final int SET_ACCOUNT_STATUS = 2;
+    private static final int SET_GOVERNANCE = 3;
 
     private AccessRows() {}
 
@@ -21,6 +22,10 @@ final class AccessRows {
                 writer.writeLong(c.privileges().low());
                 writer.writeLong(c.privileges().high());
             }
+            case AccessOrder.SetGovernance c -> {
+                writer.writeInt(SET_GOVERNANCE);
+                GovernanceRows.write(writer, c.rules());
+            }
             case AccessOrder.SetAccountStatus c -> {
                 writer.writeInt(SET_ACCOUNT_STATUS);
                 writer.writeInt(c.accountId());
@@ -30,7 +35,11 @@ final class AccessRows {
     }
 
     static AccessOrder read(SnapshotReader reader) {
-        return reader.readInt() == SET_PRIVILEGES
+        int kind = reader.readInt();
+        if (kind == SET_GOVERNANCE) {
+            return new AccessOrder.SetGovernance(GovernanceRows.read(reader));
+        }
+        return kind == SET_PRIVILEGES
                 ? new AccessOrder.SetPrivileges(
                         reader.readInt(), new PrivilegeSet(reader.readLong(), reader.readLong()))
                 : new AccessOrder.SetAccountStatus(reader.readInt(), AccountStatus.of(reader.readInt()));

@@ -34,7 +34,12 @@ public final class Proposals {
 
     /** Lets a command wait; it must not be there yet, and there must be room. */
     public Proposal add(OperatorCommand.Proposable command, int proposerSenderId, long nowNs) {
-        Proposal proposal = new Proposal(++lastId, command, proposerSenderId, nowNs + LIFETIME_NS);
+        return addUntil(command, proposerSenderId, nowNs + LIFETIME_NS);
+    }
+
+    /** The same with its own log time of expiry. */
+    public Proposal addUntil(OperatorCommand.Proposable command, int proposerSenderId, long expiresNs) {
+        Proposal proposal = new Proposal(++lastId, command, proposerSenderId, expiresNs);
         waiting.add(proposal);
         return proposal;
     }
@@ -44,9 +49,14 @@ public final class Proposals {
         waiting.remove(proposal);
     }
 
-    /** Takes out the oldest if its time is over. @return it, or null */
+    /** Takes out the oldest whose time is over. @return it, or null */
     public Proposal takeExpired(long nowNs) {
-        return !waiting.isEmpty() && waiting.getFirst().expiresNs() <= nowNs ? waiting.removeFirst() : null;
+        for (int i = 0; i < waiting.size(); i++) {
+            if (waiting.get(i).expiresNs() <= nowNs) {
+                return waiting.remove(i);
+            }
+        }
+        return null;
     }
 
     /** Those that wait, oldest first. */

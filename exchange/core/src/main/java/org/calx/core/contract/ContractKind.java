@@ -1,5 +1,6 @@
 package org.calx.core.contract;
 
+import org.calx.core.event.ExchangeEvents;
 import org.calx.model.InstrumentSpec;
 import org.calx.model.OptionType;
 import org.calx.model.ProductClass;
@@ -17,6 +18,7 @@ public interface ContractKind {
             case MONTH_FUTURE -> MonthFuture.KIND;
             case MONTH_OPTION -> MonthOption.KIND;
             case PERPETUAL -> Perpetual.KIND;
+            case PAYOFF -> ProgrammablePayoff.KIND;
         };
     }
 
@@ -98,6 +100,12 @@ public interface ContractKind {
 
     /** The final settlement price of an instrument that {@link #checkExpiry} lets expire, micros per unit. */
     long finalPriceMicros(InstrumentSpec instrument, ListedContracts listed, FixingHistory fixings);
+
+    /** The same price at the expiry itself. A kind may emit how it was found. */
+    default long fixFinalPriceMicros(
+            InstrumentSpec instrument, ListedContracts listed, FixingHistory fixings, ExchangeEvents events) {
+        return finalPriceMicros(instrument, listed, fixings);
+    }
 
     /** How many fixings that price is the average of. */
     int finalFixings(InstrumentSpec instrument, ListedContracts listed, FixingHistory fixings);

@@ -18,6 +18,7 @@ public final class InstrumentRow {
     private static final int YEAR = 3;
     private static final int SPREAD = 4;
     private static final int PERPETUAL = 5;
+    private static final int PAYOFF = 6;
 
     private InstrumentRow() {}
 
@@ -48,6 +49,9 @@ public final class InstrumentRow {
         } else if (spec.perpetual() != null) {
             writer.writeInt(PERPETUAL);
             writer.writeInt(spec.perpetual().fundingLimitBps());
+        } else if (spec.payoff() != null) {
+            writer.writeInt(PAYOFF);
+            PayoffRows.write(writer, spec.payoff());
         } else {
             writer.writeInt(MONTH);
         }
@@ -86,7 +90,8 @@ public final class InstrumentRow {
                 kind == SPREAD
                         ? new SpreadTerms(reader.readInt(), reader.readInt(), reader.readInt(), reader.readInt())
                         : null,
-                kind == PERPETUAL ? new PerpetualTerms(reader.readInt()) : null);
+                kind == PERPETUAL ? new PerpetualTerms(reader.readInt()) : null,
+                kind == PAYOFF ? PayoffRows.readTerms(reader) : null);
     }
 
     private static OptionTerms readOption(SnapshotReader reader) {

@@ -45,4 +45,9 @@ public interface ListedContracts {
 
     /** How a product's margin is computed. */
     PolicyKind policyKind(int productId);
+
+    /** The staged modules of programmable payoffs; by default none. */
+    default PayoffModules payoffModules() {
+        return new PayoffModules();
+    }
 }

@@ -42,6 +42,7 @@ final class AccessDesk {
         return switch (order) {
             case AccessOrder.SetPrivileges c -> setPrivileges(c.senderId(), c.privileges());
             case AccessOrder.SetAccountStatus c -> setStatus(c.accountId(), c.status(), nowNs);
+            case AccessOrder.SetGovernance c -> venue.governance.set(c.rules());
         };
     }
 

@@ -10,7 +10,7 @@ import org.calx.model.RejectReason;
 
 /**
  * Counts the operators behind a command. One person's command passes at once; one that needs two waits as a proposal until
- * another operator orders exactly the same. As long as the venue has a single operator, one is enough.
+ * another operator orders exactly the same. As long as the venue has a single operator, one is enough. {@link Governance} can ask for more.
  */
 final class Approvals {
     private static final int TWO = 2;
@@ -31,6 +31,9 @@ final class Approvals {
      */
     RejectReason admit(Sender sender, OperatorCommand command, long nowNs) {
         waitingId = 0;
+        if (sender.isOperator() && venue.governance.covers(command)) {
+            return admitGoverned(sender, (OperatorCommand.Proposable) command, nowNs);
+        }
         // A service has such a privilege only if two operators have granted it.
         if (command.privilege().people() < TWO || !sender.isOperator() || venue.senders.operators() < TWO) {
             return RejectReason.NONE;
@@ -46,6 +49,31 @@ final class Approvals {
         proposals.remove(same);
         tell(same, sender.senderId(), ProposalStatus.APPROVED);
         return RejectReason.NONE;
+    }
+
+    private RejectReason admitGoverned(Sender sender, OperatorCommand.Proposable command, long nowNs) {
+        Governance governance = venue.governance;
+        if (!governance.isWithinBounds(command)) {
+            return RejectReason.CHANGE_OUT_OF_BOUNDS;
+        }
+        expire(nowNs);
+        Proposal proposal = proposals.find(command);
+        if (proposal == null) {
+            if (proposals.isFull()) {
+                return RejectReason.TOO_MANY_PROPOSALS;
+            }
+            proposal = governance.propose(command, sender.senderId(), nowNs);
+            tellMade(venue, proposal);
+        }
+        boolean isNews = governance.approve(proposal, sender.senderId(), nowNs);
+        RejectReason pending = governance.checkExecution(proposal, nowNs);
+        if (pending == RejectReason.NONE) {
+            proposals.remove(proposal);
+            tell(proposal, sender.senderId(), ProposalStatus.APPROVED);
+        } else if (isNews) {
+            waitingId = proposal.proposalId();
+        }
+        return isNews ? RejectReason.NONE : pending;
     }
 
     /** The proposal as which the last order waits, 0 if it does not wait. */
@@ -81,7 +109,7 @@ final class Approvals {
         if (!venue.protocol.has(ProtocolVersion.SPREADS_AND_PROTECTIONS)) {
             return 1;
         }
-        long proposedNs = made.expiresNs() - Proposals.LIFETIME_NS;
+        long proposedNs = venue.governance.proposedNs(made);
         venue.events.proposalOrdered(new ProposalTerms(made.proposalId(), proposedNs, made.command()));
         return 2;
     }

@@ -28,6 +28,7 @@ import org.calx.model.ClearingOrder.FinishDayStep;
 import org.calx.model.ClearingOrder.ForceReduction;
 import org.calx.model.ClearingOrder.ListForward;
 import org.calx.model.ClearingOrder.ListFutureOption;
+import org.calx.model.ClearingOrder.ListPayoff;
 import org.calx.model.ClearingOrder.MeterDelivery;
 import org.calx.model.ClearingOrder.MeterDeliveryHours;
 import org.calx.model.ClearingOrder.RaiseLimits;
@@ -35,8 +36,11 @@ import org.calx.model.ClearingOrder.RemoveInstrument;
 import org.calx.model.ClearingOrder.SetHedger;
 import org.calx.model.ClearingOrder.SetPaymentTerm;
 import org.calx.model.ClearingOrder.SetSettlementPrice;
+import org.calx.model.ClearingOrder.StagePayoffCode;
 import org.calx.model.ClearingOrder.TearUp;
 import org.calx.model.ClearingOrder.WaiveDayStep;
+import org.calx.model.Digest;
+import org.calx.model.PayoffTerms;
 import org.calx.model.RejectReason;
 
 /** Puts together what the clearing house does beside margin and variation: members, exercise, close-outs, delivery, a day's end. */
@@ -110,7 +114,20 @@ final class ClearingDesk {
             case RemoveInstrument c -> venue.delisting.remove(c.instrumentId());
             case RaiseLimits c -> venue.growth.raise(c);
             case ApproveFinalSettlement c -> finalFixings.approve(c);
+            case StagePayoffCode c -> venue.instruments.payoffModules().stage(c, this::isListed, venue.events);
+            case ListPayoff c -> new Definitions(venue).listPayoff(c.instrument());
         };
+    }
+
+    private boolean isListed(Digest module) {
+        for (int id = 1; id <= venue.instruments.highestId(); id++) {
+            PayoffTerms terms =
+                    venue.instruments.exists(id) ? venue.instruments.spec(id).payoff() : null;
+            if (terms != null && terms.module().equals(module) && !venue.instruments.isExpired(id)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Tells an account's rows of a state image. @return how many */

@@ -86,7 +86,7 @@ public final class DefaultDrill {
     /** Options first: they keep what they are worth beyond their exercise, which moves with the future's price. */
     private void movePrices(long shockPpm) {
         for (int id = 1; id <= instruments.highestId(); id++) {
-            if (isLive(id) && instruments.isPremiumStyle(id)) {
+            if (isLive(id) && instruments.spec(id).isOption()) {
                 OptionTerms terms = instruments.spec(id).option();
                 long future = instruments.prices().valuationMicros(terms.underlyingId());
                 long change = terms.type().intrinsic(moved(future, shockPpm), terms.strikeMicros())

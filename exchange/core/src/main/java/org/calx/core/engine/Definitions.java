@@ -60,7 +60,43 @@ final class Definitions {
         return reason;
     }
 
+    /** A payoff needs two operators, so it cannot be listed this way. */
     RejectReason listInstrument(InstrumentSpec instrument) {
+        return instrument.payoff() == null ? list(instrument) : RejectReason.INVALID_PARAMETER;
+    }
+
+    RejectReason listPayoff(InstrumentSpec instrument) {
+        if (instrument.payoff() == null) {
+            return RejectReason.INVALID_PARAMETER;
+        }
+        int secondId = instrument.payoff().secondProductId();
+        if (secondId != 0 && !venue.products.exists(secondId)) {
+            return RejectReason.UNKNOWN_INDEX;
+        }
+        int id = instrument.instrumentId() == 0 ? freeId() : instrument.instrumentId();
+        return instrument.unitsPerLot() != 1
+                ? RejectReason.INVALID_PARAMETER
+                : list(InstrumentSpec.payoff(
+                        id,
+                        instrument.symbol(),
+                        instrument.productId(),
+                        instrument.firstFixingDay(),
+                        instrument.lastFixingDay(),
+                        instrument.lastTradingDay(),
+                        instrument.referencePriceMicros(),
+                        instrument.payoff()));
+    }
+
+    /** The id above the highest, else the lowest free one. An id chosen by the proposer could be taken during the time lock. */
+    private int freeId() {
+        int id = venue.instruments.highestId() < venue.limits.maxInstruments() ? venue.instruments.highestId() + 1 : 1;
+        while (venue.instruments.exists(id)) {
+            id++;
+        }
+        return id;
+    }
+
+    private RejectReason list(InstrumentSpec instrument) {
         RejectReason reason = venue.instruments.checkList(instrument);
         if (reason == RejectReason.NONE) {
             // Only a product's first option changes how its margin is kept; older versions sum it up again for each.

@@ -74,7 +74,9 @@ final class ImageRows {
             case MARKETS -> market(index + 1);
             case PRODUCTS -> product(index + 1);
             case SPREADS -> venue.clearing.collateral().tellKinds() + spreads();
-            case FIXINGS -> fixings(index + 1);
+            // There are as many module slots as products, and old snapshots count the sections.
+            case FIXINGS ->
+                fixings(index + 1) + venue.instruments.payoffModules().writeImage(index, events);
             case INSTRUMENTS -> instrument(index + 1);
             case ACCOUNTS -> account(index + 1);
             case KEYS -> key(index);
@@ -88,7 +90,7 @@ final class ImageRows {
         events.venueOpened(venue.senders.at(0).senderId(), venue.growth.limits());
         venue.protocol.tell();
         venue.clock.tell();
-        return 3 + venue.calls.tellTime() + venue.interest.tell() + proposals();
+        return 3 + venue.calls.tellTime() + venue.interest.tell() + venue.governance.writeImage() + proposals();
     }
 
     /** Tells again what waits for a second operator. */
@@ -98,7 +100,7 @@ final class ImageRows {
         }
         int told = 0;
         for (Proposal proposal : venue.proposals.waiting()) {
-            told += Approvals.tellMade(venue, proposal);
+            told += Approvals.tellMade(venue, proposal) + venue.governance.writeImage(proposal);
         }
         return told;
     }

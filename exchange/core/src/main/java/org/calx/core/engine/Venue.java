@@ -48,6 +48,7 @@ final class Venue {
     final ApiKeys apiKeys;
     final StagedParameters stagedParameters = new StagedParameters();
     final Proposals proposals = new Proposals();
+    final Governance governance = new Governance(this);
     final Liveness liveness;
     final VenueClock clock;
     final OrderTable orders;
@@ -212,6 +213,8 @@ final class Venue {
             house.holds.writeTo(writer);
             access.writeTo(writer);
             errorTrades.writeHistoryTo(writer);
+            instruments.payoffModules().writeTo(writer);
+            governance.writeTo(writer);
         }
         writer.writeLong(trading.lastTradeId());
     }
@@ -271,6 +274,8 @@ final class Venue {
             house.holds.readFrom(reader);
             access.readFrom(reader);
             errorTrades.readHistoryFrom(reader);
+            instruments.payoffModules().readFrom(reader);
+            governance.readFrom(reader);
         }
         trading.restoreLastTradeId(reader.readLong());
         trading.beginUncrossing();

@@ -172,6 +172,9 @@ final class MarginAudit {
         if (!instruments.isPremiumStyle(instrumentId)) {
             return null;
         }
+        if (instruments.row(instrumentId).capMicros() != 0) {
+            return OptionValue.ofPayoff(instruments.row(instrumentId).capMicros());
+        }
         long price = instruments.prices().valuationMicros(instrumentId);
         return new OptionValue(instruments.right(instrumentId), rates.valueMicros(instrumentId, 1, price));
     }

@@ -10,7 +10,8 @@ import org.calx.model.OptionType;
 
 /**
  * What options add to rows of {@link MarginTable} in products that list some: net option value, what orders cost where no
- * price moves, and the most short calls and puts that fills could make. Kept up to date with every order and fill.
+ * price moves, and the most short calls and puts that fills could make; and the caps of programmable payoffs that fills could leave
+ * short. Kept up to date with every order and fill.
  */
 final class OptionMargins {
     private final Instruments instruments;
@@ -21,6 +22,7 @@ final class OptionMargins {
     private long[] ordersMore = {0};
     private long[] shortCalls = {0};
     private long[] shortPuts = {0};
+    private long[] caps = {0};
 
     OptionMargins(Instruments instruments, Positions positions, MarginTable table) {
         this.instruments = instruments;
@@ -77,6 +79,11 @@ final class OptionMargins {
         makeRoom(row);
         long newLow = positions.low(position);
         long newHigh = positions.high(position);
+        long capMicros = instruments.row(instrumentId).capMicros();
+        if (capMicros != 0) {
+            caps[row] = Math.addExact(caps[row], capMicros * (Math.max(0, -newLow) - Math.max(0, -oldLow)));
+            return;
+        }
         long[] shorts = isCall(instrumentId) ? shortCalls : shortPuts;
         shorts[row] += Math.max(0, -newLow) - Math.max(0, -oldLow);
         table.moveReach(
@@ -98,7 +105,8 @@ final class OptionMargins {
         makeRoom(row);
         long value = table.atOnceMicros(row) + ordersMore[row] - values[row];
         long shorts = charges.shortOptionMicros(shortCalls[row], shortPuts[row]);
-        return combine(worstScenario, value, shorts, table.atOnceMicros(row), chargesMicros, concentrationMicros);
+        long addOns = Math.addExact(concentrationMicros, caps[row]);
+        return combine(worstScenario, value, shorts, table.atOnceMicros(row), chargesMicros, addOns);
     }
 
     /**
@@ -123,7 +131,11 @@ final class OptionMargins {
         long more = ordersMore[row];
         long calls = shortCalls[row];
         long puts = shortPuts[row];
-        if (instruments.isPremiumStyle(instrumentId)) {
+        long addOns = Math.addExact(concentrationMicros, caps[row]);
+        long capMicros = instruments.row(instrumentId).capMicros();
+        if (capMicros != 0) {
+            addOns = Math.addExact(addOns, sign > 0 ? 0 : capMicros * addedShorts(position, lots));
+        } else if (instruments.isPremiumStyle(instrumentId)) {
             more += lots * moreThanAtOnce(instrumentId, sign, lossAtOnce);
             long added = sign > 0 ? 0 : addedShorts(position, lots);
             calls += isCall(instrumentId) ? added : 0;
@@ -135,18 +147,17 @@ final class OptionMargins {
                 charges.shortOptionMicros(calls, puts),
                 table.atOnceWithMicros(),
                 chargesMicros,
-                concentrationMicros);
+                addOns);
     }
 
     private long addedShorts(int position, long lots) {
         return Math.max(0, lots - positions.low(position)) - positions.shortReach(position);
     }
 
-    private static long combine(
-            long worstScenario, long value, long shorts, long atOnce, long charges, long concentration) {
+    private static long combine(long worstScenario, long value, long shorts, long atOnce, long charges, long addOns) {
         long charged = Math.addExact(Math.max(worstScenario, value), charges);
         long least = Math.max(Math.addExact(value, shorts), atOnce);
-        return Math.addExact(Math.max(charged, least), concentration);
+        return Math.addExact(Math.max(charged, least), addOns);
     }
 
     /** Whether fills could leave the account an option in the row: then no spread with another product credits it. */
@@ -167,6 +178,7 @@ final class OptionMargins {
             ordersMore = Arrays.copyOf(ordersMore, capacity);
             shortCalls = Arrays.copyOf(shortCalls, capacity);
             shortPuts = Arrays.copyOf(shortPuts, capacity);
+            caps = Arrays.copyOf(caps, capacity);
         }
     }
 }

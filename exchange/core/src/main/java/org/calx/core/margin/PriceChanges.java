@@ -62,9 +62,12 @@ public final class PriceChanges {
         ProductParameters parameters = rates.parameters(instrumentId);
         long distance = Math.abs(markMicros - instruments.prices().settlementMicros(instrumentId));
         boolean far = parameters != null
-                && distance / instruments.tickMicros(instrumentId) > MARK_BANDS * parameters.bandTicks();
+                && distance / instruments.tickMicros(instrumentId)
+                        > MARK_BANDS * instruments.row(instrumentId).bandTicks();
+        long capMicros = instruments.row(instrumentId).capMicros();
         boolean possible = NumericBounds.isLotValue(markMicros, instruments.unitsPerLot(instrumentId))
-                && instruments.kind(instrumentId).isMark(markMicros);
+                && instruments.kind(instrumentId).isMark(markMicros)
+                && (capMicros == 0 || markMicros <= capMicros);
         return !possible || far ? RejectReason.PRICE_OUT_OF_BAND : RejectReason.NONE;
     }
 

@@ -131,7 +131,8 @@ final class Requirements {
         int productId = instruments.productId(instrumentId);
         ProductCharges charges = products.charges(productId);
         long calendar = table.calendarWithMicros(row, position, charges, side.sign(), lots);
-        long concentration = table.concentrationWithMicros(row, position, charges, side.sign(), lots);
+        long deltaLots = instruments.row(instrumentId).capMicros() == 0 ? lots : 0;
+        long concentration = table.concentrationWithMicros(row, position, charges, side.sign(), deltaLots);
         SpreadBox box =
                 reach.set(accountId, instrumentId, side.sign(), lots).box(table.boxes(), row, charges.spreads());
         long boxed = box.calendarMicros() + box.deliveryMicros();

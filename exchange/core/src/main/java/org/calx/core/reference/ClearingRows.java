@@ -2,6 +2,8 @@ package org.calx.core.reference;
 
 import java.util.Collection;
 import java.util.function.Consumer;
+import org.calx.core.contract.InstrumentRow;
+import org.calx.core.contract.PayoffRows;
 import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
 import org.calx.model.ClearingOrder;
@@ -14,6 +16,7 @@ import org.calx.model.ClearingOrder.FinishDayStep;
 import org.calx.model.ClearingOrder.ForceReduction;
 import org.calx.model.ClearingOrder.ListForward;
 import org.calx.model.ClearingOrder.ListFutureOption;
+import org.calx.model.ClearingOrder.ListPayoff;
 import org.calx.model.ClearingOrder.MeterDelivery;
 import org.calx.model.ClearingOrder.MeterDeliveryHours;
 import org.calx.model.ClearingOrder.RaiseLimits;
@@ -21,6 +24,7 @@ import org.calx.model.ClearingOrder.RemoveInstrument;
 import org.calx.model.ClearingOrder.SetHedger;
 import org.calx.model.ClearingOrder.SetPaymentTerm;
 import org.calx.model.ClearingOrder.SetSettlementPrice;
+import org.calx.model.ClearingOrder.StagePayoffCode;
 import org.calx.model.ClearingOrder.TearUp;
 import org.calx.model.ClearingOrder.WaiveDayStep;
 import org.calx.model.DayEndStep;
@@ -48,20 +52,15 @@ public final class ClearingRows {
     private static final int REMOVE_INSTRUMENT = 30;
     private static final int RAISE_LIMITS = 31;
     private static final int METER_DELIVERY_HOURS = 40;
+    private static final int STAGE_PAYOFF_CODE = 41;
+    private static final int LIST_PAYOFF = 42;
 
     private ClearingRows() {}
 
     /** Writes one. */
     public static void write(SnapshotWriter writer, ClearingOrder order) {
         switch (order) {
-            case AssignAccount c ->
-                write(
-                        writer,
-                        ASSIGN_ACCOUNT,
-                        c.accountId(),
-                        c.memberAccountId(),
-                        c.segregation().ordinal(),
-                        c.dailyFeeMicros());
+            case AssignAccount c -> write(writer, c);
             case ListFutureOption c -> {
                 write(
                         writer,
@@ -108,8 +107,30 @@ public final class ClearingRows {
             case SetHedger c -> write(writer, SET_HEDGER, c.accountId(), c.productId(), c.hedger() ? 1 : 0);
             case RemoveInstrument c -> write(writer, REMOVE_INSTRUMENT, c.instrumentId());
             case RaiseLimits c -> write(writer, c);
+            case StagePayoffCode c -> write(writer, c);
+            case ListPayoff c -> write(writer, c);
             case ApproveFinalSettlement c -> write(writer, APPROVE_FINAL_SETTLEMENT, c.instrumentId(), c.fixings());
         }
+    }
+
+    private static void write(SnapshotWriter writer, AssignAccount c) {
+        write(
+                writer,
+                ASSIGN_ACCOUNT,
+                c.accountId(),
+                c.memberAccountId(),
+                c.segregation().ordinal(),
+                c.dailyFeeMicros());
+    }
+
+    private static void write(SnapshotWriter writer, StagePayoffCode c) {
+        writer.writeInt(STAGE_PAYOFF_CODE);
+        PayoffRows.write(writer, c);
+    }
+
+    private static void write(SnapshotWriter writer, ListPayoff c) {
+        write(writer, LIST_PAYOFF, c.instrument().instrumentId());
+        InstrumentRow.write(writer, c.instrument());
     }
 
     private static void write(SnapshotWriter writer, RaiseLimits c) {
@@ -181,6 +202,8 @@ public final class ClearingRows {
             case RAISE_LIMITS ->
                 new RaiseLimits(small(reader), small(reader), small(reader), small(reader), small(reader));
             case APPROVE_FINAL_SETTLEMENT -> new ApproveFinalSettlement(small(reader), small(reader));
+            case STAGE_PAYOFF_CODE -> PayoffRows.readPart(reader);
+            case LIST_PAYOFF -> new ListPayoff(InstrumentRow.read(reader, small(reader)));
             default -> throw new IllegalStateException("snapshot: an order about clearing of unknown kind " + kind);
         };
     }

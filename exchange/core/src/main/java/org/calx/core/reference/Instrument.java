@@ -30,6 +30,7 @@ public final class Instrument {
     boolean spread;
     int lastTradingDay;
     int finalFixings;
+    long capMicros;
 
     Instrument() {}
 
@@ -43,6 +44,7 @@ public final class Instrument {
         unitsPerLot = spec.unitsPerLot();
         lastTradingDay = spec.lastTradingDay();
         spread = spec.spread() != null;
+        capMicros = spec.capMicros();
         marketId = product.spec.marketId();
         currency = product.spec.currency();
         tickMicros = product.spec.tickMicros();
@@ -91,6 +93,16 @@ public final class Instrument {
     /** {@link Instruments#highestTicks}. */
     public long highestTicks() {
         return highestTicks;
+    }
+
+    /** Of a programmable payoff, the max payout of a lot, which each short lot requires as margin; else 0. */
+    public long capMicros() {
+        return capMicros;
+    }
+
+    /** The width of its price band. A payoff can jump from 0 to its cap, so its band is that whole range. */
+    public long bandTicks() {
+        return capMicros == 0 ? product.parameters.bandTicks() : Math.ceilDiv(capMicros, tickMicros);
     }
 
     /** Whether it was finally settled. */

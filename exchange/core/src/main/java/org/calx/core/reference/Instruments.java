@@ -3,6 +3,7 @@ package org.calx.core.reference;
 import org.calx.core.contract.ContractKind;
 import org.calx.core.contract.ListedContracts;
 import org.calx.core.contract.NumericBounds;
+import org.calx.core.contract.PayoffModules;
 import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
 import org.calx.model.Currency;
@@ -25,6 +26,7 @@ public final class Instruments implements ListedContracts {
     private final RiskArrays riskArrays;
     private final Spreads spreads;
     private final Products products;
+    private final PayoffModules payoffModules = new PayoffModules();
     private int highestId;
 
     /** An empty table for ids 1 to {@code maxInstruments}. */
@@ -78,6 +80,7 @@ public final class Instruments implements ListedContracts {
         if (rows[id].premiumStyle) {
             products.spreads().addOption(checked.productId());
         }
+        riskArrays.setCapped(id, rows[id].capMicros != 0);
         applyPolicy(id);
         if (rows[id].premiumStyle) {
             setOptionValue(id);
@@ -157,8 +160,10 @@ public final class Instruments implements ListedContracts {
 
     /** Lets orders have all prices at which a lot's value is one that can be counted. */
     public void freePrices(int instrumentId) {
-        long highest =
-                NumericBounds.MAX_LOT_VALUE_MICROS / rows[instrumentId].unitsPerLot / rows[instrumentId].tickMicros;
+        long capMicros = rows[instrumentId].capMicros;
+        long highest = (capMicros == 0 ? NumericBounds.MAX_LOT_VALUE_MICROS : capMicros)
+                / rows[instrumentId].unitsPerLot
+                / rows[instrumentId].tickMicros;
         ProductClass productClass = products.spec(rows[instrumentId].productId).productClass();
         rows[instrumentId].highestTicks = highest;
         rows[instrumentId].lowestTicks = kind(instrumentId).mayTradeBelowZero(productClass) ? -highest : 1;
@@ -362,6 +367,11 @@ public final class Instruments implements ListedContracts {
     @Override
     public PolicyKind policyKind(int productId) {
         return products.policy(productId).kind();
+    }
+
+    @Override
+    public PayoffModules payoffModules() {
+        return payoffModules;
     }
 
     /** The highest id that was ever used, 0 for none. */

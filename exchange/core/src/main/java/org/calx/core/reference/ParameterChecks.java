@@ -72,11 +72,16 @@ public final class ParameterChecks {
                 return RejectReason.ALREADY_DEFINED;
             }
         }
-        boolean possible = !instruments.spreads().isSpread(id)
+        boolean possible = takesArray(id)
                 && isOf(marketId, instruments.productId(id))
                 && areLosses(array)
                 && hasSigns(id, array.losses());
         return possible ? RejectReason.NONE : RejectReason.INVALID_PARAMETER;
+    }
+
+    private boolean takesArray(int instrumentId) {
+        return !instruments.spreads().isSpread(instrumentId)
+                && instruments.row(instrumentId).capMicros() == 0;
     }
 
     /** Whether the instrument is scanned in as many scenarios, and no loss is too large. */
@@ -151,9 +156,7 @@ public final class ParameterChecks {
             ofProduct[instruments.productId(array.instrumentId())] = true;
         }
         for (int id = 1; id < given.length; id++) {
-            boolean live = instruments.exists(id)
-                    && !instruments.isExpired(id)
-                    && !instruments.spreads().isSpread(id);
+            boolean live = instruments.exists(id) && !instruments.isExpired(id) && takesArray(id);
             if (live && (ofProduct[instruments.productId(id)] && !given[id] || isInGap(id, set))) {
                 return RejectReason.PARAMETERS_GAP;
             }

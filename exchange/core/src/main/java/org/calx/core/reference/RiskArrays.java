@@ -27,11 +27,13 @@ public final class RiskArrays {
     private final long[] one = new long[SCENARIOS];
     private final PolicyArrays others;
     private final long[] versions;
+    private final boolean[] capped;
 
     RiskArrays(int maxInstruments) {
         published = new long[(maxInstruments + 1) * SCENARIOS];
         losses = new long[(maxInstruments + 1) * SCENARIOS * Rating.count()];
         versions = new long[maxInstruments + 1];
+        capped = new boolean[maxInstruments + 1];
         optionValues = new long[maxInstruments + 1];
         worst = new long[(maxInstruments + 1) * Rating.count() * 2];
         others = new PolicyArrays(maxInstruments);
@@ -40,7 +42,8 @@ public final class RiskArrays {
     /** Why the array cannot be set, or {@link RejectReason#NONE}: versions of an instrument rise, losses are bounded. */
     public RejectReason checkSet(int instrumentId, long version, long[] lossMicrosPerLot) {
         int scenarios = others.scenarios(instrumentId);
-        boolean possible = version > versions[instrumentId] && areLosses(lossMicrosPerLot, scenarios);
+        boolean possible =
+                !capped[instrumentId] && version > versions[instrumentId] && areLosses(lossMicrosPerLot, scenarios);
         return possible ? RejectReason.NONE : RejectReason.INVALID_PARAMETER;
     }
 
@@ -109,7 +112,12 @@ public final class RiskArrays {
 
     /** Sets what a long lot of an option is worth. Its array must be multiplied anew. */
     void setOptionValue(int instrumentId, long micros) {
-        optionValues[instrumentId] = micros;
+        optionValues[instrumentId] = capped[instrumentId] ? 0 : micros;
+    }
+
+    /** Sets whether an instrument is margined at its cap. It then has neither an array nor an option value, so it offsets nothing. */
+    void setCapped(int instrumentId, boolean isCapped) {
+        capped[instrumentId] = isCapped;
     }
 
     /** What a long lot of an option is worth at its valuation price, taken off its multiplied arrays; 0 for a future. */
@@ -124,7 +132,7 @@ public final class RiskArrays {
 
     /** Whether the instrument has an array, or needs none. */
     public boolean exists(int instrumentId) {
-        return versions[instrumentId] != 0 || others.isPercent(instrumentId);
+        return versions[instrumentId] != 0 || others.isPercent(instrumentId) || capped[instrumentId];
     }
 
     /** Whether it has one. */

@@ -37,7 +37,7 @@ public final class PreTradeRisk {
         this.instruments = instruments;
         this.accounts = accounts;
         this.clearing = clearing;
-        band = new PriceBand(products, instruments);
+        band = new PriceBand(instruments);
         limits = new AccountLimits(markets, instruments, accounts, clearing);
         spreads = new SpreadRisk(products, instruments, clearing, limits);
     }

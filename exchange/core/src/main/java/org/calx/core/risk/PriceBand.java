@@ -2,7 +2,6 @@ package org.calx.core.risk;
 
 import org.calx.core.reference.Instrument;
 import org.calx.core.reference.Instruments;
-import org.calx.core.reference.Products;
 import org.calx.core.reference.Spreads;
 import org.calx.model.Side;
 
@@ -12,11 +11,9 @@ import org.calx.model.Side;
  * the instrument's own reference price before the first settlement. Of a spread it is the difference of its legs' marks or settlement prices.
  */
 final class PriceBand {
-    private final Products products;
     private final Instruments instruments;
 
-    PriceBand(Products products, Instruments instruments) {
-        this.products = products;
+    PriceBand(Instruments instruments) {
         this.instruments = instruments;
     }
 
@@ -53,7 +50,7 @@ final class PriceBand {
             return false;
         }
         long reference = referenceMicros(instrument, bestBidTicks, bestAskTicks, nowNs);
-        long bandTicks = instrument.product().parameters().bandTicks();
+        long bandTicks = instrument.bandTicks();
         // What limitTicks says, without its division.
         return (side.sign() * priceTicks - bandTicks) * instrument.tickMicros() <= side.sign() * reference;
     }
@@ -71,6 +68,6 @@ final class PriceBand {
     }
 
     private long bandTicks(int instrumentId) {
-        return products.parameters(instruments.productId(instrumentId)).bandTicks();
+        return instruments.row(instrumentId).bandTicks();
     }
 }

@@ -61,7 +61,7 @@ public final class Expiry {
     public void expire(int instrumentId, int businessDay) {
         InstrumentSpec spec = instruments.spec(instrumentId);
         ContractKind kind = instruments.kind(instrumentId);
-        long priceMicros = kind.finalPriceMicros(spec, instruments, fixings);
+        long priceMicros = kind.fixFinalPriceMicros(spec, instruments, fixings, events);
         int count = kind.finalFixings(spec, instruments, fixings);
         instruments.expire(instrumentId);
         instruments.prices().setFinalSettlement(instrumentId, businessDay, priceMicros, count);

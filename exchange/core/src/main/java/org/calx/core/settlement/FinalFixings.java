@@ -27,7 +27,13 @@ public final class FinalFixings {
     /** Why the fixings of an existing instrument do not let it expire, or {@link RejectReason#NONE}. */
     public RejectReason check(int instrumentId) {
         boolean isHeld = instruments.kind(instrumentId).settlesOnFixings() && !approvals.containsKey(instrumentId);
-        return isHeld ? coverage(instrumentId).check() : RejectReason.NONE;
+        RejectReason reason = isHeld ? coverage(instrumentId).check() : RejectReason.NONE;
+        InstrumentSpec spec = instruments.spec(instrumentId);
+        int secondId = spec.payoff() == null ? 0 : spec.payoff().secondProductId();
+        return isHeld && reason == RejectReason.NONE && secondId != 0
+                ? FixingCoverage.of(spec, day -> tables.fixings().on(secondId, day))
+                        .check()
+                : reason;
     }
 
     private FixingCoverage coverage(int instrumentId) {

@@ -88,7 +88,7 @@ final class StopPrices {
     /** Whether the limit is inside the price band around there. */
     boolean isInsideBand(int instrumentId, Side side, long marketTicks, long limitTicks) {
         return side.sign() * (limitTicks - marketTicks)
-                        <= parameters(instrumentId).bandTicks()
+                        <= instruments.row(instrumentId).bandTicks()
                 && limitTicks >= instruments.lowestTicks(instrumentId)
                 && limitTicks <= instruments.highestTicks(instrumentId);
     }

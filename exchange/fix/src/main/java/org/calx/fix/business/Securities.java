@@ -70,6 +70,9 @@ final class Securities {
     }
 
     private static String securityType(InstrumentView instrument) {
+        if (instrument.spec.payoff() != null) {
+            return "WAR";
+        }
         return instrument.spec.isOption() ? "OPT" : instrument.spec.kind().hasLegs() ? "MLEG" : "FUT";
     }
 

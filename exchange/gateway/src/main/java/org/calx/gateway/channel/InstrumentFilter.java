@@ -20,7 +20,7 @@ public final class InstrumentFilter {
         if (kind.equals("combo")) {
             return Optional.of(instrument -> instrument.spec.kind().hasLegs());
         }
-        if (kind.equals("future") || kind.equals("option") || kind.equals("future_combo")) {
+        if (kind.equals("future") || kind.equals("option") || kind.equals("future_combo") || kind.equals("payoff")) {
             return Optional.of(instrument -> instrument.kind().equals(kind));
         }
         return OTHER_KINDS.contains(kind) ? Optional.of(instrument -> false) : Optional.empty();

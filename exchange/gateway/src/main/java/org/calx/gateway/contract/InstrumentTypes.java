@@ -28,7 +28,7 @@ final class InstrumentTypes {
             @Field(
                     value = "Kind of instrument. `option_combo` and `spot` select nothing.",
                     byDefault = "any",
-                    values = {"any", "future", "option", "future_combo", "combo", "option_combo", "spot"})
+                    values = {"any", "future", "option", "future_combo", "combo", "option_combo", "spot", "payoff"})
             String kind) {}
 
     record InstrumentQuery(

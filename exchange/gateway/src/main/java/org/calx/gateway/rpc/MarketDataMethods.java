@@ -35,9 +35,7 @@ final class MarketDataMethods {
                 .bind(
                         "public/get_book_summary_by_instrument",
                         call -> summaries(Selection.byName(call.params(), context.listings()), true))
-                .bind(
-                        "public/get_book_summary_by_currency",
-                        call -> summaries(Selection.byCurrencyAndKind(call.params()), false))
+                .bind("public/get_book_summary_by_currency", call -> summaries(Selection.listed(call.params()), false))
                 .bind("public/get_last_trades_by_instrument", this::trades)
                 .bind("public/get_last_trades_by_instrument_and_time", this::trades)
                 .bind("public/get_last_trades_by_currency", this::tradesByCurrency)

@@ -82,7 +82,7 @@ final class ReferenceMethods {
     }
 
     private CompletionStage<ArrayNode> instruments(Call call) {
-        Predicate<InstrumentView> wanted = Selection.byCurrencyAndKind(call.params());
+        Predicate<InstrumentView> wanted = Selection.listed(call.params());
         boolean expired = call.params().flag("expired", false);
         return context.read(() -> {
             ArrayNode list = Json.array();

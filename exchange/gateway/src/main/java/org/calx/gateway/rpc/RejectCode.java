@@ -152,6 +152,10 @@ public record RejectCode(int code, String symbol) {
             case ALLOWANCE_EXCEEDED -> new RejectCode(20_192, "allowance_exceeded");
             case HOLD_EXCEEDED -> new RejectCode(20_193, "hold_exceeded");
             case INSTRUMENT_IN_USE -> new RejectCode(20_234, "instrument_in_use");
+            case UNKNOWN_PAYOFF_CODE -> new RejectCode(20_260, "unknown_payoff_code");
+            case PAYOFF_CODE_REJECTED -> new RejectCode(20_261, "payoff_code_rejected");
+            case CHANGE_OUT_OF_BOUNDS -> new RejectCode(20_262, "change_out_of_bounds");
+            case TIME_LOCKED -> new RejectCode(20_263, "time_locked");
             default -> throw new IllegalArgumentException("a reason without a code: " + reason);
         };
     }

@@ -2,6 +2,7 @@ package org.calx.gateway.rpc;
 
 import java.util.function.Predicate;
 import org.calx.gateway.channel.InstrumentFilter;
+import org.calx.model.InstrumentKind;
 import org.calx.view.InstrumentView;
 import org.calx.view.Listings;
 
@@ -22,5 +23,11 @@ final class Selection {
     static Predicate<InstrumentView> byName(Params params, Listings listings) {
         InstrumentView wanted = params.instrument(listings);
         return instrument -> instrument == wanted;
+    }
+
+    /** The same for lists of instruments. Deribit's clients would take a payoff for a perpetual, so they get one only by its kind. */
+    static Predicate<InstrumentView> listed(Params params) {
+        boolean wantsPayoffs = params.optionalText("kind").orElse("").equals(InstrumentKind.PAYOFF.word());
+        return byCurrencyAndKind(params).and(instrument -> wantsPayoffs || instrument.spec.payoff() == null);
     }
 }

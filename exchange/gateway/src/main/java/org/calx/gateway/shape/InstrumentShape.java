@@ -48,7 +48,7 @@ public final class InstrumentShape {
         if (option != null) {
             json.put("option_type", option.type() == OptionType.CALL ? "call" : "put")
                     .put("strike", Json.micros(option.strikeMicros()));
-        } else {
+        } else if (instrument.spec.payoff() == null) {
             json.put("future_type", "linear");
         }
         ObligationShape.addTerms(json, instrument);

@@ -145,7 +145,7 @@ public final class AccountMargin {
     private List<MonthExposure> months(ProductView product, List<InstrumentView> instruments) {
         List<MonthExposure> months = new ArrayList<>();
         for (InstrumentView instrument : instruments) {
-            boolean needsArray = product.policy().kind() != PolicyKind.PERCENT;
+            boolean needsArray = product.policy().kind() != PolicyKind.PERCENT && instrument.spec.payoff() == null;
             if (needsArray && instrument.lossMicrosPerLot() == null || product.parameters() == null) {
                 throw new UnknownRiskException(instrument);
             }
@@ -187,6 +187,9 @@ public final class AccountMargin {
     /** What a lot of the instrument counts for in this account's margin. */
     private long[] losses(InstrumentView instrument, OptionValue option) {
         MarginPolicy policy = instrument.product.policy();
+        if (instrument.spec.payoff() != null) {
+            return new long[policy.scenarios()];
+        }
         int openBps = option == null ? openBps(instrument, policy) : RiskRules.UNIT_BPS;
         int bps = LotLosses.multiplierBps(
                 instrument.product.riskRules(), account.risk().rating(), openBps);
@@ -217,6 +220,9 @@ public final class AccountMargin {
     }
 
     private static OptionValue optionValue(InstrumentView instrument) {
+        if (instrument.spec.payoff() != null) {
+            return OptionValue.ofPayoff(instrument.spec.capMicros());
+        }
         OptionTerms option = instrument.spec.option();
         return option == null ? null : new OptionValue(option.type(), lotValueMicros(instrument));
     }

@@ -47,7 +47,7 @@ public record HeldExpiry(
 
     private static boolean isDue(InstrumentView instrument) {
         int lastTradingDay = instrument.spec.lastTradingDay();
-        return instrument.spec.kind() == InstrumentKind.MONTH_FUTURE
+        return (instrument.spec.kind() == InstrumentKind.MONTH_FUTURE || instrument.spec.payoff() != null)
                 && instrument.deliveryTerms() == null
                 && Math.max(instrument.settledDay(), instrument.product.market.businessDay() - 1) >= lastTradingDay;
     }

@@ -32,7 +32,7 @@ public final class OrderWords {
     }
 
     /** Such as {@code withdraw: account 7, currency USD, amount 5}; empty for a command that this version does not know. */
-    String of(OperatorCommand command) {
+    public String of(OperatorCommand command) {
         return command == null ? "" : words(command.getClass().getSimpleName()) + ": " + values((Record) command);
     }
 
@@ -54,6 +54,7 @@ public final class OrderWords {
 
     private String value(String name, Object value) {
         return switch (value) {
+            case null -> "";
             case Digest digest -> words(name) + " " + digest.hex();
             case PublicKey key -> words(name) + " " + (key.equals(PublicKey.NONE) ? "none" : key.hex());
             case Record row -> values(row);

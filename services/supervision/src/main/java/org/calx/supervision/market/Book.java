@@ -52,7 +52,7 @@ public final class Book {
 
     /** Whether it is a future or a perpetual, whose price is far from zero. */
     public boolean isOutright() {
-        return spec.option() == null && spec.spread() == null;
+        return spec.kind().isOutright();
     }
 
     /** The levels of one side, best first. Do not change them. */

@@ -162,7 +162,7 @@ final class TradeReports {
         Currency currency = book.product.currency();
         return xml.open("CmonTradData")
                 .open("CtrctData")
-                .put("CtrctTp", book.spec.isOption() ? "OPTN" : "FUTR")
+                .put("CtrctTp", book.spec.kind().isPremiumStyle() ? "OPTN" : "FUTR")
                 .put("AsstClss", "COMM")
                 .open("PdctId")
                 .put("ISIN", parties.isins().get(book.spec.symbol()))

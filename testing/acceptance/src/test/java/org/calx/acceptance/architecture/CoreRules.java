@@ -17,7 +17,7 @@ final class CoreRules {
             entry("book", List.of("snapshot")),
             entry("risk", List.of("clearing", "margin", "reference")),
             entry("clearing", List.of("contract", "event", "ledger", "margin", "position", "reference", "snapshot")),
-            entry("contract", List.of("snapshot")),
+            entry("contract", List.of("event", "snapshot")),
             entry("ledger", List.of("contract", "event", "snapshot")),
             entry("position", List.of()),
             entry("margin", List.of("contract", "event", "position", "reference", "snapshot")),

@@ -67,6 +67,7 @@ final class DeterminismRules {
     private static final String VERIFIER = ".core.authority.Ed25519";
 
     private static final String DIGEST = ".core.authority.ParameterDigest";
+    private static final String MODULE_DIGEST = ".model.Sha256";
 
     private final String root;
 
@@ -97,6 +98,8 @@ final class DeterminismRules {
                 .doNotHaveFullyQualifiedName(root + VERIFIER)
                 .and()
                 .doNotHaveFullyQualifiedName(root + DIGEST)
+                .and()
+                .doNotHaveFullyQualifiedName(root + MODULE_DIGEST)
                 .should()
                 .dependOnClassesThat(describe("depend on machine or moment", DeterminismRules::isForbidden))
                 .as(module + " has no clock, thread, input, output, random number, hash order or logging"));

@@ -25,6 +25,7 @@ final class ModuleRules {
             entry("table", List.of()),
             entry("sdk", List.of()),
             entry("margin", List.of("model")),
+            entry("contracts", List.of("model", "table", "api", "view", "service", "operations")),
             entry("core", List.of("model", "margin")),
             entry("api", List.of("model")),
             entry("cluster", List.of("model", "margin", "core", "api")),

@@ -130,6 +130,10 @@ public final class CoreVenue {
                         UNITS_PER_LOT,
                         2_500_000)));
         exchange.setMark(operator(), id, 2_500_000);
+        setArray(id);
+    }
+
+    void setArray(int id) {
         long[] losses = new long[16];
         for (int scenario = 0; scenario < losses.length; scenario++) {
             losses[scenario] = (scenario - 8) * 27_375_000L;

@@ -1,0 +1,2 @@
+/** The commands of {@code calx contract}. */
+package org.calx.app.contract;

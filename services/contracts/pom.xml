@@ -1,0 +1,18 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>org.calx</groupId><artifactId>calx</artifactId><version>0.1.0-SNAPSHOT</version><relativePath>../../pom.xml</relativePath></parent>
+  <artifactId>contracts</artifactId>
+  <name>Calx contracts</name>
+  <description>Programmable payoffs in WebAssembly: admission, execution, pricing and proofs.</description>
+  <dependencies>
+    <dependency><groupId>org.calx</groupId><artifactId>model</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>table</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>api</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>view</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>service</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>operations</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,43 @@
+package org.calx.contracts.service;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.OptionalLong;
+import java.util.Queue;
+import org.calx.service.Service;
+import org.calx.service.ServiceRuntime;
+import org.calx.view.InstrumentView;
+
+/** Publishes each live payoff's Monte Carlo value as its mark, one payoff in each cycle. Marks do not affect a payoff's margin. */
+final class PayoffMarks implements Service {
+    private final ServiceRuntime runtime;
+    private final double volatility;
+    private final long intervalNs;
+    private final Queue<InstrumentView> due = new ArrayDeque<>();
+    private OptionalLong roundNs = OptionalLong.empty();
+
+    PayoffMarks(ServiceRuntime runtime, double volatility, Duration interval) {
+        this.runtime = runtime;
+        this.volatility = volatility;
+        intervalNs = interval.toNanos();
+    }
+
+    @Override
+    public int doWork(long nowNs) {
+        if (due.isEmpty() && (roundNs.isEmpty() || nowNs - roundNs.getAsLong() >= intervalNs)) {
+            roundNs = OptionalLong.of(nowNs);
+            runtime.venue().listings().live().stream()
+                    .filter(each -> each.spec.payoff() != null)
+                    .forEach(due::add);
+        }
+        InstrumentView next = due.poll();
+        if (next == null || next.isExpired()) {
+            return 0;
+        }
+        ListedPayoff.of(runtime.venue().listings(), next, volatility).ifPresent(payoff -> {
+            long tickMicros = next.product.spec.tickMicros();
+            runtime.client().setMark(next.spec.instrumentId(), payoff.valueMicros() / tickMicros * tickMicros);
+        });
+        return 1;
+    }
+}
