@@ -60,6 +60,11 @@ export function useFinance() {
       });
     };
     await allow(Math.ceil(cost));
+    // The service may read the new allowance later than the gateway did.
+    for (let tries = 0; cost > 0 && tries < 20; tries++) {
+      if ((await api.call<{ allowance: number }>('private/finance.get_account', {})).allowance >= cost) break;
+      await new Promise((resolve) => setTimeout(resolve, 250));
+    }
     await api
       .call(`private/finance.${method}`, { request_id: requestId(), ...params })
       .catch(async (failure: unknown) => {

@@ -48,8 +48,8 @@ function useMonths({ planned, product, side }: Plan): (Month & { month: string }
       ? {
           name: option.name,
           strike: option.strike ?? 0,
-          bid: num(quotes[option.name]?.best_bid_price) || null,
-          ask: num(quotes[option.name]?.best_ask_price) || null,
+          bid: num(quotes[option.name]?.best_bid_price) || num(quotes[option.name]?.mark_price),
+          ask: num(quotes[option.name]?.best_ask_price) || num(quotes[option.name]?.mark_price),
         }
       : null;
   return chosen.every(({ forward }) => forward > 0)
@@ -61,7 +61,9 @@ function useMonths({ planned, product, side }: Plan): (Month & { month: string }
 export function Comparison({ plan }: { plan: Plan }) {
   const t = useTranslated(TEXTS);
   const format = useFormat();
-  const months = useMonths(plan);
+  const planned = useMonths(plan);
+  const quoted = planned.filter(({ call, put }) => call?.ask != null && put?.ask != null);
+  const months = quoted.length > 0 ? quoted : planned;
   const [form, setForm] = useState({ limit: '', used: '100', mayBeCalled: true });
   if (months.length === 0) return <p className="muted">{t.noQuotes}</p>;
 
@@ -74,7 +76,7 @@ export function Comparison({ plan }: { plan: Plan }) {
   const { structure, keepsLimit } = recommend(structures, wishes);
   const { worst, best } = rangeOf(structure, wishes);
   const hours = months.reduce((sum, month) => sum + month.hours, 0);
-  const unquoted = months.filter(({ call, put }) => !call?.ask || !put?.ask).map(({ month }) => month);
+  const unquoted = planned.filter((month) => !quoted.includes(month)).map(({ month }) => month);
   const cells: ((row: Structure) => string)[] = [
     ({ kind }) => t.kinds[kind],
     (row) => price(rangeOf(row, wishes).worst),
@@ -132,7 +134,9 @@ export function Comparison({ plan }: { plan: Plan }) {
         rowKey={({ kind }) => kind}
         columns={cells.map((cell, at) => ({ key: String(at), head: t.heads[at]!, cell, start: at % 4 === 0 }))}
       />
-      {unquoted.length > 0 && <p className="muted">{t.noOptions(unquoted.join(', '))}</p>}
+      {unquoted.length > 0 && (
+        <p className="muted">{(quoted.length > 0 ? t.leftOut : t.noOptions)(unquoted.join(', '))}</p>
+      )}
     </div>
   );
 }

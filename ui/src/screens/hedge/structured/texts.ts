@@ -6,6 +6,7 @@ const en = {
   noQuotes: 'Waiting for prices of these months.',
   noOptions: (months: string) =>
     `Options are not quoted for ${months}. Choose nearer months to see a cap, floor or collar.`,
+  leftOut: (months: string) => `The comparison leaves out ${months}, for which no options are listed.`,
   picture: 'Your price of a GPU-hour, by where the index ends',
   kinds: {
     none: 'No hedge',
@@ -47,6 +48,7 @@ const zh: typeof en = {
   mayBeCalled: '我们能够追加保证金',
   noQuotes: '正在等待这些月份的价格。',
   noOptions: (months) => `${months} 没有期权报价。请选择更近的月份以查看封顶、保底或领口。`,
+  leftOut: (months) => `${months} 没有挂牌期权，未计入比较。`,
   picture: '不同指数水平下每 GPU 小时的实际价格',
   kinds: { none: '不对冲', difference: '差价合约', swap: '收入互换', cap: '封顶', floor: '保底', collar: '领口' },
   how: { none: '', difference: '即上方报价：按计划小时数交易期货', swap: '随实际用量结算；双边协商，价格仅供参考' },

@@ -15,7 +15,7 @@ public record FinanceDemo() implements DemoService {
     static final String BORROWER = "borrower";
     static final List<String> FUNDS = List.of("H100-1X", "H100-2X", "H100-INV");
 
-    private static final int LENDER_ACCOUNT = 351;
+    static final int LENDER_ACCOUNT = 351;
     private static final int FIRST_FUND_ACCOUNT = 353;
     private static final int[] LEVERAGES = {1, 2, -1};
 

@@ -106,7 +106,7 @@ record CreditMethods(FinanceService service, Methods methods) {
         methods.list(
                 READ,
                 "get_loans",
-                "Lists the account's loans, open requests, and loans whose collateral is for sale.",
+                "Lists the account's loans, open requests, pooled loans, and loans whose collateral is for sale.",
                 NONE,
                 Examples.LOAN,
                 (books, account, _) -> new Loans(books).list(account));

@@ -36,6 +36,9 @@ public record Loans(Books books) {
         Money.micros("terms.rate", terms.rate());
         Money.micros("terms.sweep_share", terms.sweepShare());
         Money.micros("terms.running_cost", terms.runningCost());
+        if (terms.reserveMonths() >= terms.months()) {
+            throw ApiException.invalid("terms.reserve_months", "must be fewer than the loan's months");
+        }
         Set<Ratio> tested = terms.covenants().stream().map(Covenant::ratio).collect(Collectors.toSet());
         if (terms.hedgeLots() > 0 != tested.contains(Ratio.HEDGE)) {
             throw ApiException.invalid("terms.hedge_lots", "and a hedge covenant need each other");
@@ -178,10 +181,10 @@ public record Loans(Books books) {
         return loan;
     }
 
-    /** The account's loans, open requests, and loans whose collateral is for sale. */
+    /** The account's loans, open requests, pooled loans, and loans whose collateral is for sale. */
     public List<LoanView> list(int accountId) {
         return books
-                .visible(Facility.class, accountId, loan -> loan.state == LoanState.DEFAULTED || loan.counterparty == 0)
+                .visible(Facility.class, accountId, loan -> loan.state == LoanState.DEFAULTED || loan.counterparty == 0 || loan.poolId != 0)
                 .stream()
                 .map(loan -> view(loan.id))
                 .toList();

@@ -1,5 +1,7 @@
 package org.calx.finance.pool;
 
+import org.calx.pricing.numeric.Normal;
+
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -19,6 +21,16 @@ import org.calx.model.Currency;
  */
 public record PoolSimulation(
         double volatility, double decay, double correlation, double collateralBeta, int paths, long seed) {
+    private static final int DRAW_BITS = 16;
+
+    /** Borrowers' monthly steps are drawn from these normal quantiles, four for each random long. They reach 4.3 standard deviations. */
+    private static final float[] QUANTILES = new float[1 << DRAW_BITS];
+
+    static {
+        for (int i = 0; i < QUANTILES.length; i++) {
+            QUANTILES[i] = (float) Normal.inverse((i + 0.5) / QUANTILES.length);
+        }
+    }
 
     /**
      * An annuity.
@@ -90,7 +102,7 @@ public record PoolSimulation(
             Flows flows = new Flows(months);
             double[] index = logIndex(months, random);
             for (Schedule loan : loans) {
-                defaults += run(loan, index, flows, random) ? 1 : 0;
+                defaults += add(loan, index, flows, random) ? 1 : 0;
             }
             Waterfall waterfall = start.copy();
             long losses = 0;
@@ -126,23 +138,34 @@ public record PoolSimulation(
         return index;
     }
 
-    /** Adds a loan's payments to a path. @return whether it defaults */
-    private boolean run(Schedule loan, double[] index, Flows flows, SplittableRandom random) {
-        double step = volatility * Math.sqrt((1 - correlation) / correlation / 12);
+    /** The month, from 0, in which a loan defaults on a path; its term if it does not. */
+    private static int defaultMonth(Schedule loan, double[] index, double step, SplittableRandom random) {
         double own = 0;
-        for (int month = 0; month < loan.payment.length; month++) {
-            own += step * random.nextGaussian();
+        long bits = 0;
+        int month = 0;
+        for (; month < loan.payment.length; month++) {
+            bits = month % (Long.SIZE / DRAW_BITS) == 0 ? random.nextLong() : bits >>> DRAW_BITS;
+            own += step * QUANTILES[(int) bits & QUANTILES.length - 1];
             if (index[month] + own < loan.barrier) {
-                long recovered = Math.min(
-                        loan.balance[month],
-                        Math.round(loan.collateralMicros * Math.exp(collateralBeta * index[month])));
-                flows.collected[month] += recovered;
-                flows.losses[month] += loan.balance[month] - recovered;
-                return true;
+                break;
             }
+        }
+        return month;
+    }
+
+    /** Adds a loan's payments to a path. @return whether it defaults */
+    private boolean add(Schedule loan, double[] index, Flows flows, SplittableRandom random) {
+        int end = defaultMonth(loan, index, volatility * Math.sqrt((1 - correlation) / correlation / 12), random);
+        for (int month = 0; month < end; month++) {
             flows.collected[month] += loan.payment[month];
             flows.performing[month] += loan.balance[month + 1];
         }
-        return false;
+        if (end == loan.payment.length) {
+            return false;
+        }
+        long recovered = Math.min(loan.balance[end], Math.round(loan.collateralMicros * Math.exp(collateralBeta * index[end])));
+        flows.collected[end] += recovered;
+        flows.losses[end] += loan.balance[end] - recovered;
+        return true;
     }
 }
