@@ -1,4 +1,4 @@
-import { useEffect } from 'react';
+import { lazy, Suspense, useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useExchange } from '../../services/context';
@@ -9,11 +9,12 @@ import { Explained } from './Explained';
 import { OfferPanel } from './OfferPanel';
 import { RentChart } from './RentChart';
 import { Sentence } from './Sentence';
-import { Structured } from './structured/Structured';
 import { usePaper } from './usePaper';
 import { usePlan } from './usePlan';
 import { useQuote } from './useQuote';
 import { wishes } from './wishStore';
+
+const Structured = lazy(async () => ({ default: (await import('./structured/Structured')).Structured }));
 
 const NOTHING: never[] = [];
 
@@ -56,7 +57,9 @@ export function HedgeDoor() {
           <RentChart product={plan.product} quote={quote} />
         </section>
       )}
-      <Structured plan={plan} className={css.more} />
+      <Suspense>
+        <Structured plan={plan} className={css.more} />
+      </Suspense>
     </main>
   );
 }
