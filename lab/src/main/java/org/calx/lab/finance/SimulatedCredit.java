@@ -1,11 +1,5 @@
 package org.calx.lab.finance;
 
-import org.calx.finance.api.Investing.CreatePool;
-import org.calx.finance.api.Investing.OfferUnits;
-import org.calx.finance.api.Investing.PoolTerms;
-import org.calx.finance.api.Investing.PoolView;
-import org.calx.finance.api.Investing.Tranche;
-
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +9,12 @@ import java.util.concurrent.locks.LockSupport;
 import org.calx.finance.api.Common.Act;
 import org.calx.finance.api.Common.ActWith;
 import org.calx.finance.api.Common.Info;
+import org.calx.finance.api.Investing.CreatePool;
 import org.calx.finance.api.Investing.CreateUnits;
+import org.calx.finance.api.Investing.OfferUnits;
+import org.calx.finance.api.Investing.PoolTerms;
+import org.calx.finance.api.Investing.PoolView;
+import org.calx.finance.api.Investing.Tranche;
 import org.calx.finance.api.Lending.Consequence;
 import org.calx.finance.api.Lending.Covenant;
 import org.calx.finance.api.Lending.CovenantState;
@@ -133,7 +132,8 @@ final class SimulatedCredit implements AutoCloseable {
         if (loan.undrawn().signum() > 0) {
             call(borrower, "finance.draw", new ActWith("draw " + loan.id(), loan.id(), loan.undrawn()));
         }
-        if (loan.lender().orElseThrow() == FinanceDemo.LENDER_ACCOUNT && loan.poolId().isEmpty()) {
+        if (loan.lender().orElseThrow() == FinanceDemo.LENDER_ACCOUNT
+                && loan.poolId().isEmpty()) {
             securitise(loan);
         }
         if (loan.covenants().getFirst().state() == CovenantState.UNCURED) {
@@ -145,10 +145,16 @@ final class SimulatedCredit implements AutoCloseable {
     }
 
     private void securitise(LoanView loan) {
-        List<Tranche> tranches = List.of(new Tranche(new BigDecimal("0.8"), new BigDecimal("0.06")), new Tranche(new BigDecimal("0.2"), BigDecimal.ZERO));
+        List<Tranche> tranches = List.of(
+                new Tranche(new BigDecimal("0.8"), new BigDecimal("0.06")),
+                new Tranche(new BigDecimal("0.2"), BigDecimal.ZERO));
         PoolTerms terms = new PoolTerms(tranches, BigDecimal.ZERO, BigDecimal.ZERO, new BigDecimal("0.15"));
-        PoolView pool = lender.call("private/finance.create_pool", new CreatePool("pool", List.of(loan.id()), terms), PoolView.class);
-        call(lender, "finance.offer_units", new OfferUnits("offer", pool.report().classes().getFirst().symbol(), 64_000, BigDecimal.ONE));
+        PoolView pool = lender.call(
+                "private/finance.create_pool", new CreatePool("pool", List.of(loan.id()), terms), PoolView.class);
+        call(
+                lender,
+                "finance.offer_units",
+                new OfferUnits("offer", pool.report().classes().getFirst().symbol(), 64_000, BigDecimal.ONE));
     }
 
     private static JsonNode call(Rpc account, String method, Object params) {

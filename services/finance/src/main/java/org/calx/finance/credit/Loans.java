@@ -69,7 +69,10 @@ public record Loans(Books books) {
 
     /** Holds the whole commitment and hedge line, so that the borrower can rely on both. */
     public long fund(int lender, long id) {
-        Facility loan = books.get(Facility.class, id, each -> each.counterparty == 0 || each.counterparty == lender);
+        Facility loan = books.get(
+                Facility.class,
+                id,
+                each -> each.state != LoanState.REQUESTED || each.counterparty == 0 || each.counterparty == lender);
         Books.require(loan.state == LoanState.REQUESTED, "it is no longer requested");
         Books.require(loan.accountId != lender, "an account cannot lend to itself");
         books.cash.hold(
@@ -184,7 +187,10 @@ public record Loans(Books books) {
     /** The account's loans, open requests, pooled loans, and loans whose collateral is for sale. */
     public List<LoanView> list(int accountId) {
         return books
-                .visible(Facility.class, accountId, loan -> loan.state == LoanState.DEFAULTED || loan.counterparty == 0 || loan.poolId != 0)
+                .visible(
+                        Facility.class,
+                        accountId,
+                        loan -> loan.state == LoanState.DEFAULTED || loan.counterparty == 0 || loan.poolId != 0)
                 .stream()
                 .map(loan -> view(loan.id))
                 .toList();

@@ -1,11 +1,10 @@
 package org.calx.finance.pool;
 
-import org.calx.pricing.numeric.Normal;
-
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.calx.model.Currency;
+import org.calx.pricing.numeric.Normal;
 
 /**
  * Runs a pool's loans and waterfall over simulated paths of the rent index.
@@ -163,7 +162,8 @@ public record PoolSimulation(
         if (end == loan.payment.length) {
             return false;
         }
-        long recovered = Math.min(loan.balance[end], Math.round(loan.collateralMicros * Math.exp(collateralBeta * index[end])));
+        long recovered =
+                Math.min(loan.balance[end], Math.round(loan.collateralMicros * Math.exp(collateralBeta * index[end])));
         flows.collected[end] += recovered;
         flows.losses[end] += loan.balance[end] - recovered;
         return true;
