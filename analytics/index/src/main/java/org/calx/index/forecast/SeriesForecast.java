@@ -101,16 +101,26 @@ public record SeriesForecast(
             models.add(onFactors);
             joined.add(onFactors);
         }
-        if (dayAhead.isPresent()) {
-            models.add(dayAhead.get());
-            // It does not see observed factors, so with those it joins the others instead of replacing them.
-            if (factors.observed().isEmpty()) {
-                joined.clear();
-            }
-            joined.add(dayAhead.get());
-        }
-        models.add(new ShrunkCombination(joined, season, season == 1 ? REFIT_SERIES : REFIT_SEASONS));
+        dayAhead.ifPresent(models::add);
+        dayAhead.ifPresent(joined::add);
+        // It is a mean of models already, and shrinking it costs accuracy. But it does not see observed factors.
+        models.add(
+                dayAhead.isPresent() && factors.observed().isEmpty()
+                        ? new Chosen(dayAhead.get())
+                        : new ShrunkCombination(joined, season, season == 1 ? REFIT_SERIES : REFIT_SEASONS));
         return List.copyOf(models);
+    }
+
+    private record Chosen(Forecaster model) implements Forecaster {
+        @Override
+        public String name() {
+            return CHOSEN;
+        }
+
+        @Override
+        public double[] forecast(double[] history, int horizon) {
+            return model.forecast(history, horizon);
+        }
     }
 
     /** What models are compared with: the last value, and the value of a season before where there may be a season. */
