@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -26,6 +25,7 @@ import org.calx.service.Standby;
 import org.calx.testkit.process.ForeignProgram;
 import org.calx.testkit.process.Launcher;
 import org.calx.testkit.process.LocalKafka;
+import org.calx.testkit.process.Poll;
 import org.calx.testkit.venue.SmallVenue;
 import org.calx.view.Detail;
 import org.junit.jupiter.api.AfterAll;
@@ -70,18 +70,14 @@ class EventExportTest {
         }
 
         void runUntil(long sequence) {
-            while ((Long) export.status(0).get("sequence") < sequence) {
+            Poll.until("event " + sequence + " is committed", () -> {
                 step();
-            }
+                return (Long) export.status(0).get("sequence") >= sequence;
+            });
         }
 
         void step() {
-            if (runtime.doWork(System.nanoTime()) == 0) {
-                LockSupport.parkNanos(5_000_000);
-            }
-            assertThat(Thread.interrupted())
-                    .as("the test has timed out: " + export.status(0))
-                    .isFalse();
+            runtime.doWork(System.nanoTime());
         }
     }
 

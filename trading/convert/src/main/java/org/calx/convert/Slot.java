@@ -17,6 +17,7 @@ record Slot(Field field, String format, String placeholder) {
 
     private static final String BIC = "[A-Z0-9]{4}[A-Z]{2}[A-Z0-9]{2}(?:[A-Z0-9]{3})?";
     private static final int SHORT_BIC = 8;
+    private static final String HEAD_OFFICE = "X".repeat(3);
     private static final BigInteger IBAN_MODULUS = BigInteger.valueOf(97);
 
     static boolean isBic(String text) {
@@ -39,7 +40,7 @@ record Slot(Field field, String format, String placeholder) {
 
     /** A head office is the same party with and without its branch code. */
     String normalized(String value) {
-        return "bic".equals(format) && value.length() == SHORT_BIC ? value + "XXX" : value;
+        return "bic".equals(format) && value.length() == SHORT_BIC ? value + HEAD_OFFICE : value;
     }
 
     /** Spells a value, and adds to the losses if that changes it. @throws ConversionException if it does not fit and must not change */

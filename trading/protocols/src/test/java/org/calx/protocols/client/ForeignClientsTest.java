@@ -37,55 +37,14 @@ class ForeignClientsTest {
 
     @Test
     void grpcurlMosquittoAndCurlShareOneTlsPort() throws Exception {
-        run(
-                "openssl",
-                "req",
-                "-x509",
-                "-newkey",
-                "ec",
-                "-pkeyopt",
-                "ec_paramgen_curve:prime256v1",
-                "-nodes",
-                "-keyout",
-                "key.pem",
-                "-out",
-                "cert.pem",
-                "-subj",
-                "/CN=127.0.0.1",
-                "-addext",
-                "subjectAltName=IP:127.0.0.1");
+        createCertificate();
         try (BrokerRig rig = new BrokerRig(folder, """
                 grpc.address = "127.0.0.1:0", mqtt.address = "127.0.0.1:0", advices { folder = out, bic = GOLDUS33 }
                 detect { address = "127.0.0.1:0", certificate = cert.pem, key = key.pem }""")) {
             String address = "127.0.0.1:" + rig.port("detect");
             String header = "authorization: Basic "
                     + Base64.getEncoder().encodeToString(("acme:" + BrokerRig.SECRET).getBytes(UTF_8));
-            String first;
-            do {
-                first = run("mosquitto_sub", "-h", "127.0.0.1", "-p", "" + rig.port("mqtt"), "-t", "calx/#", "-C", "1");
-            } while (!first.contains("2.51"));
-            for (String version : List.of("mqttv311", "mqttv5")) {
-                assertThat(run(
-                                "mosquitto_sub",
-                                "-h",
-                                "127.0.0.1",
-                                "-p",
-                                "" + rig.port("detect"),
-                                "--cafile",
-                                "cert.pem",
-                                "-V",
-                                version,
-                                "-q",
-                                "1",
-                                "-t",
-                                "calx/#",
-                                "-C",
-                                "1",
-                                "-F",
-                                "%r %t %E %p"))
-                        .containsPattern(
-                                "1 calx/book/H100-31DEC26 " + (version.endsWith("5") ? "\\d+" : "") + " .*\"2\\.51\"");
-            }
+            subscribeWithMosquitto(rig);
             assertThat(run(
                             "grpcurl",
                             "-cacert",
@@ -118,14 +77,52 @@ class ForeignClientsTest {
                             .status())
                     .isNotZero();
 
-            Path schema = Launcher.root().resolveSibling("shared/data/iso20022_schemas/setr.027.001.05.xsd");
-            assumeTrue(Files.exists(schema), "shared/data/iso20022_schemas is not beside the checkout");
-            Supplier<File[]> documents =
-                    () -> folder.resolve("out").toFile().listFiles((_, name) -> name.endsWith(".xml"));
-            Poll.until("the confirmation is written", () -> documents.get() != null && documents.get().length > 0);
-            assertThat(run("xmllint", "--noout", "--schema", schema.toString(), documents.get()[0].toString()))
-                    .contains("validates");
+            validateConfirmation();
         }
+    }
+
+    private void createCertificate() throws Exception {
+        run(
+                "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout key.pem -out cert.pem -subj /CN=local -addext subjectAltName=IP:127.0.0.1"
+                        .split(" "));
+    }
+
+    private void subscribeWithMosquitto(BrokerRig rig) throws Exception {
+        String first;
+        do {
+            first = run("mosquitto_sub", "-h", "127.0.0.1", "-p", "" + rig.port("mqtt"), "-t", "calx/#", "-C", "1");
+        } while (!first.contains("2.51"));
+        for (String version : List.of("mqttv311", "mqttv5")) {
+            assertThat(run(
+                            "mosquitto_sub",
+                            "-h",
+                            "127.0.0.1",
+                            "-p",
+                            "" + rig.port("detect"),
+                            "--cafile",
+                            "cert.pem",
+                            "-V",
+                            version,
+                            "-q",
+                            "1",
+                            "-t",
+                            "calx/#",
+                            "-C",
+                            "1",
+                            "-F",
+                            "%r %t %E %p"))
+                    .containsPattern(
+                            "1 calx/book/H100-31DEC26 " + (version.endsWith("5") ? "\\d+" : "") + " .*\"2\\.51\"");
+        }
+    }
+
+    private void validateConfirmation() throws Exception {
+        Path schema = Launcher.root().resolveSibling("shared/data/iso20022_schemas/setr.027.001.05.xsd");
+        assumeTrue(Files.exists(schema), "shared/data/iso20022_schemas is not beside the checkout");
+        Supplier<File[]> documents = () -> folder.resolve("out").toFile().listFiles((_, name) -> name.endsWith(".xml"));
+        Poll.until("the confirmation is written", () -> documents.get() != null && documents.get().length > 0);
+        assertThat(run("xmllint", "--noout", "--schema", schema.toString(), documents.get()[0].toString()))
+                .contains("validates");
     }
 
     @Test

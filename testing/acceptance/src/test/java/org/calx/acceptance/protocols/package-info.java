@@ -1,0 +1,2 @@
+/** The broker's adapters against other people's libraries. */
+package org.calx.acceptance.protocols;
