@@ -22,6 +22,9 @@ import org.calx.supervision.market.Order;
 /** Marking the close or the index: the price is computed again without one group, and the difference valued on its position. */
 final class Marking implements Conduct {
     private static final double MIN_TICKS = 0.999;
+    /** Enough to change the rounded price more often than not. */
+    private static final double MIN_TRADED_TICKS = 0.5;
+
     private static final int GAIN_TO_COST = 3;
 
     private static final class Share {
@@ -30,6 +33,8 @@ final class Marking implements Conduct {
         long valueTicks;
         long netLots;
         long netValueTicks;
+        /** The same lots at the mid that each order met. */
+        double midValueTicks;
     }
 
     private final Watch watch;
@@ -39,6 +44,9 @@ final class Marking implements Conduct {
     private final Map<Integer, Map<Integer, Share>> takers = new HashMap<>();
     private final Map<Integer, Long> closingSinceNs = new HashMap<>();
 
+    private long lastOrderId;
+    private double lastMidTicks;
+
     Marking(Watch watch) {
         this.watch = watch;
     }
@@ -47,6 +55,12 @@ final class Marking implements Conduct {
     public void traded(Fill buy, Fill sell, boolean onBook) {
         if (onBook && watch.market.phase(buy.book()) == MarketPhase.CLOSING) {
             Fill taker = buy.aggressor() ? buy : sell;
+            if (taker.orderId() != lastOrderId || taker.order() == null) {
+                lastOrderId = taker.orderId();
+                Long bid = buy.book().best(Side.BUY);
+                Long ask = buy.book().best(Side.SELL);
+                lastMidTicks = bid == null || ask == null || taker.order() == null ? taker.priceTicks() : (bid + ask) / 2.0;
+            }
             add(totals.computeIfAbsent(buy.book().id(), id -> new Share()), taker);
             add(
                     takers.computeIfAbsent(buy.book().id(), id -> new TreeMap<>())
@@ -55,10 +69,11 @@ final class Marking implements Conduct {
         }
     }
 
-    private static void add(Share share, Fill fill) {
+    private void add(Share share, Fill fill) {
         share.evidence.add(fill.orderId());
         share.lots += fill.lots();
         share.valueTicks += fill.lots() * fill.priceTicks();
+        share.midValueTicks += fill.lots() * lastMidTicks;
         share.netLots += fill.side().sign() * fill.lots();
         share.netValueTicks += fill.side().sign() * fill.lots() * fill.priceTicks();
     }
@@ -89,9 +104,12 @@ final class Marking implements Conduct {
         long held = book.groupPosition(groupId) - own.netLots;
         double gain = book.worth(moved, held);
         double overpaid = book.worth(own.netValueTicks - without * own.netLots, 1);
-        if (Math.abs(moved) >= MIN_TICKS
+        // Others who sold at the bid make any buyer look as if it had raised the price, so their trades also count at the mid.
+        double othersMid = own.lots == total.lots ? without : (total.midValueTicks - own.midValueTicks) / (total.lots - own.lots);
+        double pushed = (own.valueTicks - othersMid * own.lots) / total.lots;
+        if (Math.abs(moved) >= MIN_TRADED_TICKS
                 && own.netLots * moved > 0
-                && gain >= watch.get(Threshold.MARKING_GAIN)
+                && Math.min(gain, book.worth(pushed, held)) >= watch.get(Threshold.MARKING_GAIN)
                 && gain >= GAIN_TO_COST * overpaid) {
             watch.raise(
                     "marking_the_close",
