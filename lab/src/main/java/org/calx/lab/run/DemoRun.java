@@ -68,6 +68,10 @@ public final class DemoRun {
             if (stop.getCount() > 0) {
                 Optional<String> makerLink = Optional.ofNullable(makerPage).map(TraderPage::link);
                 new DemoBanner(url, secrets, settings, serviceKey(), tally.tradable(), makerLink).print(System.out);
+                if (nodes == 1
+                        && services.stream().noneMatch(service -> service.name().equals("supervision"))) {
+                    System.out.println("\nTo watch an abusive trader being caught, start the demo with --supervision.");
+                }
                 trade(all, events, length);
             }
             all.endTrading();

@@ -77,6 +77,8 @@ public final class Store implements AutoCloseable {
         // A backup holds a snapshot for long; afterwards the write-ahead log shrinks to this again.
         settings.setProperty("journal_size_limit", Long.toString(256L << 20));
         settings.setProperty("foreign_keys", "true");
+        // Otherwise the driver runs a query after each insert.
+        settings.setProperty("jdbc.get_generated_keys", "false");
         // Erased rows must not linger in free pages.
         settings.setProperty("secure_delete", "true");
         String name = "the store " + file;

@@ -8,8 +8,11 @@ import java.sql.SQLTimeoutException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.agrona.CloseHelper;
 
 /**
  * Statements that commit together. Arguments are bound to the {@code ?} marks in order; strings, integers, longs, booleans,
@@ -24,8 +27,11 @@ public final class Transaction {
         T read(ResultSet row) throws SQLException;
     }
 
+    private static final int MAX_KEPT_UPDATES = 64;
+
     private final Connection connection;
     private final List<Runnable> afterCommit = new ArrayList<>();
+    private final Map<String, PreparedStatement> updates = new HashMap<>();
     private StoreException failure;
     private volatile boolean ended;
     private volatile boolean cancelled;
@@ -37,8 +43,8 @@ public final class Transaction {
 
     /** Runs a statement that returns no rows. @return the number of rows changed */
     public int update(String sql, Object... arguments) {
-        try (PreparedStatement statement = prepare(sql)) {
-            return bind(statement, arguments).executeUpdate();
+        try {
+            return bind(prepareOnce(sql), arguments).executeUpdate();
         } catch (SQLException e) {
             throw failed(sql, e);
         }
@@ -102,6 +108,7 @@ public final class Transaction {
         if (failure != null) {
             throw failure;
         }
+        closeUpdates();
         script("COMMIT");
         ended = true;
     }
@@ -110,6 +117,7 @@ public final class Transaction {
     void end() {
         if (!ended) {
             ended = true;
+            closeUpdates();
             try {
                 script("ROLLBACK");
             } catch (StoreException lost) {
@@ -133,6 +141,27 @@ public final class Transaction {
 
     void runAfterCommit() {
         afterCommit.forEach(Runnable::run);
+    }
+
+    /** A service repeats a few updates for thousands of events, and preparing one costs more than running it. */
+    private PreparedStatement prepareOnce(String sql) throws SQLException {
+        PreparedStatement statement = ended || cancelled ? null : updates.get(sql);
+        if (statement == null) {
+            if (updates.size() == MAX_KEPT_UPDATES) {
+                closeUpdates();
+            }
+            statement = prepare(sql);
+            updates.put(sql, statement);
+        } else {
+            statement.clearParameters();
+            running = statement;
+        }
+        return statement;
+    }
+
+    private void closeUpdates() {
+        CloseHelper.quietCloseAll(updates.values());
+        updates.clear();
     }
 
     private PreparedStatement prepare(String sql) throws SQLException {

@@ -48,9 +48,18 @@ public final class Entry {
 
     /** The leaf's hash, which withholding fields does not change. */
     public byte[] leafHash() {
-        ByteBuffer commitments = ByteBuffer.allocate(1 + 2 * bytes.length).put((byte) 0);
-        forEach((at, size, open) -> commitments.put(commitment(at, size, open)));
-        return Sha256.ofPart(commitments.array(), 0, commitments.position());
+        // A field takes more than 20 bytes, and its commitment 32.
+        byte[] leaf = new byte[1 + bytes.length / (Integer.BYTES + SALT_BYTES) * Sha256.BYTES];
+        int[] length = {1};
+        forEach((at, size, open) -> {
+            if (open) {
+                Sha256.into(leaf, length[0], bytes, at, size);
+            } else {
+                System.arraycopy(bytes, at, leaf, length[0], size);
+            }
+            length[0] += Sha256.BYTES;
+        });
+        return Sha256.ofPart(leaf, 0, length[0]);
     }
 
     /** The fields that are not withheld, in order. */

@@ -1,5 +1,6 @@
 package org.calx.supervision.audit;
 
+import java.security.DigestException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
@@ -34,6 +35,16 @@ public final class Sha256 {
         MessageDigest digest = SHARED.get();
         digest.update(bytes, from, length);
         return digest.digest();
+    }
+
+    static void into(byte[] out, int at, byte[] bytes, int from, int length) {
+        MessageDigest digest = SHARED.get();
+        digest.update(bytes, from, length);
+        try {
+            digest.digest(out, at, BYTES);
+        } catch (DigestException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     /** The hash of a leaf. */

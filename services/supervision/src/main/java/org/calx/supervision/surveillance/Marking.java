@@ -59,7 +59,8 @@ final class Marking implements Conduct {
                 lastOrderId = taker.orderId();
                 Long bid = buy.book().best(Side.BUY);
                 Long ask = buy.book().best(Side.SELL);
-                lastMidTicks = bid == null || ask == null || taker.order() == null ? taker.priceTicks() : (bid + ask) / 2.0;
+                lastMidTicks =
+                        bid == null || ask == null || taker.order() == null ? taker.priceTicks() : (bid + ask) / 2.0;
             }
             add(totals.computeIfAbsent(buy.book().id(), id -> new Share()), taker);
             add(
@@ -104,8 +105,10 @@ final class Marking implements Conduct {
         long held = book.groupPosition(groupId) - own.netLots;
         double gain = book.worth(moved, held);
         double overpaid = book.worth(own.netValueTicks - without * own.netLots, 1);
-        // Others who sold at the bid make any buyer look as if it had raised the price, so their trades also count at the mid.
-        double othersMid = own.lots == total.lots ? without : (total.midValueTicks - own.midValueTicks) / (total.lots - own.lots);
+        // Others who sold at the bid make any buyer look as if it had raised the price, so their trades also count at
+        // the mid.
+        double othersMid =
+                own.lots == total.lots ? without : (total.midValueTicks - own.midValueTicks) / (total.lots - own.lots);
         double pushed = (own.valueTicks - othersMid * own.lots) / total.lots;
         if (Math.abs(moved) >= MIN_TRADED_TICKS
                 && own.netLots * moved > 0
