@@ -71,6 +71,7 @@ export type OrderMargin = { buy: Decimal; sell: Decimal; min_price: Decimal; max
 export type OrderResult = { order: Order; trades: Array<UserTrade> };
 export type OrderToTradeRatio = { instrument_name: string; date: string; orders: number; order_amount: number; trades: number; trade_amount: number; ratio: Decimal | null; amount_ratio: Decimal | null };
 export type PendingBlock = { signature: string; expires_timestamp: number; trades: Array<BlockSide> };
+export type PendingWithdrawal = { id: number; currency: string; amount: Decimal; fee: Decimal; priority: number; address: string; state: "unconfirmed" | "completed" | "cancelled" | "rejected"; transaction_id: string; created_timestamp: number; updated_timestamp: number; confirmed_timestamp: number | null; account_id: number; username: string; stopped: boolean };
 export type PlatformState = { price_index: string; locked: boolean };
 export type PlatformStatus = { locked: "true" | "false"; locked_indices: Array<string> };
 export type PortfolioAuction = { auction_id: number; currency: string; ends_timestamp: number; state: string; positions?: Array<AuctionedPosition>; bid?: Decimal; outcome?: string; sold_for?: Decimal };
@@ -255,6 +256,7 @@ export type Methods = {
   /** Signs an operator in on this WebSocket. */ 'public/calx.sign_in_operator': { params: { public_key: string; timestamp: number; nonce: string; signature: string }; result: Operator };
   /** Lists all accounts' balances and positions, highest margin use first. */ 'private/calx.get_accounts': { params: { count?: number }; result: Array<AccountRisk> };
   /** Lists commands that await four-eyes approval, oldest first. */ 'private/calx.get_proposals': { params: Record<string, never>; result: Array<Proposal> };
+  /** Lists the 100 oldest withdrawals that are neither paid nor returned. */ 'private/calx.get_pending_withdrawals': { params: Record<string, never>; result: Array<PendingWithdrawal> };
   /** Lists who may send commands to the exchange. */ 'private/calx.get_senders': { params: Record<string, never>; result: Array<Sender> };
   /** Returns the next instrument id and each product's months, as needed to list a month. */ 'private/calx.get_listings': { params: Record<string, never>; result: Listings };
   /** Lists cluster nodes and gateways with their state and lag. */ 'private/calx.get_processes': { params: Record<string, never>; result: Array<ProcessStatus> };

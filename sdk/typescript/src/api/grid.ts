@@ -16,7 +16,7 @@ export type Holding = { region: string; active_wh: number; offered_wh: number; r
 export type Info = { agent_id: number; currency: string; release_fee_percent: number; dispute_window_s: number; now_s: number };
 export type Interval = { lease_id: number; node: string; from_s: number; to_s: number; units: number; energy_j?: number };
 export type JobAck = { log_offset: number };
-export type JobOrder = { job_id: number; attempt: number; lease_id: number; name: string; setup: string; command: string; env: Record<string, string>; folder_bytes: number; folder_sha256: string };
+export type JobOrder = { job_id: number; attempt: number; lease_id: number; name: string; setup: string; command: string; env: Record<string, string>; folder_bytes: number; folder_sha256: string; time_limit_s: number };
 export type JobPage = { jobs: Array<JobView>; continuation?: string };
 export type JobView = { job_id: number; name: string; lease_id: number; state: "queued" | "running" | "succeeded" | "failed" | "cancelled"; attempt: number; exit_code?: number; message?: string };
 export type JoinToken = { token: string; expires_s: number };
@@ -33,10 +33,12 @@ export type Offer = { model: string; grade: "a" | "b" | "c"; standard_units: Dec
 export type Outcome = { accepted: number; rejected: Array<Rejection> };
 export type Plan = { leases: Array<Assignment>; jobs: Array<JobOrder> };
 export type Quote = { provider: string; region: string; grade: "a" | "b" | "c"; simulated: boolean; nodes: number; start_s: number; end_s: number; price: Decimal; total: Decimal };
+export type ReceivedLease = { lease_id: number; model: string; gpus: number; region: string; start_s: number; end_s: number; from_account: number; reference: string };
 export type Rejection = { name: string; reason: string };
 export type RentalTrade = { provider: string; group: string; region: string; model: string; tier: "spot" | "standard" | "guaranteed"; price: Decimal; gpu_hours: Decimal; simulated: boolean };
 export type Report = { sequence: number; intervals: Array<Interval>; complete: Array<Complete> };
 export type ReportPage = { reports: Array<SignedReport>; continuation?: string };
+export type Signed = { statement: string; signature: string };
 export type SignedNode = { node: NodeSpec; signature: string };
 export type SignedReport = { sequence: number; text: string; signature: string; public_key: string };
 export type Slot = { node: string; units: number };
@@ -66,7 +68,7 @@ export type Methods = {
   /** Returns the price and total of extending a lease. */ 'private/grid.get_extension_quote': { params: { lease_id: number; end_s: number; max_price?: Decimal | number }; result: Quote };
   /** Lists the market's latest events since the service started, newest first. */ 'public/grid.get_activity': { params: Record<string, never>; result: Array<Activity> };
   /** Uploads a piece of a job's zipped folder. */ 'private/grid.upload_folder': { params: { sha256: string; offset: number; data: string }; result: Uploaded };
-  /** Runs a job on a lease, or on machines that are rented for it. */ 'private/grid.submit_job': { params: { request_id: string; lease_id?: number; resources?: Demand; name?: string; setup?: string; command: string; env?: Record<string, string>; folder_sha256?: string }; result: JobView };
+  /** Runs a job on a lease, or on machines that are rented for it. */ 'private/grid.submit_job': { params: { request_id: string; lease_id?: number; resources?: Demand; name?: string; setup?: string; command: string; env?: Record<string, string>; folder_sha256?: string; time_limit_s?: number }; result: JobView };
   /** Lists the account's jobs. */ 'private/grid.get_jobs': { params: { count?: number; continuation?: string }; result: JobPage };
   /** Returns a job's state and output. */ 'private/grid.get_logs': { params: { job_id: number; offset?: number }; result: Logs };
   /** Cancels a job. */ 'private/grid.cancel_job': { params: { job_id: number }; result: JobView };
@@ -74,6 +76,8 @@ export type Methods = {
   /** Sets the monthly budget. */ 'private/grid.set_budget': { params: { amount?: Decimal | number }; result: Spending };
   /** Returns the charges that were booked in a month, in the FOCUS format. */ 'private/grid.get_bill': { params: { month?: string; count?: number; continuation?: string }; result: Bill };
   /** Retires certificates against a lease's energy, and buys those that are missing. */ 'private/grid.match_energy': { params: { lease_id: number; max_price?: Decimal | number }; result: Matched };
+  /** Gives the use of a lease to another account. */ 'private/grid.transfer_lease': { params: { request_id: string; lease_id: number; to_account: number; reference: string }; result: string };
+  /** Lists all reserved and running leases that were transferred to the account. */ 'private/grid.get_received_leases': { params: Record<string, never>; result: Array<ReceivedLease> };
   /** Creates a token with which one cluster joins the account. */ 'private/grid.create_join_token': { params: Record<string, never>; result: JoinToken };
   /** Returns the account's clusters, earnings and bond. */ 'private/grid.get_fleet': { params: Record<string, never>; result: Fleet };
   /** Lists a cluster's nodes with their health. */ 'private/grid.get_nodes': { params: { cluster_id: number }; result: Array<NodeView> };
@@ -92,5 +96,6 @@ export type Methods = {
   /** Decides a dispute. */ 'private/grid.resolve_dispute': { params: { lease_id: number; upheld: boolean }; result: LeaseView };
   /** Lists the signed reports that mention a lease. */ 'private/grid.get_usage_reports': { params: { lease_id: number; count?: number; continuation?: string }; result: ReportPage };
   /** Declares accounts related, so that rentals between them reach no index. */ 'private/grid.set_group': { params: { account_id: number; group: string }; result: string };
+  /** Returns a signed statement of the account's graded GPUs, for the finance service. */ 'private/grid.get_title_statement': { params: Record<string, never>; result: Signed };
 };
 export type Channels = never;

@@ -12,6 +12,7 @@ import { Form, RowButton } from './parts';
 import { useTexts } from './texts';
 import { useAction, useRows } from './useAction';
 import { UsersPanel } from './UsersPanel';
+import { WithdrawalsPanel } from './WithdrawalsPanel';
 
 interface Customer {
   account_id: number;
@@ -95,6 +96,7 @@ export default function CustomersView() {
         {fault}
       </Panel>
       {selected && <Selected key={selected.account_id} customer={selected} onChange={reload} />}
+      {!selected && <WithdrawalsPanel />}
       {!selected && hasIdentity && <UsersPanel accountId={0} />}
     </main>
   );

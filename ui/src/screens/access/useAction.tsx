@@ -1,12 +1,14 @@
 import { useCallback, useEffect, useState } from 'react';
 import { useErrorText } from '../../format/useErrorText';
 import { useExchange, useLinkState } from '../../services/context';
-import { RpcError } from '../../services/rpc/RpcError';
+import { RpcError, TIMED_OUT } from '../../services/rpc/RpcError';
 import css from './access.module.css';
+import { useTexts } from './texts';
 
 /** Runs one action at a time. `fault` is an element that says why the last one failed. */
 export function useAction(after?: () => void) {
   const errorText = useErrorText();
+  const texts = useTexts();
   const [busy, setBusy] = useState(false);
   const [failure, setFailure] = useState<Error | null>(null);
 
@@ -31,6 +33,7 @@ export function useAction(after?: () => void) {
 
   const text = (error: Error) => {
     if (!(error instanceof RpcError)) return error.message;
+    if (error.code === TIMED_OUT || error.message === 'timed_out') return texts.timedOut;
     const known = errorText(error);
     return known === error.message ? error.detail || known : known;
   };

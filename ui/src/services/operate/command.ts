@@ -28,6 +28,11 @@ export const LAYOUTS = {
     fields: { accountId: 'int32', currency: 'uint8', amountMicros: 'int64', bookingDay: 'int32' },
     text: 'bankReference',
   },
+  SettleWithdrawal: {
+    template: 242,
+    fields: { accountId: 'int32', withdrawalId: 'int64', paid: 'uint8', bookingDay: 'int32' },
+    text: 'bankReference',
+  },
   SetAccountStatus: { template: 332, fields: { accountId: 'int32', status: 'uint8' } },
   SetMarketPhase: { template: 15, fields: { marketId: 'int32', businessDay: 'int32', phase: 'uint8' } },
   SetKillSwitch: { template: 80, fields: { accountId: 'int32', pulled: 'uint8' } },

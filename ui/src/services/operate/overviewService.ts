@@ -20,6 +20,18 @@ export interface AccountRow {
   positions: { instrument: string; lots: number }[];
 }
 
+/** A withdrawal that is neither paid nor returned. */
+export interface PendingWithdrawal {
+  id: number;
+  accountId: number;
+  name: string;
+  amount: number | null;
+  currency: string;
+  address: string;
+  reference: string;
+  stopped: boolean;
+}
+
 /** What waits for a second operator. */
 export interface Proposal {
   id: number;
@@ -47,6 +59,14 @@ function usedOf(raw: Wire): number | null {
   return balance && marginUsed(balance);
 }
 
+/** Looks up the names and bank accounts behind the log's ids. Without the identity service an id stands for itself. */
+async function resolver(rpc: RpcClient, texts: string[]): Promise<(id: string) => string> {
+  const ids = [...new Set(texts)].filter((text) => /^(c|ba)-[0-9a-f]+$/.test(text));
+  const answer = ids.length > 0 && (await rpc.call('private/identity.resolve', { ids }).catch(() => null));
+  const values = isWire(answer) && isWire(answer.values) ? answer.values : {};
+  return (id) => str(values[id]) ?? id;
+}
+
 /** What only those who run the venue may read. */
 export const createOverviewService = (rpc: RpcClient) => ({
   accounts: async (): Promise<AccountRow[]> => {
@@ -70,7 +90,30 @@ export const createOverviewService = (rpc: RpcClient) => ({
         lots: num(size) ?? 0,
       })),
     }));
-    return accounts.sort((a, b) => (b.used ?? Number.MAX_VALUE) - (a.used ?? Number.MAX_VALUE));
+    const resolve = await resolver(
+      rpc,
+      accounts.map(({ name }) => name),
+    );
+    return accounts
+      .map((account) => ({ ...account, name: resolve(account.name) }))
+      .sort((a, b) => (b.used ?? Number.MAX_VALUE) - (a.used ?? Number.MAX_VALUE));
+  },
+  withdrawals: async (): Promise<PendingWithdrawal[]> => {
+    const pending = rows(await rpc.call('private/calx.get_pending_withdrawals'));
+    const resolve = await resolver(
+      rpc,
+      pending.flatMap((raw) => [str(raw.username) ?? '', str(raw.address) ?? '']),
+    );
+    return pending.map((raw) => ({
+      id: num(raw.id) ?? 0,
+      accountId: num(raw.account_id) ?? 0,
+      name: resolve(str(raw.username) ?? ''),
+      amount: num(raw.amount),
+      currency: str(raw.currency) ?? '',
+      address: resolve(str(raw.address) ?? ''),
+      reference: str(raw.transaction_id) ?? '',
+      stopped: raw.stopped === true,
+    }));
   },
   listings: async () => parseListings(await rpc.call('private/calx.get_listings')),
   processes: async (): Promise<ProcessRow[]> => {

@@ -81,6 +81,7 @@ OrderMargin = TypedDict("OrderMargin", {"buy": "Decimal", "sell": "Decimal", "mi
 OrderResult = TypedDict("OrderResult", {"order": "Order", "trades": "list[UserTrade]"})
 OrderToTradeRatio = TypedDict("OrderToTradeRatio", {"instrument_name": "str", "date": "str", "orders": "int", "order_amount": "int", "trades": "int", "trade_amount": "int", "ratio": "Decimal | None", "amount_ratio": "Decimal | None"})
 PendingBlock = TypedDict("PendingBlock", {"signature": "str", "expires_timestamp": "int", "trades": "list[BlockSide]"})
+PendingWithdrawal = TypedDict("PendingWithdrawal", {"id": "int", "currency": "str", "amount": "Decimal", "fee": "Decimal", "priority": "int", "address": "str", "state": "str", "transaction_id": "str", "created_timestamp": "int", "updated_timestamp": "int", "confirmed_timestamp": "int | None", "account_id": "int", "username": "str", "stopped": "bool"})
 PlatformState = TypedDict("PlatformState", {"price_index": "str", "locked": "bool"})
 PlatformStatus = TypedDict("PlatformStatus", {"locked": "str", "locked_indices": "list[str]"})
 PortfolioAuction = TypedDict("PortfolioAuction", {"auction_id": "int", "currency": "str", "ends_timestamp": "int", "state": "str", "positions": NotRequired["list[AuctionedPosition]"], "bid": NotRequired["Decimal"], "outcome": NotRequired["str"], "sold_for": NotRequired["Decimal"]})

@@ -20,6 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
  * row has both, and what it knows better is carried over into later versions of the row.
  */
 final class OrderRows {
+    private static final String INSERT = Tables.ORDERS.insert();
     private static final String UPSERT =
             Tables.ORDERS.upsert("order_id", "account_id", "instrument_name", "created_ms");
     private static final String SELECT = "SELECT " + Tables.ORDERS.names() + " FROM orders WHERE order_id = ?";
@@ -40,6 +41,13 @@ final class OrderRows {
     private final Set<OrderView> changed = new LinkedHashSet<>();
     private final Map<Long, Long> missingValueMicros = new HashMap<>();
     private final Map<Long, ObjectNode> missingFields = new HashMap<>();
+
+    /** No row has a higher order id. Those above it are inserted plainly, since SQLite copies each page that an upsert touches. */
+    private long lastStored;
+
+    void setLastStored(long orderId) {
+        lastStored = orderId;
+    }
 
     void add(OrderView order) {
         changed.add(order);
@@ -83,6 +91,7 @@ final class OrderRows {
     }
 
     void flush(Batch batch) {
+        long stored = lastStored;
         for (OrderView order : changed) {
             boolean closed = order.state() == OrderState.FILLED || order.state() == OrderState.CANCELLED;
             long valueMicros = valueMicros(order) + missingValueMicros.getOrDefault(order.orderId, 0L);
@@ -95,7 +104,8 @@ final class OrderRows {
             if (missingFields.containsKey(order.orderId)) {
                 json.setAll(missingFields.get(order.orderId));
             }
-            batch.add(UPSERT, Tables.ORDERS.split(json));
+            batch.add(order.orderId > stored ? INSERT : UPSERT, Tables.ORDERS.split(json));
+            lastStored = Math.max(lastStored, order.orderId);
             if (closed) {
                 missingValueMicros.remove(order.orderId);
                 missingFields.remove(order.orderId);

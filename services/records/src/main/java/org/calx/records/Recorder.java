@@ -57,6 +57,7 @@ public final class Recorder {
         transaction.update("UPDATE coverage SET replay_after = ? WHERE replay_after IS NULL", cursor);
         replayAfter = transaction.number("SELECT replay_after FROM coverage");
         hasBegun = transaction.number("SELECT COUNT(known_after) FROM coverage") > 0;
+        orders.setLastStored(transaction.number("SELECT MAX(order_id) FROM orders"));
         venue.setListener(this::onCommand);
     }
 

@@ -27,9 +27,6 @@ import org.calx.service.store.Transaction;
 final class StoredStream implements AutoCloseable {
     private static final int BATCHES_PER_POLL = 64;
 
-    /** While it catches up, a transaction takes about so many events: a commit costs as much as hundreds of rows. */
-    private static final int EVENTS_PER_COMMIT = 20_000;
-
     private static final long RETAIN_EVERY_NS = TimeUnit.MINUTES.toNanos(1);
     private static final long RETAIN_FOR_NS = TimeUnit.DAYS.toNanos(7);
     static final List<String> MIGRATIONS = List.of("""
@@ -46,6 +43,7 @@ final class StoredStream implements AutoCloseable {
     private final Service service;
     private final Outbox outbox;
     private final List<Event> unstored = new ArrayList<>();
+    private final CommitSize commitSize = new CommitSize();
 
     private EventFeed feed;
     private long owner;
@@ -122,7 +120,7 @@ final class StoredStream implements AutoCloseable {
         do {
             polled = feed.poll(this::onEvent, BATCHES_PER_POLL);
             work += polled;
-        } while (polled > 0 && Math.max(work, unstored.size()) < EVENTS_PER_COMMIT);
+        } while (polled > 0 && Math.max(work, unstored.size()) < commitSize.events());
         if (wholeEvents > 0) {
             storeWholeCommands();
         }
@@ -151,6 +149,7 @@ final class StoredStream implements AutoCloseable {
     private void storeWholeCommands() {
         List<Event> whole = unstored.subList(0, wholeEvents);
         long last = whole.getLast().sequence();
+        long startNs = System.nanoTime();
         transact(transaction -> {
             for (Event each : whole) {
                 service.onEvent(transaction, each.sequence(), each.timestampNs(), each.lastOfCommand(), each.event());
@@ -161,6 +160,7 @@ final class StoredStream implements AutoCloseable {
             service.beforeCommit(transaction);
             return transaction.update("UPDATE calx_cursor SET last_event = ?", last);
         });
+        commitSize.onCommit(whole.size(), System.nanoTime() - startNs);
         cursor = last;
         whole.clear();
         wholeEvents = 0;

@@ -100,9 +100,11 @@ public record VenueHealth(
     /** A table of the processes, then the markets. */
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
+        int width =
+                processes.stream().mapToInt(process -> process.name().length()).reduce(12, Math::max);
         for (Process process : processes) {
             String pid = process.pid() == null ? "" : "pid " + process.pid();
-            lines.add("%-12s %-9s %-12s %s"
+            lines.add(("%-" + width + "s %-9s %-12s %s")
                     .formatted(process.name(), process.state(), pid, process.detail())
                     .stripTrailing());
         }

@@ -17,6 +17,7 @@ import org.calx.gateway.history.HistoryQuery;
 import org.calx.records.History;
 import org.calx.records.Recorder;
 import org.calx.records.Schema;
+import org.calx.service.CommitSize;
 import org.calx.service.method.ApiJson;
 import org.calx.service.store.Store;
 import picocli.CommandLine.Command;
@@ -29,7 +30,6 @@ import picocli.CommandLine.Option;
         description =
                 "Record a day of orders, and time a page of one account's trades at a tenth of the size and at the end.")
 final class RecordsBench implements Callable<Integer> {
-    private static final int EVENTS_PER_COMMIT = 20_000;
     private static final int PAGES = 1_000;
     private static final String PAGE = """
         {"subject": "trades", "currency": "USD", "count": 100, "end_timestamp": %d,
@@ -55,6 +55,7 @@ final class RecordsBench implements Callable<Integer> {
     private String url;
 
     private final List<Event> unstored = new ArrayList<>();
+    private final CommitSize commitSize = new CommitSize();
     private long recordingNs;
 
     @Override
@@ -86,7 +87,7 @@ final class RecordsBench implements Callable<Integer> {
             long startNs = System.nanoTime();
             for (; entered < orders * tenth / 10; entered += RecordsDay.ORDERS_PER_ROUND) {
                 day.round();
-                if (unstored.size() >= EVENTS_PER_COMMIT) {
+                if (unstored.size() >= commitSize.events()) {
                     commit(store, recorder);
                 }
             }
@@ -120,6 +121,7 @@ final class RecordsBench implements Callable<Integer> {
             recorder.flush(transaction);
             return null;
         });
+        commitSize.onCommit(unstored.size(), System.nanoTime() - startNs);
         unstored.clear();
         recordingNs += System.nanoTime() - startNs;
     }

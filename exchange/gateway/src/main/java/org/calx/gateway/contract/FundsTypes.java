@@ -64,6 +64,16 @@ final class FundsTypes {
             @Field(value = "Rows to skip.", byDefault = "0", min = 0)
             long offset) {}
 
+    record PendingWithdrawal(
+            @JsonUnwrapped @Field("The withdrawal.") Withdrawal withdrawal,
+            @Field("Its account.") int accountId,
+
+            @Field("The account's name, or the id that stands for it.")
+            String username,
+
+            @Field("Whether the account is restricted, frozen or stopped by a kill switch. Do not pay then.")
+            boolean stopped) {}
+
     record WithdrawalPage(
             @Field("Total number of withdrawals.") int count,
             @Field("This page, newest first.") List<Withdrawal> data) {}

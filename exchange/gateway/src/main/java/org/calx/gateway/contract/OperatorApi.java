@@ -50,6 +50,11 @@ final class OperatorApi {
                             "Lists commands that await four-eyes approval, oldest first.")
                     .returnsList(Proposal.class),
             MethodSpec.query(
+                            "private/calx.get_pending_withdrawals",
+                            Access.OPERATOR,
+                            "Lists the 100 oldest withdrawals that are neither paid nor returned.")
+                    .returnsList(FundsTypes.PendingWithdrawal.class),
+            MethodSpec.query(
                             "private/calx.get_senders", Access.OPERATOR, "Lists who may send commands to the exchange.")
                     .returnsList(Sender.class),
             MethodSpec.query(

@@ -71,11 +71,14 @@ final class KeyMethods {
         if (accountId < 1 || accountId > Integer.MAX_VALUE) {
             throw RpcException.invalid("account_id", "must be an account's number");
         }
+        // Where a person has also loaded a signing key, the person is the better record.
+        boolean isStaff = call.identity() != null
+                && Access.OPERATOR.isGrantedBy(call.identity().scopes());
         return new Issuer(
                 (int) accountId,
                 ApiKey.CUSTOMER_SCOPES,
                 KeyTerms.NONE,
-                call.session().operator() == null ? call.identity().keyId() : "");
+                isStaff ? call.identity().keyId() : "");
     }
 
     /** Service and emergency keys may read at the operators' methods, but not hand out keys. */

@@ -14,7 +14,9 @@ import org.calx.api.wire.OperatorMessages;
 import org.calx.gateway.json.Json;
 import org.calx.gateway.shape.AccountShape;
 import org.calx.gateway.shape.ListingShape;
+import org.calx.gateway.shape.PaymentShape;
 import org.calx.gateway.shape.Prices;
+import org.calx.model.AccountStatus;
 import org.calx.model.Currency;
 import org.calx.model.OperatorCommand;
 import org.calx.model.ProposalTerms;
@@ -42,6 +44,7 @@ final class OverviewMethods {
                     return context.read(() -> accounts(count));
                 })
                 .bind("private/calx.get_proposals", call -> context.read(this::proposals))
+                .bind("private/calx.get_pending_withdrawals", call -> context.read(this::withdrawals))
                 .bind("private/calx.get_senders", call -> context.read(this::senders))
                 .bind("private/calx.get_listings", call -> context.read(() -> ListingShape.of(context.mirror())));
     }
@@ -59,6 +62,21 @@ final class OverviewMethods {
                 .reversed());
         ArrayNode list = Json.array();
         all.stream().limit(count).forEach(money -> list.add(money.toJson()));
+        return list;
+    }
+
+    private ArrayNode withdrawals() {
+        ArrayNode list = Json.array();
+        context.mirror().payments().waiting().stream().limit(DEFAULT_ACCOUNTS).forEach(withdrawal -> {
+            AccountView account = context.mirror().accounts().get(withdrawal.accountId());
+            list.add(PaymentShape.withdrawal(withdrawal)
+                    .put("account_id", account.accountId)
+                    .put("username", account.name)
+                    .put(
+                            "stopped",
+                            account.status() != AccountStatus.ACTIVE
+                                    || account.killSwitch().isPulled()));
+        });
         return list;
     }
 

@@ -354,7 +354,7 @@ final class ExampleDay {
                 nowMs,
                 HexFormat.of().formatHex(signature));
         api.call("private/calx.get_accounts", "'count':1");
-        api.each("private/calx.get_proposals", "private/calx.get_senders");
+        api.each("private/calx.get_proposals", "private/calx.get_pending_withdrawals", "private/calx.get_senders");
         api.each("private/calx.get_listings", "private/calx.get_processes");
         String customer = "'account_id':%d".formatted(TRADER_ACCOUNT);
         String id = api.call(

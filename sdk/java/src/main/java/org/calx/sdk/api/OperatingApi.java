@@ -32,6 +32,11 @@ public final class OperatingApi {
         return Request.of("private/calx.get_proposals", new TypeReference<List<Proposal>>() {});
     }
 
+    /** Lists the 100 oldest withdrawals that are neither paid nor returned. */
+    public static Request<List<PendingWithdrawal>> getPendingWithdrawals() {
+        return Request.of("private/calx.get_pending_withdrawals", new TypeReference<List<PendingWithdrawal>>() {});
+    }
+
     /** Lists who may send commands to the exchange. */
     public static Request<List<Sender>> getSenders() {
         return Request.of("private/calx.get_senders", new TypeReference<List<Sender>>() {});

@@ -27,11 +27,19 @@ public final class Store implements AutoCloseable {
     /** After this PostgreSQL ends the transaction of a process that hangs, so that its standby can take over. */
     private static final int IDLE_TIMEOUT_MS = 20_000;
 
+    /** SQLite's default, and the length of the write-ahead log during bulk writes; in pages of 4 KiB. */
+    private static final int CHECKPOINT_PAGES = 1_000;
+
+    private static final int BULK_CHECKPOINT_PAGES = 50_000;
+    private static final int BULK_ROWS = 2_000;
+    private static final String SQLITE_BEGIN = "BEGIN IMMEDIATE";
+
     private final Connection connection;
     private final String name;
     private final String begin;
     private final Readers readers;
     private boolean inTransaction;
+    private boolean isBulk;
 
     private Store(Readers.Connector connector, String name, String begin, String beginReading) throws SQLException {
         connection = connector.connect();
@@ -88,7 +96,7 @@ public final class Store implements AutoCloseable {
             return new Store(
                     () -> DriverManager.getConnection("jdbc:sqlite:" + file.toUri(), settings),
                     name,
-                    "BEGIN IMMEDIATE",
+                    SQLITE_BEGIN,
                     "BEGIN");
         } catch (IOException | SQLException e) {
             throw new UserError(ExitCode.UNAVAILABLE, name + " cannot be opened: " + e.getMessage(), e);
@@ -176,6 +184,7 @@ public final class Store implements AutoCloseable {
         try {
             transaction.script(begin);
             result = work.apply(transaction);
+            adaptCheckpoints(transaction);
             transaction.commit();
         } finally {
             transaction.end();
@@ -183,6 +192,14 @@ public final class Store implements AutoCloseable {
         }
         transaction.runAfterCommit();
         return result;
+    }
+
+    /** Bulk writes change the same index pages in commit after commit, and a later checkpoint copies each only once. */
+    private void adaptCheckpoints(Transaction transaction) {
+        if (begin.equals(SQLITE_BEGIN) && isBulk != transaction.batchedRows() >= BULK_ROWS) {
+            isBulk = !isBulk;
+            transaction.number("PRAGMA wal_autocheckpoint = " + (isBulk ? BULK_CHECKPOINT_PAGES : CHECKPOINT_PAGES));
+        }
     }
 
     /**

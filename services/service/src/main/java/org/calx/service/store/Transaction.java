@@ -33,6 +33,7 @@ public final class Transaction {
     private final List<Runnable> afterCommit = new ArrayList<>();
     private final Map<String, PreparedStatement> updates = new HashMap<>();
     private StoreException failure;
+    private long batchedRows;
     private volatile boolean ended;
     private volatile boolean cancelled;
     private volatile Statement running;
@@ -60,6 +61,7 @@ public final class Transaction {
                 bind(statement, arguments).addBatch();
             }
             statement.executeBatch();
+            batchedRows += rows.size();
         } catch (SQLException e) {
             throw failed(sql, e);
         }
@@ -92,6 +94,10 @@ public final class Transaction {
     /** Runs an action once the transaction has committed, such as a notification. A crash in between loses it. */
     public void afterCommit(Runnable action) {
         afterCommit.add(action);
+    }
+
+    long batchedRows() {
+        return batchedRows;
     }
 
     /** Runs statements that are separated by semicolons. */

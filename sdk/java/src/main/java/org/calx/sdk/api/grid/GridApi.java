@@ -174,7 +174,7 @@ public final class GridApi {
                 .with("data", data);
     }
 
-    /** Runs a job on a lease, or on machines that are rented for it. Optional: lease_id, resources, name, setup, env, folder_sha256. */
+    /** Runs a job on a lease, or on machines that are rented for it. Optional: lease_id, resources, name, setup, env, folder_sha256, time_limit_s. */
     public static Request<JobView> submitJob(String requestId, String command) {
         return Request.of("private/grid.submit_job", JobView.class)
                 .with("request_id", requestId)
@@ -214,6 +214,20 @@ public final class GridApi {
     /** Retires certificates against a lease's energy, and buys those that are missing. Optional: max_price. */
     public static Request<Matched> matchEnergy(long leaseId) {
         return Request.of("private/grid.match_energy", Matched.class).with("lease_id", leaseId);
+    }
+
+    /** Gives the use of a lease to another account. */
+    public static Request<String> transferLease(String requestId, long leaseId, long toAccount, String reference) {
+        return Request.of("private/grid.transfer_lease", String.class)
+                .with("request_id", requestId)
+                .with("lease_id", leaseId)
+                .with("to_account", toAccount)
+                .with("reference", reference);
+    }
+
+    /** Lists all reserved and running leases that were transferred to the account. */
+    public static Request<List<ReceivedLease>> getReceivedLeases() {
+        return Request.of("private/grid.get_received_leases", new TypeReference<List<ReceivedLease>>() {});
     }
 
     /** Creates a token with which one cluster joins the account. */
@@ -334,5 +348,10 @@ public final class GridApi {
         return Request.of("private/grid.set_group", String.class)
                 .with("account_id", accountId)
                 .with("group", group);
+    }
+
+    /** Returns a signed statement of the account's graded GPUs, for the finance service. */
+    public static Request<Signed> getTitleStatement() {
+        return Request.of("private/grid.get_title_statement", Signed.class);
     }
 }

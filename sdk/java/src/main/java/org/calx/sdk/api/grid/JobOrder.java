@@ -12,4 +12,5 @@ public record JobOrder(
         String command,
         Map<String, String> env,
         long folderBytes,
-        String folderSha256) {}
+        String folderSha256,
+        long timeLimitS) {}
