@@ -84,7 +84,12 @@ function DeskView({ apiKey, texts }: { apiKey: string; texts: Texts }) {
       {desk && book && (
         <main className={css.desk}>
           <div>
-            <Ticket {...{ apiKey, texts, desk }} instrument={book.instrument} onInstrument={setInstrument} onSent={setChosen} />
+            <Ticket
+              {...{ apiKey, texts, desk }}
+              instrument={book.instrument}
+              onInstrument={setInstrument}
+              onSent={setChosen}
+            />
             <BookPanel texts={texts} book={book} />
           </div>
           <div>

@@ -44,7 +44,12 @@ export function OrdersPanel({ apiKey, texts, orders, shown, onChoose }: OrdersPr
         rowKey={(order) => String(order.order_id)}
         columns={[
           { key: 'id', head: texts.client, start: true, cell: link },
-          { key: 'side', head: texts.side, start: true, cell: ({ side }) => <b data-word={side}>{word(texts, side)}</b> },
+          {
+            key: 'side',
+            head: texts.side,
+            start: true,
+            cell: ({ side }) => <b data-word={side}>{word(texts, side)}</b>,
+          },
           { key: 'strategy', head: texts.strategy, start: true, cell: (order) => order.strategy },
           { key: 'filled', head: texts.filled, cell: (order) => `${order.filled_lots} / ${order.lots}` },
           { key: 'average', head: texts.average, cell: (order) => price(order.average_price) },

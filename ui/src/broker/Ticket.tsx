@@ -7,6 +7,8 @@ import { word, type Texts } from './texts';
 
 const STRATEGIES_EVERY_MS = 60_000;
 
+const newOrderId = () => `web-${Date.now().toString(36)}`;
+
 interface TicketProps {
   apiKey: string;
   texts: Texts;
@@ -47,7 +49,7 @@ export function Ticket({ apiKey, texts, desk, instrument, onInstrument, onSent }
   const send = (side: Order['side']) => {
     setError('');
     call<Order>(apiKey, 'POST', 'orders', {
-      client_order_id: `web-${Date.now().toString(36)}`,
+      client_order_id: newOrderId(),
       client,
       instrument,
       side,
@@ -71,10 +73,20 @@ export function Ticket({ apiKey, texts, desk, instrument, onInstrument, onSent }
     <Panel title={texts.ticket}>
       <div className={css.form}>
         <Choice label={texts.client} value={client} options={clients} onChange={setClient} />
-        <Choice label={texts.instrument} value={instrument} options={desk.books.map((book) => book.instrument)} onChange={onInstrument} />
+        <Choice
+          label={texts.instrument}
+          value={instrument}
+          options={desk.books.map((book) => book.instrument)}
+          onChange={onInstrument}
+        />
         {field('lots', texts.lots)}
         {field('limit', texts.limit, texts.market)}
-        <Choice label={texts.strategy} value={strategy} options={strategies.map((each) => each.name)} onChange={setStrategy} />
+        <Choice
+          label={texts.strategy}
+          value={strategy}
+          options={strategies.map((each) => each.name)}
+          onChange={setStrategy}
+        />
         {names.map((name) => field(name, name))}
       </div>
       <div className={css.form}>

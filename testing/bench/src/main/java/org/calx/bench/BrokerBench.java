@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
         description = "The broker: routing speed, order latency against a bare relay, shortfall, sniping and faults.")
 final class BrokerBench implements Callable<Integer> {
     private static final int BATCH = 20_000;
-    private static final int BATCHES = 300;
+    private static final int BATCHES = 100;
     private static final int SEEDS = 10;
     private static final int LADDERS = 64;
     private static final int VENUES = 5;

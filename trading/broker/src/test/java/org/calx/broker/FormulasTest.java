@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.within;
 import static org.calx.broker.Desk.DOLLAR;
 
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.calx.broker.evidence.Decision;
@@ -24,15 +23,14 @@ import org.junit.jupiter.api.Test;
 class FormulasTest {
     @Test
     void sweepOrdersLevelsByNetCost() {
-        for (Map.Entry<String, Long> expected :
-                Map.of("sweep", 109_809L, "best-net", 109_809L).entrySet()) {
+        for (String strategy : List.of("sweep", "best-net")) {
             Desk desk = new Desk(Samples.venue("a", 1, 1_500_000, 0), Samples.venue("b", 1, 10 * DOLLAR, 0));
             String id = desk.quote("a", 249, 250, 30)
                     .offer("a", 251, 50)
                     .quote("b", 249, 250, 40)
                     .run(10)
-                    .buy(expected.getKey(), 60, 0);
-            assertThat(desk.run(10).costMicros()).isEqualTo(expected.getValue() * DOLLAR);
+                    .buy(strategy, 60, 0);
+            assertThat(desk.run(10).costMicros()).isEqualTo(109_809 * DOLLAR);
             assertThat(desk.detail(id).decisions().getFirst().alternatives())
                     .contains(
                             new Decision.Alternative("b", 40, 40 * 1_835 * DOLLAR),

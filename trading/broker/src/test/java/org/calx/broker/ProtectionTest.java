@@ -53,6 +53,14 @@ class ProtectionTest {
     }
 
     @Test
+    void aVenueWhoseFirstBookIsWrongNeverOpens() {
+        Desk desk = new Desk(venue("a"), venue("b")).quote("a", 249, 251, 50);
+        desk.rig.venue("a").mark(H100, 250 * CENT);
+        desk.run(10).quote("b", 24, 26, 50).run(10_000);
+        assertThat(List.of("a", "b")).extracting(desk::listing).containsExactly("open", "locked");
+    }
+
+    @Test
     void aStaleRouteReopensWithOneSmallOrder() {
         Desk desk = market("a");
         desk.rig.venue("a").silence(true);

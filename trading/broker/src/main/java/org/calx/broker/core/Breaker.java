@@ -122,7 +122,8 @@ final class Breaker {
                 .count();
         long mark = market.median(other -> other != listing && other.isTrusted() ? other.venueMarkMicros : 0);
         List<String> failed = new ArrayList<>();
-        if (deviates(listing, listing.trustedMicros)) {
+        // A venue's first book has no past, so the broker's mark stands in for it.
+        if (deviates(listing, listing.trustedMicros > 0 ? listing.trustedMicros : market.markMicros)) {
             failed.add("its last price");
         }
         if (peers >= 2

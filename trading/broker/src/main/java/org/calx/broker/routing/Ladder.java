@@ -7,8 +7,8 @@ import java.util.Arrays;
  * Once it has grown to its size, nothing here allocates.
  */
 public final class Ladder {
-    /** A venue is one bit of a {@code long}. */
-    public static final int MAX_VENUES = Long.SIZE;
+    /** The most venues in one ladder. */
+    public static final int MAX_VENUES = 64;
 
     private static final int FIRST_CAPACITY = 32;
 
@@ -22,7 +22,6 @@ public final class Ladder {
     private long[] lots = new long[FIRST_CAPACITY];
     private int size;
     private int venues;
-    private long usedVenues;
 
     public void clear() {
         size = 0;
@@ -58,7 +57,7 @@ public final class Ladder {
 
     /** Takes the cheapest lots, wherever they are. @return how many there were */
     public long sweep(long wantedLots) {
-        usedVenues = 0;
+        reset();
         long left = wantedLots;
         for (int level = 0; level < size && left > 0; level++) {
             left -= take(level, left);
@@ -72,20 +71,25 @@ public final class Ladder {
      * @return the venue that fills the most, and of those the cheapest; -1 if none fills anything
      */
     public int cheapestVenue(long wantedLots) {
-        usedVenues = 0;
+        reset();
         for (int level = 0; level < size; level++) {
-            take(level, wantedLots - takenLots(venue[level]));
+            take(level, wantedLots - takenLots[venue[level]]);
         }
-        int best = -1;
-        for (long used = usedVenues; used != 0; used &= used - 1) {
-            int each = Long.numberOfTrailingZeros(used);
-            if (best < 0
-                    || takenLots[each] > takenLots[best]
+        int best = 0;
+        for (int each = 1; each < venues; each++) {
+            if (takenLots[each] > takenLots[best]
                     || takenLots[each] == takenLots[best] && takenCost[each] < takenCost[best]) {
                 best = each;
             }
         }
-        return best;
+        return venues == 0 || takenLots[best] == 0 ? -1 : best;
+    }
+
+    private void reset() {
+        for (int each = 0; each < venues; each++) {
+            takenLots[each] = 0;
+            takenCost[each] = 0;
+        }
     }
 
     private long take(int level, long maxLots) {
@@ -95,22 +99,21 @@ public final class Ladder {
             taken -= taken % stepLots[at];
         }
         if (taken > 0) {
-            takenLots[at] = takenLots(at) + taken;
-            takenCost[at] = takenCostMicros(at) + taken * cost[level];
+            takenLots[at] += taken;
+            takenCost[at] += taken * cost[level];
             worstPrice[at] = price[level];
-            usedVenues |= 1L << at;
         }
         return taken;
     }
 
     /** What the last {@link #sweep} or {@link #cheapestVenue} took at a venue. */
     public long takenLots(int venueIndex) {
-        return (usedVenues >>> venueIndex & 1) == 0 ? 0 : takenLots[venueIndex];
+        return takenLots[venueIndex];
     }
 
     /** The net cost of those lots. */
     public long takenCostMicros(int venueIndex) {
-        return (usedVenues >>> venueIndex & 1) == 0 ? 0 : takenCost[venueIndex];
+        return takenCost[venueIndex];
     }
 
     /** The price of the last of those lots. */

@@ -66,15 +66,15 @@ final class BrokerLoop {
 
     /** Applies a request. */
     CompletableFuture<OrderView> request(Input.Request request) {
-        return call(() -> engine.apply(clockNs.getAsLong(), request));
+        return call(() -> engine.apply(clockNs.getAsLong(), request), true);
     }
 
-    /** Reads the state. */
+    /** Reads the state. A query that fails has changed nothing, so the broker goes on. */
     <T> CompletableFuture<T> read(Function<Reports, T> query) {
-        return call(() -> query.apply(engine.broker().reports()));
+        return call(() -> query.apply(engine.broker().reports()), false);
     }
 
-    private <T> CompletableFuture<T> call(Supplier<T> work) {
+    private <T> CompletableFuture<T> call(Supplier<T> work, boolean writes) {
         CompletableFuture<T> result = new CompletableFuture<>();
         waiting.add(result);
         if (stopping || waiting.size() > MAX_WAITING_REQUESTS) {
@@ -86,7 +86,10 @@ final class BrokerLoop {
             try {
                 T value = work.get();
                 answers.add(() -> result.complete(value));
-            } catch (BrokerException e) {
+            } catch (RuntimeException e) {
+                if (writes && !(e instanceof BrokerException)) {
+                    throw e;
+                }
                 answers.add(() -> result.completeExceptionally(e));
             }
             answers.add(() -> waiting.remove(result));
