@@ -43,7 +43,7 @@ export function Ticket({ apiKey, texts, desk, instrument, onInstrument, onSent }
   const clients = desk.accounts.map((account) => account.client).filter((name) => name !== 'house');
   const [client, setClient] = useState(clients[0] ?? '');
   const [strategy, setStrategy] = useState('sweep');
-  const [fields, setFields] = useState<Record<string, string>>({ lots: '1500' });
+  const [fields, setFields] = useState<Record<string, string>>({ lots: '250' });
   const [error, setError] = useState('');
   const names = strategies.find((each) => each.name === strategy)?.parameters ?? [];
   const send = (side: Order['side']) => {

@@ -28,7 +28,7 @@ public final class BrokerDemo implements DemoService {
     private static final List<String> CLIENTS = List.of("ai-lab", "gpu-cloud");
     private static final long FUNDS_MICROS = 1_000_000 * Amounts.MILLION;
     private static final long TICK_MICROS = 1_000;
-    private static final long LEVEL_LOTS = 100;
+    private static final long LEVEL_LOTS = 25;
     private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final String CONFIG = """
             data = data
