@@ -1,5 +1,13 @@
 package org.calx.gateway.client;
 
+import org.calx.model.OptionType;
+import org.calx.model.OptionTerms;
+import org.calx.model.InstrumentSpec;
+import org.calx.model.InstrumentNames;
+import java.util.stream.Stream;
+import java.util.stream.IntStream;
+import java.util.stream.Collectors;
+import java.time.LocalDate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.calx.gateway.rate.Rate;
@@ -10,6 +18,33 @@ import tools.jackson.databind.JsonNode;
 
 /** What happens at the limits of the edge. */
 class LimitsTest {
+
+    @Test
+    void aKeyThatMayTradeHasMoreThan500Channels() {
+        try (GatewayVenue venue = new GatewayVenue();
+                TestClient client = new TestClient(venue)) {
+            String channels = IntStream.rangeClosed(3, 15)
+                    .mapToObj(id -> listCall(venue, id))
+                    .flatMap(symbol -> Stream.of(1, 2, 5, 10, 25).map(group -> "book." + symbol + "." + group))
+                    .flatMap(book -> Stream.of(1, 5, 10, 20).map(depth -> book + "." + depth))
+                    .flatMap(book -> Stream.of(book + ".100ms", book + ".agg2"))
+                    .collect(Collectors.joining("\",\"", "{\"channels\":[\"", "\"]}"));
+            venue.awaitGateway();
+
+            assertThat(client.call("public/subscribe", channels).toString()).contains("too_many_subscriptions");
+            client.signIn(GatewayVenue.KEY, GatewayVenue.SECRET);
+            assertThat(client.call("public/subscribe", channels).get("result")).hasSize(13 * 5 * 4 * 2);
+        }
+    }
+
+    private static String listCall(GatewayVenue venue, int id) {
+        long strikeMicros = id * 250_000L;
+        int end = (int) LocalDate.of(2026, 12, 31).toEpochDay();
+        String symbol = InstrumentNames.option(GatewayVenue.SYMBOL, strikeMicros, OptionType.CALL);
+        OptionTerms terms = new OptionTerms(1, OptionType.CALL, strikeMicros);
+        venue.done(venue.operator.listInstrument(new InstrumentSpec(id, symbol, 1, end - 30, end, end, 730, 200_000, terms)));
+        return symbol;
+    }
 
     @Test
     void tooManySubscriptionsAreRefusedWhole() {
