@@ -1,7 +1,5 @@
 package org.calx.finance;
 
-import static org.assertj.core.api.Assertions.within;
-
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
