@@ -33,8 +33,8 @@ export type Methods = {
   /** Returns what the service could take from the account. */ 'private/finance.get_account': { params: Record<string, never>; result: Account };
   /** Lists the account's titles to GPUs. */ 'private/finance.get_titles': { params: Record<string, never>; result: Array<TitleView> };
   /** Creates a title for each graded node that has none, and lists the account's titles. */ 'private/finance.register_titles': { params: { statement: string; signature: string }; result: Array<TitleView> };
-  /** Gives an unpledged title to another account. */ 'private/finance.transfer_title': { params: { title_id: number; to_account: number; reference: string }; result: TitleView };
-  /** Lists the account's loans, open requests, and loans whose collateral is for sale. */ 'private/finance.get_loans': { params: Record<string, never>; result: Array<LoanView> };
+  /** Gives an unpledged title to another account. */ 'private/finance.transfer_title': { params: { title_id: number; to_account: number; reference: string; request_id?: string }; result: TitleView };
+  /** Lists the account's loans, open requests, pooled loans, and loans whose collateral is for sale. */ 'private/finance.get_loans': { params: Record<string, never>; result: Array<LoanView> };
   /** Pledges GPUs and offers a loan's terms to lenders. */ 'private/finance.request_loan': { params: { request_id: string; terms: LoanTerms; lender?: number }; result: LoanView };
   /** Withdraws a request, or gives up what is undrawn. */ 'private/finance.cancel_loan': { params: { request_id: string; id: number }; result: LoanView };
   /** Accepts a request, and holds its commitment and hedge line. */ 'private/finance.fund_loan': { params: { request_id: string; id: number }; result: LoanView };

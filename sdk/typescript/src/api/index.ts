@@ -1,8 +1,12 @@
 // Generated from the API's declarations by GeneratedSdkTest. Do not edit.
 import type * as exchange from './exchange.js';
 export type { exchange };
+import type * as analytics from './analytics.js';
+export type { analytics };
 import type * as bridge from './bridge.js';
 export type { bridge };
+import type * as contracts from './contracts.js';
+export type { contracts };
 import type * as finance from './finance.js';
 export type { finance };
 import type * as grid from './grid.js';
@@ -13,5 +17,5 @@ import type * as records from './records.js';
 export type { records };
 import type * as supervision from './supervision.js';
 export type { supervision };
-export type Methods = exchange.Methods & bridge.Methods & finance.Methods & grid.Methods & identity.Methods & records.Methods & supervision.Methods;
-export type Channels = exchange.Channels | bridge.Channels | finance.Channels | grid.Channels | identity.Channels | records.Channels | supervision.Channels;
+export type Methods = exchange.Methods & analytics.Methods & bridge.Methods & contracts.Methods & finance.Methods & grid.Methods & identity.Methods & records.Methods & supervision.Methods;
+export type Channels = exchange.Channels | analytics.Channels | bridge.Channels | contracts.Channels | finance.Channels | grid.Channels | identity.Channels | records.Channels | supervision.Channels;

@@ -1,0 +1,17 @@
+"""Generated from the API's declarations by GeneratedSdkTest. Do not edit."""
+
+# fmt: off
+# ruff: noqa
+from collections.abc import Mapping, Sequence
+from decimal import Decimal
+from typing import Any
+
+from typing_extensions import NotRequired, TypedDict
+
+from calx.request import Price, Request
+
+AnalyticsPrice = TypedDict("AnalyticsPrice", {"date": "str", "price": "Decimal"})
+Horizon = TypedDict("Horizon", {"steps": "int", "price": "Decimal", "low": NotRequired["Decimal"], "high": NotRequired["Decimal"], "uses_factors": "bool", "scored": "int", "error": NotRequired["Decimal"], "last_value_error": NotRequired["Decimal"], "factors_error": NotRequired["Decimal"], "coverage": NotRequired["Decimal"]})
+Outlook = TypedDict("Outlook", {"product": "str", "currency": "str", "products": "list[str]", "fixings": "list[AnalyticsPrice]", "curve": "list[AnalyticsPrice]", "factors": "list[str]", "horizons": "list[Horizon]"})
+
+def get_outlook(*, product: str | None = None) -> Request[Outlook]: "Returns an index, its forward curve and its forecasts."; return Request("public/analytics.get_outlook", locals())
