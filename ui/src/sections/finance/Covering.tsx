@@ -56,7 +56,7 @@ interface Policy {
   state: Word;
   holder: number;
   terms: {
-    supply?: { delivery_id: number; gpu_hours: number };
+    supply?: { delivery_id: number; gpu_hours: number; penalty: number };
     put?: { index: string; gpus: number; strike: number; expiry: string };
   };
   quote: { premium: number; collateral: number };
@@ -82,7 +82,7 @@ export function Policies() {
         cover: ({ terms: { supply, put } }) =>
           put
             ? `${put.gpus} × ${put.index}, ${t.strike} ${money(put.strike)}, ${put.expiry}`
-            : `${t.delivery} ${supply?.delivery_id}, ${supply?.gpu_hours} ${t.gpuHours}`,
+            : `${t.delivery} ${supply?.delivery_id}, ${supply?.gpu_hours} ${t.gpuHours}, ${t.penalty} ${money(supply?.penalty)}`,
         collateral: (row) => money(row.quote.collateral),
         modelPrice: (row) => money(row.quote.premium),
         premium: (row) => money(row.premium),

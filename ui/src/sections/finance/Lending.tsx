@@ -11,31 +11,46 @@ interface Loan {
   borrower: number;
   lender?: number;
   gpus: number;
+  grades: string[];
+  simulated: boolean;
   collateral_value?: number;
   undrawn: number;
   instalment: number;
   reserve: number;
-  terms: { model: string; commitment: number; rate: number; months: number; hedge_line: number };
+  terms: {
+    model: string;
+    commitment: number;
+    rate: number;
+    months: number;
+    hedge_line: number;
+    running_cost: number;
+    life_months: number;
+    draw_days: number;
+    grace_days: number;
+  };
   loan: { outstanding: number; arrears: number };
   line: { outstanding: number; arrears: number };
   covenants: { covenant: { ratio: string; limit: number }; state: Word; value?: number }[];
   auction?: { min_bid: number };
 }
 
+const lines = (...texts: (string | false)[]) => texts.map((text, at) => <div key={at}>{text}</div>);
+
 export function Loans() {
   const { t, format, money, percent, me, asking, button, form, send, fault } = useFinance();
   const loans = usePolled<Loan[]>('private/finance.get_loans');
-  const actions = ({ id, state, borrower, lender, terms, undrawn, covenants, auction, instalment }: Loan) => {
+  const actions = ({ id, state, borrower, lender, terms, undrawn, covenants, auction, instalment, loan }: Loan) => {
     const isBreached =
       state === 'active' && covenants.some((test) => test.state === 'breached' || test.state === 'uncured');
     // A draw allows its principal and an upper bound of its interest.
     const repayment = (amount: number) => amount * (1 + (terms.rate * (terms.months + 1)) / 12) + terms.hedge_line;
+    const payoff = loan.outstanding + loan.arrears + instalment + terms.hedge_line;
     return borrower === me ? (
       <>
         {state === 'requested' && button('cancel', () => send('cancel_loan', { id }))}
         {undrawn > 0 && asking('draw', 'amount', undrawn, (amount) => send('draw', { id, amount }, repayment(amount)))}
         {isBreached && asking('cure', 'amount', instalment, (amount) => send('cure', { id, amount }, amount))}
-        {(state === 'active' || auction) && button('prepay', () => send('prepay', { id }))}
+        {(state === 'active' || auction) && button('prepay', () => send('prepay', { id }, payoff))}
       </>
     ) : (
       <>
@@ -67,9 +82,17 @@ export function Loans() {
         id: (loan) => loan.id,
         state: (loan) => t[loan.state],
         parties: (loan) => `${loan.lender ?? '…'} → ${loan.borrower}`,
-        gpus: (loan) => `${loan.gpus} ${loan.terms.model}`,
-        value: (loan) => money(loan.collateral_value),
-        terms: ({ terms }) => `${money(terms.commitment)}, ${percent(terms.rate)} × ${terms.months}`,
+        gpus: (loan) => lines(`${loan.gpus} ${loan.terms.model}`, loan.grades.join(', '), loan.simulated && t.simulated),
+        // The borrower chooses the life and the cost, and they decide the value.
+        value: ({ collateral_value, terms }) =>
+          lines(money(collateral_value), `${t.life} ${terms.life_months}`, `${t.runningCost} ${terms.running_cost}`),
+        terms: ({ terms }) =>
+          lines(
+            `${money(terms.commitment)}, ${percent(terms.rate)} × ${terms.months}`,
+            terms.hedge_line > 0 && `${t.line} ${money(terms.hedge_line)}`,
+            `${t.drawDays} ${terms.draw_days}`,
+            `${t.graceDays} ${terms.grace_days}`,
+          ),
         outstanding: ({ loan, line }) => money(loan.outstanding + line.outstanding),
         instalment: (loan) => money(loan.instalment),
         reserve: (loan) => money(loan.reserve),
@@ -97,7 +120,7 @@ export function Loans() {
             hedge_line: number('line'),
             covenants: [
               { ratio: 'dscr', limit: decimal('minCover') },
-              ...(number('hedgeLots') > 0 ? [{ ratio: 'hedge', limit: 1 }] : []),
+              ...(number('hedgeLots') > 0 ? [{ ratio: 'hedge', limit: 1, first_month: 0 }] : []),
             ],
           },
         }),

@@ -37,7 +37,8 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * A lender and a borrower, who use the public API alone. The lender funds one of the borrower's two requests and leaves the other to visitors.
- * The borrower's machines are too dear to be rented, so it breaches its cover each month, and cures that with cash.
+ * The borrower draws more than its loan-to-value covenant allows, and its machines are too dear to be rented, so it also breaches its cover
+ * each month. It cures both with cash.
  */
 final class SimulatedCredit implements AutoCloseable {
     private static final long TICK_NS = TimeUnit.SECONDS.toNanos(3);
@@ -106,7 +107,8 @@ final class SimulatedCredit implements AutoCloseable {
     private long request(String requestId) {
         List<Covenant> covenants = List.of(
                 new Covenant(Ratio.DSCR, new BigDecimal("1.15"), 1, 1, 10, Consequence.TRAP_CASH),
-                new Covenant(Ratio.LTV, new BigDecimal("0.80"), 1, 1, 10, Consequence.DEFAULT));
+                new Covenant(Ratio.LTV, new BigDecimal("0.35"), 1, 0, 3, Consequence.TRAP_CASH),
+ new Covenant(Ratio.LTV, new BigDecimal("0.80"), 1, 0, 10, Consequence.DEFAULT));
         LoanTerms terms = new LoanTerms(
                 "H100",
                 8,
@@ -136,11 +138,11 @@ final class SimulatedCredit implements AutoCloseable {
                 && loan.poolId().isEmpty()) {
             securitise(loan);
         }
-        if (loan.covenants().getFirst().state() == CovenantState.UNCURED) {
+        if (loan.covenants().stream().anyMatch(covenant -> covenant.state() == CovenantState.UNCURED)) {
             call(
                     borrower,
                     "finance.cure",
-                    new ActWith("cure " + loan.id() + " " + loan.nextDueS().orElse(0L), loan.id(), CURE));
+                    new ActWith("cure " + loan.id() + " " + loan.nextDueS().orElse(0L) + " " + loan.reserve(), loan.id(), CURE));
         }
     }
 

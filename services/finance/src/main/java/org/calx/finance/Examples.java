@@ -74,6 +74,8 @@ final class Examples {
             Optional.empty(),
             LOAN_TERMS,
             8,
+            List.of("A"),
+            false,
             Optional.of(number("176896.00")),
             ZERO,
             new ClaimView(number("100000.00"), ZERO, ZERO, number("100000.00"), ZERO, ZERO),

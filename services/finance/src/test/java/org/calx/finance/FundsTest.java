@@ -8,6 +8,7 @@ import static org.calx.finance.Venue.FEBRUARY;
 import static org.calx.finance.Venue.INVESTOR;
 import static org.calx.finance.Venue.MARCH;
 
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.LinkedHashSet;
@@ -75,6 +76,22 @@ class FundsTest extends VenueTestBase {
         assertThat(fund.positions()).isEmpty();
         assertThat(venue.gain(INVESTOR).doubleValue())
                 .isCloseTo(fund.nav().doubleValue() * 0.999 * 7_300 - 182_682.5, within(0.01));
+    }
+
+    @Test
+    void aNewInvestorDoesNotPayForTheLossOfOneWhoHasLeft() {
+        venue.act(INVESTOR, "create_units", "'symbol': 'H100-2X', 'amount': 182700");
+        nextDay(250);
+        venue.act(INVESTOR, "redeem_units", "'symbol': 'H100-2X', 'units': 7300");
+        settle(venue, 250);
+        venue.minute();
+        venue.pass(Duration.ofDays(1));
+        venue.phase(MarketPhase.OPEN);
+        venue.act(CUSTOMER, "create_units", "'symbol': 'H100-2X', 'amount': 100000");
+        BigDecimal bought = nextDay(245).nav();
+
+        assertThat(nextDay(245).nav().doubleValue()).isCloseTo(bought.doubleValue(), within(0.05));
+        assertThat(venue.gain(INVESTOR).doubleValue()).as("200 lots of 730 hours lost 0.05").isCloseTo(-7_300, within(200.0));
     }
 
     @Test

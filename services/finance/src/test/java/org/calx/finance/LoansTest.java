@@ -108,7 +108,7 @@ class LoansTest extends VenueTestBase {
                 .isCloseTo(minimum.doubleValue() / 2, within(0.01));
         venue.act(CUSTOMER, "bid", "'id': 1, 'amount': 55000");
         assertThatThrownBy(() -> venue.act(INVESTOR, "bid", "'id': 1, 'amount': 55000"))
-                .hasMessageContaining("55000.01");
+                .hasMessageContaining("55550.00");
         venue.act(INVESTOR, "bid", "'id': 1, 'amount': 60000");
         venue.pass(Duration.ofDays(7));
         assertThat(venue.loan(id).state()).isEqualTo(LoanState.FORECLOSED);

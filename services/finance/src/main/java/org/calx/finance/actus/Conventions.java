@@ -16,9 +16,11 @@ final class Conventions {
 
     private final String dayCount;
     private final String businessDays;
+    private final LocalDate maturity;
 
     Conventions(Terms terms) {
-        dayCount = terms.required("dayCountConvention", Terms.oneOf("AA", "A360", "A365", "30E360"));
+        dayCount = terms.required("dayCountConvention", Terms.oneOf("AA", "A360", "A365", "30E360", "30E360ISDA", "28E336"));
+        maturity = terms.time("maturityDate").map(Conventions::day).orElse(null);
         boolean hasWeekends = "MF"
                 .equals(terms.optional("calendar", Terms.oneOf("NC", "MF", "NOCALENDAR"))
                         .orElse("NC"));
@@ -56,6 +58,8 @@ final class Conventions {
             case "A360" -> ratio(ChronoUnit.DAYS.between(start, end), 360);
             case "A365" -> ratio(ChronoUnit.DAYS.between(start, end), 365);
             case "30E360" -> ratio(days360(end) - days360(start), 360);
+            case "30E360ISDA" -> ratio(evenDays(end, 30) - evenDays(start, 30), 360);
+            case "28E336" -> ratio(evenDays(end, 28) - evenDays(start, 28), 336);
             default -> actualYears(end).subtract(actualYears(start));
         };
     }
@@ -67,6 +71,12 @@ final class Conventions {
 
     private static long days360(LocalDate day) {
         return 360L * day.getYear() + 30L * day.getMonthValue() + Math.min(30, day.getDayOfMonth());
+    }
+
+    /** Counts in months of one length. A month's last day completes it, except in a February in which the contract matures. */
+    private long evenDays(LocalDate day, int monthDays) {
+        boolean isLast = day.getDayOfMonth() == day.lengthOfMonth() && !(day.equals(maturity) && day.getMonthValue() == 2);
+        return (12L * day.getYear() + day.getMonthValue()) * monthDays + (isLast ? monthDays : Math.min(monthDays, day.getDayOfMonth()));
     }
 
     private static BigDecimal actualYears(LocalDate day) {

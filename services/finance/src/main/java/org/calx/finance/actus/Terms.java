@@ -1,5 +1,6 @@
 package org.calx.finance.actus;
 
+import java.util.stream.Stream;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -38,7 +39,7 @@ record Terms(JsonNode json) {
         return optional(name, Terms::parseNumber);
     }
 
-    /** An array term, which may also be written as a single value. */
+    /** An array term, which may also be written as a single value, or as text such as {@code "[20, 60]"}. */
     <T> List<T> list(String name, Function<String, T> parser) {
         JsonNode value = json.path(name);
         return (value.isArray() ? value.valueStream().toList() : List.of(value))
@@ -46,6 +47,9 @@ record Terms(JsonNode json) {
                         .map(item -> item.isContainer()
                                 ? item.toString()
                                 : item.isNull() ? "" : item.asString("").strip())
+                        .flatMap(text -> name.startsWith("array") && text.startsWith("[") && text.endsWith("]")
+                                ? Stream.of(text.substring(1, text.length() - 1).split(",")).map(String::strip)
+                                : Stream.of(text))
                         .filter(text -> !text.isEmpty())
                         .map(text -> parse(name, text, parser))
                         .toList();

@@ -27,6 +27,15 @@ public record Covenants(Books books, Facility loan) {
         }
     }
 
+    /** Tests the covenants that apply from the start. */
+    void testAtDraw() {
+        for (int index = 0; index < loan.checks.size(); index++) {
+            if (loan.terms.covenants().get(index).firstMonth() == 0) {
+                test(loan.terms.covenants().get(index), loan.checks.get(index));
+            }
+        }
+    }
+
     /** Tests the breached covenants again, so that a cure counts at once. */
     void retest() {
         for (int index = 0; index < loan.checks.size(); index++) {

@@ -140,8 +140,9 @@ public final class Facility extends Document {
         return checks.stream().anyMatch(check -> check.state == CovenantState.UNCURED);
     }
 
-    /** The lowest bid that its auction accepts. */
+    /** The lowest bid that its auction accepts. A step of 1 % makes it costly to keep the auction open. */
     long nextBidMicros() {
-        return Math.max(minBidMicros, bid.micros() + Money.CENT_MICROS);
+        long stepMicros = Math.ceilDiv(bid.micros(), 100 * Money.CENT_MICROS) * Money.CENT_MICROS;
+        return Math.max(minBidMicros, bid.micros() + stepMicros);
     }
 }

@@ -26,7 +26,8 @@ record Hedge(Books books, Facility loan) {
         long hours = positions()
                 .mapToLong(position -> {
                     OptionTerms option = position.instrument().spec.option();
-                    return option == null ? -position.units() : option.type() == OptionType.PUT ? position.units() : 0;
+                    boolean isPut = option != null && option.type() == OptionType.PUT;
+ return isFuture(position) ? -position.units() : isPut ? position.units() : 0;
                 })
                 .sum();
         return requiredLots == 0
@@ -37,7 +38,7 @@ record Hedge(Books books, Facility loan) {
     /** Covers a margin shortfall, as far as the futures' loss explains it. */
     void drawLine() {
         long shortfallMicros = books.cash.marginShortfallMicros(loan.accountId);
-        if (shortfallMicros == 0 || loan.lineCash.micros() == 0 || books.cash.isMoving(loan.accountId)) {
+        if (shortfallMicros == 0 || loan.lineCash.micros() == 0 || !books.cash.isActive(loan.counterparty) || books.cash.isMoving(loan.accountId)) {
             return;
         }
         Pot cash = loan.lineCash.take(Math.min(shortfallMicros, unfinancedLossMicros()));
@@ -54,13 +55,19 @@ record Hedge(Books books, Facility loan) {
 
     private long unfinancedLossMicros() {
         long lossMicros = -positions()
-                .filter(position -> !position.instrument().spec.isOption() && position.lots() < 0)
+                .filter(position -> isFuture(position) && position.lots() < 0
+                        && position.instrument().product.spec.currency() == books.settings.currency())
                 .mapToLong(PositionView::sinceEntryMicros)
                 .sum();
         return Math.max(0, lossMicros)
                 - loansOnModel()
                         .mapToLong(each -> each.line.outstanding - each.line.principalDue)
                         .sum();
+    }
+
+    /** A payoff is none: it may pay anything. */
+    private static boolean isFuture(PositionView position) {
+        return position.instrument().spec.kind().isOutright();
     }
 
     private Stream<Facility> loansOnModel() {

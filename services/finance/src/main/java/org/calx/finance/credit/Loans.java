@@ -75,6 +75,7 @@ public record Loans(Books books) {
                 each -> each.state != LoanState.REQUESTED || each.counterparty == 0 || each.counterparty == lender);
         Books.require(loan.state == LoanState.REQUESTED, "it is no longer requested");
         Books.require(loan.accountId != lender, "an account cannot lend to itself");
+        books.cash.requireActive(loan.accountId, "the borrower's");
         books.cash.hold(
                 Purpose.FUNDING,
                 id,
@@ -106,6 +107,10 @@ public record Loans(Books books) {
         Books.require(
                 loan.dueMicros() == 0 && loan.checks.stream().noneMatch(Facility.Check::isBreached),
                 "the loan is in arrears or breaches a covenant");
+        books.cash.requireActive(borrower, "the borrower's");
+        books.cash.requireActive(loan.counterparty, "the lender's");
+        // The draw would pay the borrower's debt to the clearing house.
+        Books.require(books.cash.marginShortfallMicros(borrower) == 0, "the borrower lacks margin");
         Books.require(loan.draws.size() < MAX_DRAWS, "a loan has at most " + MAX_DRAWS + " draws");
         if (loan.draws.isEmpty()) {
             loan.months.add(new Facility.Month());
@@ -121,6 +126,7 @@ public record Loans(Books books) {
         Pot cash = loan.undrawn.take(micros);
         loan.reserve.add(cash.take(loan.reserveShortfallMicros()));
         books.cash.pay(Purpose.DRAW, loan.id, cash, borrower);
+        new Covenants(books, loan).testAtDraw();
         return loan.id;
     }
 
@@ -132,11 +138,11 @@ public record Loans(Books books) {
         return loan.id;
     }
 
-    /** Books a cure to the last tested month. */
+    /** Books a cure to the last month that has ended, or else to the first. */
     public void onCure(Cash.Held held) {
         Facility loan = books.get(Facility.class, held.documentId());
         if (loan.state == LoanState.ACTIVE) {
-            loan.months.get(loan.months.size() - 2).cureMicros += held.pot().micros();
+            loan.months.get(Math.max(0, loan.months.size() - 2)).cureMicros += held.pot().micros();
             loan.reserve.add(held.pot());
             new Covenants(books, loan).retest();
         }
@@ -147,6 +153,7 @@ public record Loans(Books books) {
         Facility loan = books.get(Facility.class, id, each -> each.counterparty == lender);
         Books.require(loan.state == LoanState.ACTIVE, "it is not active");
         Books.require(loan.poolId == 0, "it belongs to a pool's investors");
+        books.cash.requireActive(lender, "the");
         loan.checks.stream().filter(Facility.Check::isBreached).forEach(check -> check.state = CovenantState.WAIVED);
         return id;
     }
@@ -213,6 +220,7 @@ public record Loans(Books books) {
                 loan.auctionEndsS,
                 Money.decimal(loan.nextBidMicros()),
                 Optional.of(loan.bid.micros()).filter(micros -> micros > 0).map(Money::decimal));
+        List<Title> titles = new Titles(books).pledgedTo(loan);
         return new LoanView(
                 id,
                 loan.state,
@@ -221,6 +229,8 @@ public record Loans(Books books) {
                 Optional.of(loan.poolId).filter(pool -> pool != 0),
                 loan.terms,
                 loan.gpus,
+                titles.stream().map(title -> title.grade).distinct().sorted().toList(),
+                titles.stream().anyMatch(title -> title.simulated),
                 Optional.of(loan)
                         .filter(Facility::isOpen)
                         .flatMap(_ -> new Covenants(books, loan).collateralValue())

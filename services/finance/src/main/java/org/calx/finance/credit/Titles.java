@@ -85,7 +85,7 @@ public record Titles(Books books) {
                 .isEmpty()) {
             throw ApiException.invalid("to_account", "is no open account");
         }
-        requireActive(accountId);
+        books.cash.requireActive(accountId, "the");
         Books.require(title.loanId == 0, "it is pledged to loan " + title.loanId);
         requireFree(accountId, title.model, title.gpus());
         title.transfer(request.toAccount(), request.reference());
@@ -93,14 +93,11 @@ public record Titles(Books books) {
         return title;
     }
 
-    /** @throws ApiException if the account is restricted or frozen, so that none of its assets may leave it */
-    private void requireActive(int accountId) {
-        Books.require(books.cash.isActive(accountId), "the account is restricted or frozen");
-    }
+    
 
     /** Pledges whole titles with a valid grade, oldest first. */
     void pledge(Facility loan, long realS) {
-        requireActive(loan.accountId);
+        books.cash.requireActive(loan.accountId, "the");
         List<Title> chosen = new ArrayList<>();
         for (Title title : of(loan.accountId, loan.model()).toList()) {
             if (loan.gpus < loan.terms.gpus() && title.loanId == 0 && title.gradeExpiresS > realS) {

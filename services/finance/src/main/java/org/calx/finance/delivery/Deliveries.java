@@ -54,7 +54,7 @@ public final class Deliveries {
     }
 
     private static void update(Books books, ExchangeEvent.DeliveryChanged changed, long paidMicros) {
-        Delivery delivery = books.find(Delivery.class, changed.deliveryId()).orElseGet(() -> create(books, changed));
+        Delivery delivery = books.find(Delivery.class, changed.deliveryId()).orElseGet(() -> create(books, changed, paidMicros));
         delivery.running = changed.status() == DeliveryStatus.RUNNING;
         delivery.meteredHours = changed.meteredHours();
         delivery.deliveredGpuHours = changed.deliveredGpuHours();
@@ -67,7 +67,7 @@ public final class Deliveries {
                 : changed.failedGpuHours();
     }
 
-    private static Delivery create(Books books, ExchangeEvent.DeliveryChanged changed) {
+    private static Delivery create(Books books, ExchangeEvent.DeliveryChanged changed, long paidMicros) {
         Delivery delivery = new Delivery();
         delivery.id = changed.deliveryId();
         delivery.counterparty = changed.buyerAccountId();
@@ -79,6 +79,8 @@ public final class Deliveries {
                 .orElse(0);
         delivery.gpus = changed.gpus();
         delivery.priceMicros = changed.priceMicros();
+        // A pruned recording lacks the earlier payments. Hours delivered by then count as paid, so that nobody buys them.
+        delivery.paidMicros = changed.deliveredGpuHours() * changed.priceMicros() - paidMicros;
         delivery.certifiedGpus = Math.min(
                 changed.gpus(),
                 books.venue.obligations().capacities().stream()

@@ -121,8 +121,7 @@ public record Policies(Books books) {
     }
 
     private boolean isWanted(Policy policy) {
-        return policy.state == DealState.OFFERED
-                && policy.terms
+        return policy.state == DealState.OFFERED && books.cash.isActive(policy.accountId) && policy.terms
                         .supply()
                         .map(cover -> delivery(cover).running)
                         .orElseGet(() -> today()
@@ -158,6 +157,8 @@ public record Policies(Books books) {
 
     private void advance(Policy policy, SupplyCover cover) {
         Delivery delivery = delivery(cover);
+        // Hours that were missing before the cover began, and have been made up since, must not reduce later claims.
+        policy.countedGpuHours = Math.min(policy.countedGpuHours, delivery.failedGpuHours + delivery.shortGpuHours);
         long gpuHours = Math.clamp(
                 delivery.failedGpuHours - policy.countedGpuHours, 0, cover.gpuHours() - policy.claimedGpuHours);
         policy.countedGpuHours += gpuHours;

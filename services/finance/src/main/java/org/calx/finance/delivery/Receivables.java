@@ -45,6 +45,7 @@ public record Receivables(Books books) {
 
     /** Shows a receivable to investors. A delivery has one at a time. */
     public long offer(int seller, OfferReceivable request) {
+        books.cash.requireActive(seller, "the");
         Receivable receivable = new Receivable();
         receivable.terms = request.terms();
         receivable.quote = quote(seller, request.terms());
@@ -74,15 +75,16 @@ public record Receivables(Books books) {
         Receivable receivable = books.get(Receivable.class, id);
         Books.require(isForSale(receivable), "it is no longer offered");
         Books.require(receivable.accountId != investor, "it is your own");
+        Books.require(books.cash.allowanceMicros(receivable.accountId) >= receivable.faceMicros(), "the seller's allowance no longer covers the face value");
         books.cash.hold(Purpose.RECEIVABLE_PRICE, id, investor, receivable.priceMicros, 0);
         return id;
     }
 
-    /** An offer lapses once the delivery cannot pay its face value. */
+    /** An offer lapses once the delivery cannot pay its face value, or nothing can be collected from the seller. */
     private boolean isForSale(Receivable receivable) {
         Delivery delivery = books.get(Delivery.class, receivable.terms.deliveryId());
         return receivable.state == DealState.OFFERED
-                && delivery.running
+                && delivery.running && books.cash.isActive(receivable.accountId)
                 && books.venue
                         .listings()
                         .byId(delivery.instrumentId)

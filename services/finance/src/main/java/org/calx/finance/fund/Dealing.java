@@ -93,6 +93,9 @@ record Dealing(Books books, Settings.FundTerms terms, Fund fund, Market market) 
         for (PositionView position : positions(books, fund)) {
             assets += position.units() * position.instrument().lastSettlementMicros() - position.openValueMicros();
         }
+        if (assets < 0 && security.issued == 0) {
+            fund.writeDown(-assets);
+        }
         assets = Math.max(0, assets);
         // What the last investor left behind goes to the manager, not to the next one.
         long fee = security.issued == 0
@@ -140,7 +143,7 @@ record Dealing(Books books, Settings.FundTerms terms, Fund fund, Market market) 
         long change = 0;
         for (Fund.Order order :
                 fund.orders.stream().filter(each -> each.day() <= fund.day).toList()) {
-            long created = fund.navMicros == 0 ? 0 : order.cash().micros() / buyMicros;
+            long created = fund.navMicros == 0 || !books.cash.isActive(fund.accountId) ? 0 : order.cash().micros() / buyMicros;
             change += books.cash.pay(Purpose.CREATION, fund.id, order.cash().take(created * buyMicros), fund.accountId);
             books.cash.pay(Purpose.RETURN, fund.id, order.cash(), order.accountId());
             security.lock(order.accountId(), -order.units());

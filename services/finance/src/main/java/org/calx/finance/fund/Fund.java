@@ -1,5 +1,6 @@
 package org.calx.finance.fund;
 
+import org.calx.finance.state.Money;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -38,6 +39,16 @@ public final class Fund extends Document {
 
     /** A creation with cash, or a redemption of units. @param day the first business date whose NAV it may get */
     public record Order(int accountId, int day, Pot cash, long units) {}
+
+    /** Takes a loss that no unit bears off the unpaid fee, and then off the unpaid redemptions in proportion. */
+    void writeDown(long lossMicros) {
+        long ofFeeMicros = Math.min(lossMicros, feeOwedMicros);
+        feeOwedMicros -= ofFeeMicros;
+        long beforeMicros = redemptionsMicros();
+        long afterMicros = Math.max(0, beforeMicros - (lossMicros - ofFeeMicros));
+        owed.replaceAll((_, micros) -> Money.share(micros, afterMicros, beforeMicros));
+        owed.values().removeIf(micros -> micros == 0);
+    }
 
     long redemptionsMicros() {
         return owed.values().stream().mapToLong(Long::longValue).sum();

@@ -89,6 +89,7 @@ public record Funds(Books books) {
         Fund fund = dealing.fund();
         long micros = Money.wholeCents("amount", request.amount());
         Books.require(fund.navMicros > 0, "the fund has lost its assets");
+        books.cash.requireActive(fund.accountId, "the fund's");
         long roomMicros = dealing.terms().maxAssetsMicros()
                 - fund.navMicros * security(fund).issued
                 - fund.orders.stream().mapToLong(order -> order.cash().micros()).sum();

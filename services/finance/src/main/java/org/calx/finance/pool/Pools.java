@@ -80,15 +80,21 @@ public record Pools(Books books) {
         return pool.id;
     }
 
-    /** Pays the pools whose month has ended, once the instalments that are being collected have arrived. */
+    /** Pays the pools whose month has ended, once the month's instalments have been billed and collected. */
     public void advance() {
         for (Pool pool : books.open(Pool.class)) {
             if (books.nowS >= Books.plusMonths(pool.createdS, pool.reports.size())
-                    && loans(pool)
-                            .noneMatch(loan -> loan.collecting && loan.arrearsSinceS == 0 && loan.term.due() > 0)) {
+                    && loans(pool).noneMatch(loan -> isAwaited(pool, loan))) {
                 pay(pool);
             }
         }
+    }
+
+    /** A short month moves anniversaries past each other. Paying before an instalment is due would miss the senior coupon for no reason. */
+    private static boolean isAwaited(Pool pool, Facility loan) {
+        int period = pool.reports.size();
+        return loan.collecting && loan.arrearsSinceS == 0 && loan.term.due() > 0
+                || loan.running().anyMatch(draw -> Books.plusMonths(draw.timeS, draw.billedMonths - period + 1) <= pool.createdS);
     }
 
     private void pay(Pool pool) {

@@ -1,5 +1,7 @@
 package org.calx.finance.state;
 
+import java.util.Map;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import org.calx.api.event.ExchangeEvent;
@@ -18,6 +20,9 @@ public final class Cash {
             "SELECT id, purpose, document, account, to_account, micros, time_s, state, reason FROM movement WHERE ";
 
     private final Books books;
+
+    /** What this transaction has collected, by account. The view does not show it yet. */
+    private final Map<Integer, Long> collectedMicros = new HashMap<>();
 
     /**
      * The answer to a hold. Whatever its handler leaves in the pot is returned, so a handler ignores money that comes too late.
@@ -51,6 +56,11 @@ public final class Cash {
                 .find(accountId)
                 .filter(account -> account.status() == AccountStatus.ACTIVE)
                 .isPresent();
+    }
+
+    /** @throws ApiException unless the account is {@link #isActive active} @param whose such as "the lender's" */
+    public void requireActive(int accountId, String whose) {
+        Books.require(isActive(accountId), whose + " account is restricted or frozen");
     }
 
     /** How much more the account lets the service hold. */
@@ -95,8 +105,9 @@ public final class Cash {
     /** Holds as much of a debt as the account can pay. @return whether an answer will come */
     public boolean collect(Purpose purpose, long documentId, int accountId, long micros) {
         long possibleMicros = Math.min(
-                Math.min(micros, Money.MAX_MICROS), Math.min(allowanceMicros(accountId), freeMicros(accountId)));
+                Math.min(micros, Money.MAX_MICROS), Math.min(allowanceMicros(accountId), freeMicros(accountId)) - collectedMicros.getOrDefault(accountId, 0L));
         if (possibleMicros > 0) {
+            collectedMicros.merge(accountId, possibleMicros, Long::sum);
             start(purpose, documentId, accountId, 0, possibleMicros, 0);
         }
         return possibleMicros > 0;

@@ -37,7 +37,7 @@ public record Units(Books books) {
 
     /** @throws ApiException unless the account can part with these units */
     public void requireFree(Security security, int accountId, long units) {
-        Books.require(books.cash.isActive(accountId), "the account is restricted or frozen");
+        books.cash.requireActive(accountId, "the");
         if (units > security.free(accountId)) {
             throw FinanceErrors.NOT_COVERED.because("the account has " + security.free(accountId) + " free units");
         }

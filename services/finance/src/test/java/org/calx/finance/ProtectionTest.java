@@ -1,0 +1,143 @@
+package org.calx.finance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.calx.finance.Venue.BORROWER;
+import static org.calx.finance.Venue.CUSTOMER;
+import static org.calx.finance.Venue.INVESTOR;
+import static org.calx.finance.Venue.LENDER;
+
+import java.time.Duration;
+import org.calx.finance.api.Investing.PoolView;
+import org.calx.finance.api.Investing.Regime;
+import org.calx.finance.api.Lending.CovenantState;
+import org.calx.finance.api.Lending.LoanView;
+import org.calx.model.AccountStatus;
+import org.calx.model.ClearingOrder.MeterDelivery;
+import org.calx.model.ClearingOrder.MeterDeliveryHours;
+import org.calx.model.MarketPhase;
+import org.calx.model.Side;
+import org.junit.jupiter.api.Test;
+
+/** What protects lenders, investors and the insured when finance meets the rest of the venue. */
+class ProtectionTest extends VenueTestBase {
+    private void set(int account, AccountStatus status) {
+        venue.done(venue.operator.setAccountStatus(account, status));
+        venue.work();
+    }
+
+    private void assertRejected(int account, String method, String fields, String reason) {
+        assertThatThrownBy(() -> venue.act(account, method, fields)).hasMessageContaining(reason);
+    }
+
+    @Test
+    void nothingIsDrawnFromOrToAFrozenAccountOrToOneThatLacksMargin() {
+        venue.enrol(1);
+        venue.act(BORROWER, "request_loan", Venue.terms(""));
+        LoanView offered = venue.list(LENDER, "get_loans", LoanView.class).getFirst();
+        assertThat(offered.simulated()).isTrue();
+        assertThat(offered.grades()).containsExactly("A");
+        venue.act(LENDER, "fund_loan", "'id': 1");
+        venue.order(Venue.MAKER, Venue.MARCH, Side.BUY, 250, 10);
+        venue.order(BORROWER, Venue.MARCH, Side.SELL, 250, 10);
+        venue.drain(BORROWER, 2_190);
+
+        for (int account : new int[] {BORROWER, LENDER}) {
+            set(account, AccountStatus.FROZEN);
+            assertRejected(BORROWER, "draw", "'id': 1, 'amount': 1000", "frozen");
+            set(account, AccountStatus.ACTIVE);
+        }
+        venue.done(venue.operator.setMark(Venue.MARCH, 2_800_000));
+        assertRejected(BORROWER, "draw", "'id': 1, 'amount': 1000", "lacks margin");
+    }
+
+    @Test
+    void nobodyTakesAnOfferThatCannotBeCollectedOrWouldEmptyAFrozenAccount() {
+        DeliveriesTest.allocate(venue);
+        venue.act(BORROWER, "offer_receivable", "'terms': {'delivery_id': 1, 'face': 400}");
+        insure();
+
+        venue.allow(BORROWER, 0);
+        assertRejected(INVESTOR, "buy_receivable", "'id': 1", "allowance");
+        venue.allow(BORROWER, 400);
+        set(BORROWER, AccountStatus.FROZEN);
+        assertRejected(INVESTOR, "buy_receivable", "'id': 1", "no longer offered");
+        set(CUSTOMER, AccountStatus.FROZEN);
+        assertRejected(INVESTOR, "underwrite", "'id': 1", "not offered");
+        set(Venue.FUND, AccountStatus.FROZEN);
+        assertRejected(INVESTOR, "create_units", "'symbol': 'H100-2X', 'amount': 100", "frozen");
+    }
+
+    private void insure() {
+        venue.act(CUSTOMER, "request_policy", "'terms': {'supply': {'delivery_id': 1, 'gpu_hours': 40, 'penalty': 2, 'cap': 2}}, 'premium': 3");
+    }
+
+    @Test
+    void aCovenantFromMonthZeroIsTestedAtTheDrawAndCanBeCured() {
+        venue.enrol(1);
+        long id = venue.lend("'covenants': [{'ratio': 'ltv', 'limit': 0.3, 'first_month': 0}]");
+        assertThat(venue.loan(id).covenants().getFirst().state()).isEqualTo(CovenantState.BREACHED);
+
+        venue.act(BORROWER, "cure", "'id': 1, 'amount': 90000");
+        assertThat(venue.loan(id).covenants().getFirst().state()).isEqualTo(CovenantState.MET);
+    }
+
+    @Test
+    void twoLoansDoNotAskForTheSameCash() {
+        venue.enrol(2);
+        venue.lend("");
+        long second = venue.lend("");
+        venue.drain(BORROWER, 5_000);
+        venue.months(1);
+
+        assertThat(venue.loan(second).loan().arrears()).as("twice 3,226.72 less 5,000").isEqualByComparingTo("1453.44");
+    }
+
+    @Test
+    void aPoolOf28FebruaryWaitsForTheInstalmentOf31March() {
+        venue.pass(Duration.ofDays(16));
+        venue.enrol(1);
+        venue.lend("");
+        venue.months(1);
+        venue.act(LENDER, "create_pool", "'loan_ids': [1], 'terms': {'tranches': [{'share': 0.8, 'rate': 0.06}, {'share': 0.2, 'rate': 0}]}");
+        venue.months(1);
+        venue.pass(Duration.ofDays(3));
+        venue.minute();
+
+        PoolView pool = venue.list(LENDER, "get_pools", PoolView.class).getFirst();
+        assertThat(pool.report().regime()).isEqualTo(Regime.PRO_RATA);
+        assertThat(pool.report().collected()).isEqualByComparingTo("3226.72");
+    }
+
+    @Test
+    void hoursThatWerePaidBeforeTheRecordingBeginsCannotBeSold() {
+        DeliveriesTest.allocate(venue);
+        venue.pass(Duration.ofDays(2));
+        venue.phase(MarketPhase.OPEN);
+        venue.done(venue.operator.order(new MeterDeliveryHours(1, 0, 10, 8)));
+        venue.work();
+        venue.finance.runtime.transact(sql -> {
+            sql.update("DELETE FROM document WHERE kind = 'Delivery'");
+            return null;
+        });
+        venue.done(venue.operator.order(new MeterDeliveryHours(1, 10, 2, 8)));
+
+        assertRejected(BORROWER, "offer_receivable", "'terms': {'delivery_id': 1, 'face': 300}", "at most 240.00");
+    }
+
+    @Test
+    void anEarlierShortfallThatIsMadeUpDoesNotReduceAClaim() {
+        DeliveriesTest.allocate(venue, 12);
+        venue.pass(Duration.ofDays(2));
+        venue.done(venue.operator.order(new MeterDelivery(1, 0, 4)));
+        insure();
+        venue.act(INVESTOR, "underwrite", "'id': 1");
+        venue.done(venue.operator.order(new MeterDelivery(1, 1, 12)));
+        venue.minute();
+        venue.done(venue.operator.order(new MeterDelivery(1, 2, 4)));
+        venue.done(venue.operator.order(new MeterDeliveryHours(1, 3, 21, 8)));
+        venue.minute();
+
+        assertThat(venue.gain(INVESTOR)).as("the premium, less 4 hours at 2").isEqualByComparingTo("-5");
+    }
+}
