@@ -82,7 +82,8 @@ export function Loans() {
         id: (loan) => loan.id,
         state: (loan) => t[loan.state],
         parties: (loan) => `${loan.lender ?? '…'} → ${loan.borrower}`,
-        gpus: (loan) => lines(`${loan.gpus} ${loan.terms.model}`, loan.grades.join(', '), loan.simulated && t.simulated),
+        gpus: (loan) =>
+          lines(`${loan.gpus} ${loan.terms.model}`, loan.grades.join(', '), loan.simulated && t.simulated),
         // The borrower chooses the life and the cost, and they decide the value.
         value: ({ collateral_value, terms }) =>
           lines(money(collateral_value), `${t.life} ${terms.life_months}`, `${t.runningCost} ${terms.running_cost}`),

@@ -108,7 +108,7 @@ final class SimulatedCredit implements AutoCloseable {
         List<Covenant> covenants = List.of(
                 new Covenant(Ratio.DSCR, new BigDecimal("1.15"), 1, 1, 10, Consequence.TRAP_CASH),
                 new Covenant(Ratio.LTV, new BigDecimal("0.35"), 1, 0, 3, Consequence.TRAP_CASH),
- new Covenant(Ratio.LTV, new BigDecimal("0.80"), 1, 0, 10, Consequence.DEFAULT));
+                new Covenant(Ratio.LTV, new BigDecimal("0.80"), 1, 0, 10, Consequence.DEFAULT));
         LoanTerms terms = new LoanTerms(
                 "H100",
                 8,
@@ -142,7 +142,10 @@ final class SimulatedCredit implements AutoCloseable {
             call(
                     borrower,
                     "finance.cure",
-                    new ActWith("cure " + loan.id() + " " + loan.nextDueS().orElse(0L) + " " + loan.reserve(), loan.id(), CURE));
+                    new ActWith(
+                            "cure " + loan.id() + " " + loan.nextDueS().orElse(0L) + " " + loan.reserve(),
+                            loan.id(),
+                            CURE));
         }
     }
 

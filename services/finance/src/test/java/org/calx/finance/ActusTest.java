@@ -96,8 +96,12 @@ class ActusTest {
     /** The rule is that of section 4.16(h) of the 2006 ISDA Definitions. A day's interest is 1. */
     @Test
     void aMonthsLastDayCompletesItExceptInTheFebruaryOfMaturity() throws IOException {
-        ObjectNode terms = loan().put("contractType", "PAM").put("notionalPrincipal", 3600).put("dayCountConvention", "30E360ISDA")
-                .put("initialExchangeDate", "2027-08-31").put("maturityDate", "2029-02-28").put("endOfMonthConvention", "EOM")
+        ObjectNode terms = loan().put("contractType", "PAM")
+                .put("notionalPrincipal", 3600)
+                .put("dayCountConvention", "30E360ISDA")
+                .put("initialExchangeDate", "2027-08-31")
+                .put("maturityDate", "2029-02-28")
+                .put("endOfMonthConvention", "EOM")
                 .put("cycleOfInterestPayment", "P6ML1");
 
         assertThat(interest(terms)).containsExactly(180L, 180L, 178L);
@@ -105,16 +109,23 @@ class ActusTest {
     }
 
     private List<Long> interest(JsonNode terms) throws IOException {
-        return events(terms).stream().filter(event -> event.eventType() == EventType.IP).map(event -> Math.round(event.payoff().doubleValue())).toList();
+        return events(terms).stream()
+                .filter(event -> event.eventType() == EventType.IP)
+                .map(event -> Math.round(event.payoff().doubleValue()))
+                .toList();
     }
 
     @Test
     void anArrayMayBeWrittenAsText() throws IOException {
-        ObjectNode terms = loan().put("contractType", "LAX").put("arrayCycleAnchorDateOfPrincipalRedemption", "[2028-01-01, 2029-01-01]")
-                .put("arrayNextPrincipalRedemptionPayment", "[20, 60]").put("arrayIncreaseDecrease", "[DEC, DEC]");
+        ObjectNode terms = loan().put("contractType", "LAX")
+                .put("arrayCycleAnchorDateOfPrincipalRedemption", "[2028-01-01, 2029-01-01]")
+                .put("arrayNextPrincipalRedemptionPayment", "[20, 60]")
+                .put("arrayIncreaseDecrease", "[DEC, DEC]");
 
-        assertThat(events(terms)).filteredOn(event -> event.eventType() == EventType.PR)
-                .extracting(event -> event.payoff().intValueExact()).containsExactly(20, 60);
+        assertThat(events(terms))
+                .filteredOn(event -> event.eventType() == EventType.PR)
+                .extracting(event -> event.payoff().intValueExact())
+                .containsExactly(20, 60);
     }
 
     @Test

@@ -47,7 +47,10 @@ class DeliveriesTest extends VenueTestBase {
                 today,
                 8 * 24,
                 2_500_000,
-                2_000, 2_000, cureHours, 0,
+                2_000,
+                2_000,
+                cureHours,
+                0,
                 "H100.DLV-15JAN27")));
         venue.done(venue.operator.setMark(FORWARD, 2_500_000));
         venue.done(venue.operator.setRiskArray(FORWARD, 1, new long[16]));

@@ -91,7 +91,9 @@ class FundsTest extends VenueTestBase {
         BigDecimal bought = nextDay(245).nav();
 
         assertThat(nextDay(245).nav().doubleValue()).isCloseTo(bought.doubleValue(), within(0.05));
-        assertThat(venue.gain(INVESTOR).doubleValue()).as("200 lots of 730 hours lost 0.05").isCloseTo(-7_300, within(200.0));
+        assertThat(venue.gain(INVESTOR).doubleValue())
+                .as("200 lots of 730 hours lost 0.05")
+                .isCloseTo(-7_300, within(200.0));
     }
 
     @Test

@@ -69,7 +69,10 @@ class ProtectionTest extends VenueTestBase {
     }
 
     private void insure() {
-        venue.act(CUSTOMER, "request_policy", "'terms': {'supply': {'delivery_id': 1, 'gpu_hours': 40, 'penalty': 2, 'cap': 2}}, 'premium': 3");
+        venue.act(
+                CUSTOMER,
+                "request_policy",
+                "'terms': {'supply': {'delivery_id': 1, 'gpu_hours': 40, 'penalty': 2, 'cap': 2}}, 'premium': 3");
     }
 
     @Test
@@ -90,7 +93,9 @@ class ProtectionTest extends VenueTestBase {
         venue.drain(BORROWER, 5_000);
         venue.months(1);
 
-        assertThat(venue.loan(second).loan().arrears()).as("twice 3,226.72 less 5,000").isEqualByComparingTo("1453.44");
+        assertThat(venue.loan(second).loan().arrears())
+                .as("twice 3,226.72 less 5,000")
+                .isEqualByComparingTo("1453.44");
     }
 
     @Test
@@ -99,7 +104,10 @@ class ProtectionTest extends VenueTestBase {
         venue.enrol(1);
         venue.lend("");
         venue.months(1);
-        venue.act(LENDER, "create_pool", "'loan_ids': [1], 'terms': {'tranches': [{'share': 0.8, 'rate': 0.06}, {'share': 0.2, 'rate': 0}]}");
+        venue.act(
+                LENDER,
+                "create_pool",
+                "'loan_ids': [1], 'terms': {'tranches': [{'share': 0.8, 'rate': 0.06}, {'share': 0.2, 'rate': 0}]}");
         venue.months(1);
         venue.pass(Duration.ofDays(3));
         venue.minute();

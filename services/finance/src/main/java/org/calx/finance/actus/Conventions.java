@@ -19,7 +19,8 @@ final class Conventions {
     private final LocalDate maturity;
 
     Conventions(Terms terms) {
-        dayCount = terms.required("dayCountConvention", Terms.oneOf("AA", "A360", "A365", "30E360", "30E360ISDA", "28E336"));
+        dayCount = terms.required(
+                "dayCountConvention", Terms.oneOf("AA", "A360", "A365", "30E360", "30E360ISDA", "28E336"));
         maturity = terms.time("maturityDate").map(Conventions::day).orElse(null);
         boolean hasWeekends = "MF"
                 .equals(terms.optional("calendar", Terms.oneOf("NC", "MF", "NOCALENDAR"))
@@ -75,8 +76,10 @@ final class Conventions {
 
     /** Counts in months of one length. A month's last day completes it, except in a February in which the contract matures. */
     private long evenDays(LocalDate day, int monthDays) {
-        boolean isLast = day.getDayOfMonth() == day.lengthOfMonth() && !(day.equals(maturity) && day.getMonthValue() == 2);
-        return (12L * day.getYear() + day.getMonthValue()) * monthDays + (isLast ? monthDays : Math.min(monthDays, day.getDayOfMonth()));
+        boolean isLast =
+                day.getDayOfMonth() == day.lengthOfMonth() && !(day.equals(maturity) && day.getMonthValue() == 2);
+        return (12L * day.getYear() + day.getMonthValue()) * monthDays
+                + (isLast ? monthDays : Math.min(monthDays, day.getDayOfMonth()));
     }
 
     private static BigDecimal actualYears(LocalDate day) {

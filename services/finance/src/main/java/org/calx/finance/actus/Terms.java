@@ -1,6 +1,5 @@
 package org.calx.finance.actus;
 
-import java.util.stream.Stream;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** A contract's terms by their ACTUS names. Every method throws {@link IllegalArgumentException} naming a term that is wrong. */
@@ -48,7 +48,8 @@ record Terms(JsonNode json) {
                                 ? item.toString()
                                 : item.isNull() ? "" : item.asString("").strip())
                         .flatMap(text -> name.startsWith("array") && text.startsWith("[") && text.endsWith("]")
-                                ? Stream.of(text.substring(1, text.length() - 1).split(",")).map(String::strip)
+                                ? Stream.of(text.substring(1, text.length() - 1).split(","))
+                                        .map(String::strip)
                                 : Stream.of(text))
                         .filter(text -> !text.isEmpty())
                         .map(text -> parse(name, text, parser))

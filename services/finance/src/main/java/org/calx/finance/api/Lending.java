@@ -69,7 +69,11 @@ public interface Lending {
             @Field(value = "The months over which `dscr` is taken.", min = 1, max = 24, byDefault = "3")
             int windowMonths,
 
-            @Field(value = "The month after which it is first tested; with 0, each draw is followed by a test.", min = 0, max = 120, byDefault = "1")
+            @Field(
+                    value = "The month after which it is first tested; with 0, each draw is followed by a test.",
+                    min = 0,
+                    max = 120,
+                    byDefault = "1")
             int firstMonth,
 
             @Field(value = "How long a breach may last.", min = 0, max = 365, byDefault = "10")
@@ -199,7 +203,10 @@ public interface Lending {
             @Field("The pool that receives its payments.") Optional<Long> poolId,
             @Field("Its terms.") LoanTerms terms,
             @Field("The pledged GPUs.") int gpus,
-            @Field("Their quality classes, while they are pledged.") List<String> grades,
+
+            @Field("Their quality classes, while they are pledged.")
+            List<String> grades,
+
             @Field("Whether any of them is simulated.") boolean simulated,
 
             @Field("Their income value on the venue's forward curve; absent without a curve.")

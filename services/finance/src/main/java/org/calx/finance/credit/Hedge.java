@@ -27,7 +27,7 @@ record Hedge(Books books, Facility loan) {
                 .mapToLong(position -> {
                     OptionTerms option = position.instrument().spec.option();
                     boolean isPut = option != null && option.type() == OptionType.PUT;
- return isFuture(position) ? -position.units() : isPut ? position.units() : 0;
+                    return isFuture(position) ? -position.units() : isPut ? position.units() : 0;
                 })
                 .sum();
         return requiredLots == 0
@@ -38,7 +38,10 @@ record Hedge(Books books, Facility loan) {
     /** Covers a margin shortfall, as far as the futures' loss explains it. */
     void drawLine() {
         long shortfallMicros = books.cash.marginShortfallMicros(loan.accountId);
-        if (shortfallMicros == 0 || loan.lineCash.micros() == 0 || !books.cash.isActive(loan.counterparty) || books.cash.isMoving(loan.accountId)) {
+        if (shortfallMicros == 0
+                || loan.lineCash.micros() == 0
+                || !books.cash.isActive(loan.counterparty)
+                || books.cash.isMoving(loan.accountId)) {
             return;
         }
         Pot cash = loan.lineCash.take(Math.min(shortfallMicros, unfinancedLossMicros()));
@@ -55,7 +58,8 @@ record Hedge(Books books, Facility loan) {
 
     private long unfinancedLossMicros() {
         long lossMicros = -positions()
-                .filter(position -> isFuture(position) && position.lots() < 0
+                .filter(position -> isFuture(position)
+                        && position.lots() < 0
                         && position.instrument().product.spec.currency() == books.settings.currency())
                 .mapToLong(PositionView::sinceEntryMicros)
                 .sum();

@@ -142,7 +142,8 @@ public record Loans(Books books) {
     public void onCure(Cash.Held held) {
         Facility loan = books.get(Facility.class, held.documentId());
         if (loan.state == LoanState.ACTIVE) {
-            loan.months.get(Math.max(0, loan.months.size() - 2)).cureMicros += held.pot().micros();
+            loan.months.get(Math.max(0, loan.months.size() - 2)).cureMicros +=
+                    held.pot().micros();
             loan.reserve.add(held.pot());
             new Covenants(books, loan).retest();
         }

@@ -93,8 +93,6 @@ public record Titles(Books books) {
         return title;
     }
 
-    
-
     /** Pledges whole titles with a valid grade, oldest first. */
     void pledge(Facility loan, long realS) {
         books.cash.requireActive(loan.accountId, "the");

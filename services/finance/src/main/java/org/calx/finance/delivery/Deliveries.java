@@ -54,7 +54,8 @@ public final class Deliveries {
     }
 
     private static void update(Books books, ExchangeEvent.DeliveryChanged changed, long paidMicros) {
-        Delivery delivery = books.find(Delivery.class, changed.deliveryId()).orElseGet(() -> create(books, changed, paidMicros));
+        Delivery delivery =
+                books.find(Delivery.class, changed.deliveryId()).orElseGet(() -> create(books, changed, paidMicros));
         delivery.running = changed.status() == DeliveryStatus.RUNNING;
         delivery.meteredHours = changed.meteredHours();
         delivery.deliveredGpuHours = changed.deliveredGpuHours();
@@ -79,7 +80,8 @@ public final class Deliveries {
                 .orElse(0);
         delivery.gpus = changed.gpus();
         delivery.priceMicros = changed.priceMicros();
-        // A pruned recording lacks the earlier payments. Hours delivered by then count as paid, so that nobody buys them.
+        // A pruned recording lacks the earlier payments. Hours delivered by then count as paid, so that nobody buys
+        // them.
         delivery.paidMicros = changed.deliveredGpuHours() * changed.priceMicros() - paidMicros;
         delivery.certifiedGpus = Math.min(
                 changed.gpus(),

@@ -121,7 +121,9 @@ public record Policies(Books books) {
     }
 
     private boolean isWanted(Policy policy) {
-        return policy.state == DealState.OFFERED && books.cash.isActive(policy.accountId) && policy.terms
+        return policy.state == DealState.OFFERED
+                && books.cash.isActive(policy.accountId)
+                && policy.terms
                         .supply()
                         .map(cover -> delivery(cover).running)
                         .orElseGet(() -> today()

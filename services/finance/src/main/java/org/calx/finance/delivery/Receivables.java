@@ -75,7 +75,9 @@ public record Receivables(Books books) {
         Receivable receivable = books.get(Receivable.class, id);
         Books.require(isForSale(receivable), "it is no longer offered");
         Books.require(receivable.accountId != investor, "it is your own");
-        Books.require(books.cash.allowanceMicros(receivable.accountId) >= receivable.faceMicros(), "the seller's allowance no longer covers the face value");
+        Books.require(
+                books.cash.allowanceMicros(receivable.accountId) >= receivable.faceMicros(),
+                "the seller's allowance no longer covers the face value");
         books.cash.hold(Purpose.RECEIVABLE_PRICE, id, investor, receivable.priceMicros, 0);
         return id;
     }
@@ -84,7 +86,8 @@ public record Receivables(Books books) {
     private boolean isForSale(Receivable receivable) {
         Delivery delivery = books.get(Delivery.class, receivable.terms.deliveryId());
         return receivable.state == DealState.OFFERED
-                && delivery.running && books.cash.isActive(receivable.accountId)
+                && delivery.running
+                && books.cash.isActive(receivable.accountId)
                 && books.venue
                         .listings()
                         .byId(delivery.instrumentId)

@@ -143,7 +143,9 @@ record Dealing(Books books, Settings.FundTerms terms, Fund fund, Market market) 
         long change = 0;
         for (Fund.Order order :
                 fund.orders.stream().filter(each -> each.day() <= fund.day).toList()) {
-            long created = fund.navMicros == 0 || !books.cash.isActive(fund.accountId) ? 0 : order.cash().micros() / buyMicros;
+            long created = fund.navMicros == 0 || !books.cash.isActive(fund.accountId)
+                    ? 0
+                    : order.cash().micros() / buyMicros;
             change += books.cash.pay(Purpose.CREATION, fund.id, order.cash().take(created * buyMicros), fund.accountId);
             books.cash.pay(Purpose.RETURN, fund.id, order.cash(), order.accountId());
             security.lock(order.accountId(), -order.units());

@@ -1,11 +1,11 @@
 package org.calx.finance.fund;
 
-import org.calx.finance.state.Money;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import org.calx.finance.api.Investing.FundDay;
 import org.calx.finance.state.Document;
+import org.calx.finance.state.Money;
 import org.calx.finance.state.Pot;
 import org.calx.model.Currency;
 

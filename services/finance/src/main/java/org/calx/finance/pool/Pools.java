@@ -94,7 +94,9 @@ public record Pools(Books books) {
     private static boolean isAwaited(Pool pool, Facility loan) {
         int period = pool.reports.size();
         return loan.collecting && loan.arrearsSinceS == 0 && loan.term.due() > 0
-                || loan.running().anyMatch(draw -> Books.plusMonths(draw.timeS, draw.billedMonths - period + 1) <= pool.createdS);
+                || loan.running()
+                        .anyMatch(
+                                draw -> Books.plusMonths(draw.timeS, draw.billedMonths - period + 1) <= pool.createdS);
     }
 
     private void pay(Pool pool) {

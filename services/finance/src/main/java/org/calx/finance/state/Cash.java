@@ -1,8 +1,8 @@
 package org.calx.finance.state;
 
-import java.util.Map;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.finance.api.Common.Movement;
@@ -105,7 +105,9 @@ public final class Cash {
     /** Holds as much of a debt as the account can pay. @return whether an answer will come */
     public boolean collect(Purpose purpose, long documentId, int accountId, long micros) {
         long possibleMicros = Math.min(
-                Math.min(micros, Money.MAX_MICROS), Math.min(allowanceMicros(accountId), freeMicros(accountId)) - collectedMicros.getOrDefault(accountId, 0L));
+                Math.min(micros, Money.MAX_MICROS),
+                Math.min(allowanceMicros(accountId), freeMicros(accountId))
+                        - collectedMicros.getOrDefault(accountId, 0L));
         if (possibleMicros > 0) {
             collectedMicros.merge(accountId, possibleMicros, Long::sum);
             start(purpose, documentId, accountId, 0, possibleMicros, 0);
