@@ -8,8 +8,10 @@ import static org.calx.broker.Desk.venue;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.calx.broker.client.BrokerException;
 import org.calx.broker.client.Confirmation;
+import org.calx.broker.client.OrderRequest;
 import org.calx.broker.core.Broker;
 import org.calx.broker.core.Input;
 import org.calx.broker.core.Reports;
@@ -115,6 +117,86 @@ class ClientsTest {
                 .containsExactly(3 * 730 * 2_507_000L, 7 * 730 * 2_507_000L);
         assertThat(desk.rig.reports().account("fund").positions().get(H100).lots())
                 .isEqualTo(7);
+    }
+
+    @Test
+    void fillsThatWaitForAllocationCannotHideALoss() {
+        Desk desk =
+                desk(Samples.LIMITS, Samples.FREE, 10_000).offer("a", 250, 20).run(10);
+        String id = desk.buy("lurk", 21, 250, "allocate", "ann:1");
+        desk.run(10).rig.apply(new Input.Replace("ann", id, id, 21, 2_000_000));
+        desk.quote("a", 239, 241, 1_000).run(300);
+        long loss = 20 * 10 * Desk.LOT_CENT;
+        assertThat(desk.rig.reports().account("ann").availableMicros()).isEqualTo((10_000 - 21 * 200) * DOLLAR - loss);
+        assertThat(desk.rig.reports().segregation().getLast().excessMicros()).isZero();
+        desk.quote("a", 228, 230, 1_000).run(300);
+        assertThat(desk.order(id).reason()).isEqualTo("the account is frozen");
+    }
+
+    @Test
+    void aBustIsReversedOnceWithItsCommission() {
+        Desk desk = desk(Samples.LIMITS, new Setup.Charges(DOLLAR, 0, 0, 0), 10_000);
+        desk.buy("", 10, 251);
+        Input bust = new Input.Correct("a", "ann", H100, -10, 2_510_000, 10 * DOLLAR, "bust-1");
+        desk.run(10).rig.apply(bust);
+        desk.rig.apply(bust);
+        rejected(
+                BrokerException.Reason.DUPLICATE_ID,
+                () -> desk.rig.apply(new Input.Correct("a", "ann", H100, -9, 2_510_000, 0, "bust-1")));
+        rejected(
+                BrokerException.Reason.INVALID_REQUEST,
+                () -> desk.rig.apply(new Input.Correct("a", "ann", H100, Long.MIN_VALUE, 2_510_000, 0, "bust-2")));
+        desk.rig.restart(0);
+        assertThat(desk.rig.reports().account("ann").positions()).isEmpty();
+        assertThat(desk.rig.reports().account("ann").cashMicros()).isEqualTo(10_000 * DOLLAR);
+        assertThat(desk.rig.reports().account(Setup.HOUSE).cashMicros()).isZero();
+        assertThat(desk.route("a").bookEquityMicros()).isZero();
+        assertThat(desk.route("a").listings().getFirst().positionLots()).isZero();
+        assertThat(desk.rig.broker().feed().confirmations())
+                .extracting(Confirmation::side)
+                .containsExactly(Side.BUY, Side.SELL);
+    }
+
+    @Test
+    void theHousesHedgeDoesNotKeepAnExpiredInstrumentFromSettling() {
+        Desk desk = desk(Samples.LIMITS, Samples.FREE, 10_000);
+        desk.buy("", 10, 251);
+        desk.run(10).quote("a", 249, 251, 0).run(10).rig.apply(new Input.TakeOver("ann", H100));
+        assertThat(desk.run(200).rig.reports().orders(Setup.HOUSE, 0)).hasSize(1);
+        desk.rig.apply(new Input.Settle(H100, 2_600_000));
+        assertThat(desk.run(200).rig.reports().orders(Setup.HOUSE, 0)).isEmpty();
+        assertThat(desk.rig.reports().account(Setup.HOUSE).cashMicros()).isEqualTo(10 * 10 * Desk.LOT_CENT);
+    }
+
+    @Test
+    void aPaymentInAnotherCurrencyIsNotTakenForARepeat() {
+        Setup usd = Samples.setup(List.of(venue("a")), Desk.clients(), true);
+        Desk desk = new Desk(new Setup(
+                "USD",
+                Map.of("USD", Setup.ONE_NANOS, "EUR", Setup.ONE_NANOS),
+                usd.products(),
+                usd.venues(),
+                usd.clients(),
+                usd.policy()));
+        desk.rig.apply(new Input.Pay("ann", "USD", DOLLAR, "1"));
+        rejected(BrokerException.Reason.DUPLICATE_ID, () -> desk.rig.apply(new Input.Pay("ann", "EUR", DOLLAR, "1")));
+    }
+
+    @Test
+    void anOrderRepeatedAfterACheckpointIsNeitherRejectedNorPlacedAgain() {
+        Desk desk = desk(Samples.LIMITS, Samples.FREE, 10_000);
+        OrderRequest old = new OrderRequest("old", H100, Side.BUY, 5, 2_400_000, "lurk", Map.of());
+        OrderRequest filled = new OrderRequest("filled", H100, Side.BUY, 1, 0, "", Map.of());
+        desk.rig.apply(new Input.Submit("ann", old));
+        desk.rig.apply(new Input.Replace("ann", "old", "new", 6, 2_400_000));
+        desk.rig.apply(new Input.Submit("ann", filled));
+        desk.run(10).rig.apply(new Input.Cancel("ann", "new"));
+        Broker resumed = new Broker();
+        long nowNs = desk.rig.nowNs();
+        Input resume = new Input.Resume(desk.rig.broker().checkpoint().orElseThrow());
+        Codec.decode(new Codec().encode(new Entry(nowNs, resume, List.of()))).replay(resumed);
+        assertThat(resumed.apply(nowNs, new Input.Submit("ann", filled))).isEqualTo(desk.order("filled"));
+        rejected(BrokerException.Reason.DUPLICATE_ID, () -> resumed.apply(nowNs, new Input.Submit("ann", old)));
     }
 
     @Test

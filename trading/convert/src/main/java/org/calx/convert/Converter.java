@@ -80,6 +80,11 @@ public final class Converter {
     private static Converted convert(Leaf.Message message, String format, Map<Field, String> overrides, Instant now) {
         Layout layout =
                 LAYOUTS.stream().filter(each -> each.reads(message)).findFirst().orElse(null);
+        boolean isMt = message.syntax() == MtSyntax.INSTANCE;
+        if (layout == null && isMt && "json".equals(format)) {
+            Type.require(overrides.isEmpty(), "--set does not apply to an " + message.type());
+            return list(message);
+        }
         if (layout == null) {
             String known = LAYOUTS.stream()
                     .filter(each -> each.syntax == message.syntax())
@@ -89,13 +94,12 @@ public final class Converter {
             String loss = "fix-8".equals(message.type())
                     ? "an execution report that is not a fill is not converted"
                     : "a message of type " + Findings.quote(message.type()) + " is not converted; the types are "
-                            + known;
+                            + known + (isMt ? ", and --to json lists the fields of any other" : "");
             return new Converted(message.type(), null, null, List.of(loss));
         }
         Findings findings = new Findings();
         message.leaves().stream()
-                .filter(leaf ->
-                        message.syntax() != MtSyntax.INSTANCE || leaf.path().startsWith("3/"))
+                .filter(leaf -> !isMt || leaf.path().startsWith("3/"))
                 .filter(leaf ->
                         CORRECTION.matcher(leaf.path() + " " + leaf.value()).matches())
                 .forEach(leaf ->
@@ -105,6 +109,17 @@ public final class Converter {
         findings.throwErrors("invalid " + message.type());
         overrides.forEach(advice::set);
         return write(message.type(), advice, format, now, findings);
+    }
+
+    private static Converted list(Leaf.Message message) {
+        Map<Boolean, List<Leaf>> byStray = message.leaves().stream()
+                .collect(Collectors.partitioningBy(leaf -> MtSyntax.STRAY.equals(leaf.path())));
+        List<String> losses = byStray.get(true).stream()
+                .map(leaf -> message.syntax().describe(leaf.path()) + " " + Findings.quote(leaf.value())
+                        + " is not converted")
+                .toList();
+        return new Converted(
+                message.type(), "json-" + message.type(), JsonSyntax.list(message.type(), byStray.get(false)), losses);
     }
 
     /** Writes one message. @throws ConversionException if the format cannot express it */

@@ -65,6 +65,14 @@ final class JsonSyntax implements Syntax {
         return object + "\n";
     }
 
+    /** Lists a message's fields in order, as they were written. */
+    static String list(String type, List<Leaf> leaves) {
+        ObjectNode object = JSON.createObjectNode().put("type", type);
+        var fields = object.putArray("fields");
+        leaves.forEach(leaf -> fields.addObject().put("tag", leaf.path()).put("value", leaf.value()));
+        return object + "\n";
+    }
+
     @Override
     public String pattern(Slot slot) {
         return "(?s:.*)";

@@ -18,9 +18,12 @@ import java.util.stream.Collectors;
 final class MtSyntax implements Syntax {
     static final MtSyntax INSTANCE = new MtSyntax();
 
+    /** The path of text that follows a message. */
+    static final String STRAY = "stray";
+
     private static final Pattern MESSAGE = Pattern.compile(
-            "\\{1:F01(\\w{12})\\d{10}}\\{2:(?:I(\\d{3})(\\w{12})\\w{0,5}|O(\\d{3})\\d{10}(\\w{12})\\d{20}\\w?)}"
-                    + "(?:\\{3:((?:\\{\\w{3}:[^{}]*+})*+)})?\\{4:\\s*+([^{}]*)\\n-}((?:\\{[5S]:(?:\\{[^{}]*+})*+})*+)");
+            "\\{1:F01(\\w{12})\\d{10}}\\s*+\\{2:(?:I(\\d{3})(\\w{12})\\w{0,5}|O(\\d{3})\\d{10}(\\w{12})\\d{20}\\w?)}\\s*+"
+                    + "(?:\\{3:((?:\\{\\w{3}:[^{}]*+})*+)}\\s*+)?\\{4:\\s*+([^{}]*)\\n-}((?:\\s*+\\{[5S]:(?:\\{[^{}]*+})*+})*+)");
     private static final Pattern ACKNOWLEDGEMENT = Pattern.compile("\\{1:F21\\w{22}}\\{4:(?:\\{[^{}]*+})*+}");
     private static final Pattern HEADER_FIELD = Pattern.compile("\\{(\\w{3}):([^{}]*)}");
     private static final Pattern FIELD = Pattern.compile(":(\\d\\d[A-Z]?):(.*)", Pattern.DOTALL);
@@ -48,9 +51,13 @@ final class MtSyntax implements Syntax {
                 Matcher message = MESSAGE.matcher(part);
                 Type.require(message.lookingAt(), place + " is not a whole MT message with the blocks 1, 2 and 4");
                 String rest = part.substring(message.end());
-                Type.require(
-                        rest.matches("[\\s$}\\x01\\x03]*+"), place + " is followed by " + Findings.quote(rest.strip()));
-                messages.add(message(message));
+                // Further blocks may be a message that has lost its start.
+                Type.require(!rest.contains("{"), place + " is followed by " + Findings.quote(rest.strip()));
+                Leaf.Message parsed = message(message);
+                if (!rest.matches("[\\s$}\\x01\\x03]*+")) {
+                    parsed.leaves().add(new Leaf(STRAY, rest.strip()));
+                }
+                messages.add(parsed);
             }
         }
         return messages;
@@ -77,12 +84,19 @@ final class MtSyntax implements Syntax {
     }
 
     private static void readText(String type, String block, List<Leaf> leaves) {
+        boolean hasLayout = MtLayouts.ALL.stream().anyMatch(layout -> layout.type.equals(type));
         List<String> open = new ArrayList<>();
         for (String text : block.split("\n(?=:\\d\\d[A-Z]?:)")) {
             Matcher field = FIELD.matcher(text.strip());
             Type.require(field.matches(), Findings.quote(text) + " is not a field");
             String tag = field.group(1);
-            String value = "72".equals(tag) ? field.group(2).replace("\n//", "") : field.group(2);
+            if (!hasLayout) {
+                leaves.add(new Leaf(tag, field.group(2)));
+                continue;
+            }
+            String value = "72".equals(tag)
+                    ? field.group(2).replace("\n//", "")
+                    : field.group(2).lines().map(String::stripTrailing).collect(Collectors.joining("\n"));
             // In MT300 the agents belong to the amount before them.
             boolean isAmount = "mt300".equals(type) && tag.matches("3[23]B");
             if (isAmount || tag.startsWith("15")) {
@@ -209,6 +223,6 @@ final class MtSyntax implements Syntax {
 
     @Override
     public String describe(String path) {
-        return "field " + path;
+        return STRAY.equals(path) ? "the text after the message" : "field " + path;
     }
 }

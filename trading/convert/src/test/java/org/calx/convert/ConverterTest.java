@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.prowidesoftware.swift.model.SwiftMessage;
 import com.prowidesoftware.swift.model.mt.AbstractMT;
 import com.prowidesoftware.swift.model.mt.mt2xx.MT202;
 import com.prowidesoftware.swift.model.mt.mt3xx.MT300;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.stream.Stream;
 import javax.xml.transform.stream.StreamSource;
@@ -226,11 +228,41 @@ class ConverterTest {
         String deal = Files.readString(DATA.resolve("swift_mt_samples/MT300.fin"));
         assertThatThrownBy(() -> convert(deal, "iso20022"))
                 .hasMessageContainingAll("field 36", "not above zero", "field 33B");
-        for (String type : List.of("101", "305", "306", "340", "360", "362")) {
+        for (String type : List.of("101", "305", "306", "320", "340", "360", "362")) {
             String text = Files.readString(DATA.resolve("swift_mt_samples/MT" + type + ".fin"));
             assertThatThrownBy(() -> convert(text, "iso20022"))
                     .hasMessageContaining("'mt" + type + "' is not converted");
+            Converted listed = convert(text, "json");
+            assertThat(JsonMapper.shared()
+                            .readTree(listed.text())
+                            .path("fields")
+                            .valueStream()
+                            .skip(2)
+                            .map(field -> field.path("tag").asString() + " "
+                                    + field.path("value").asString()))
+                    .containsExactlyElementsOf(SwiftMessage.parse(text).getBlock4().getTags().stream()
+                            .map(tag -> tag.getName() + " "
+                                    + Objects.toString(tag.getValue(), "")
+                                            .replace("\r", "")
+                                            .strip())
+                            .toList());
+            assertThat(listed.losses()).hasSize("320".equals(type) ? 1 : 0);
         }
+    }
+
+    @Test
+    void spacesBetweenBlocksAndAfterLinesChangeNothingAndStrayTextIsALoss() {
+        String clean = as("payment", "mt");
+        String spaced = clean.replaceAll("}(\\{[234]:)", "}\r\n$1").replace("3000\r\n", "3000  \r\n");
+        assertThat(convert(spaced, "json")).isEqualTo(convert(clean, "json"));
+        assertThat(convert(clean + "{5:{PDE:}}", "json").losses())
+                .singleElement()
+                .asString()
+                .contains("5/PDE");
+        assertThat(convert(clean + "!", "json").losses())
+                .containsExactly("the text after the message '!' is not converted");
+        assertThatThrownBy(() -> convert(clean + clean.substring(clean.indexOf("{2:")), "json"))
+                .hasMessageContaining("is followed by");
     }
 
     @Test

@@ -1,10 +1,12 @@
 package org.calx.broker.core;
 
 import java.time.LocalDate;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.calx.broker.client.BrokerException;
 import org.calx.broker.client.Instrument;
@@ -38,7 +40,14 @@ final class BackOffice {
         State.require(
                 currency != null && state.rateNanos.containsKey(currency),
                 "the currency must be one of " + state.rateNanos.keySet());
-        String key = "pay " + client.name() + " " + payment.reference();
+        UnaryOperator<String> keyIn = code -> "pay " + client.name() + " " + code + " " + payment.reference();
+        if (state.rateNanos.keySet().stream()
+                .anyMatch(other -> !other.equals(currency) && state.references.containsKey(keyIn.apply(other)))) {
+            throw new BrokerException(
+                    BrokerException.Reason.DUPLICATE_ID,
+                    "the reference " + payment.reference() + " has another currency");
+        }
+        String key = keyIn.apply(currency);
         if (isRepeated(key, payment.reference(), amount)) {
             return;
         }
@@ -101,7 +110,13 @@ final class BackOffice {
         State.require(
                 priceMicros > 0 && priceMicros / 10 <= market.markMicros,
                 "the price must be positive, and at most ten times the mark");
-        State.require(market.open.isEmpty(), "cancel the instrument's orders first");
+        State.require(
+                market.open.stream().allMatch(open -> open.live.isEmpty()),
+                "cancel the instrument's orders that are at venues first");
+        for (Parent open : List.copyOf(market.open)) {
+            open.stop("the instrument has expired");
+            intake.cancel(open.client, open.clientOrderId);
+        }
         state.clients
                 .values()
                 .forEach(client -> move(client, market, -client.account.lots(market.name()), priceMicros, "settled"));
@@ -145,7 +160,7 @@ final class BackOffice {
 
     void onTime() {
         for (Client client : state.clients.values()) {
-            long loss = -client.account.floatingMicros(state);
+            long loss = -credit.floatingMicros(client);
             if (loss > 0 && !client.frozen && client != state.house()) {
                 long cash = client.account.cashMicros(state);
                 long funds = cash > 0 ? cash : client.terms.creditLineMicros();
@@ -207,12 +222,32 @@ final class BackOffice {
         }
         Map<String, List<Statement.Balance>> balances = state.clients.values().stream()
                 .filter(client -> client != state.house())
-                .flatMap(client -> client.account.statement(date(), state).balances().stream())
+                .flatMap(client -> balances(client).stream())
                 .collect(Collectors.groupingBy(Statement.Balance::currency));
         return state.rateNanos.keySet().stream()
                 .map(currency -> Segregation.of(
                         date(), currency, held.getOrDefault(currency, 0L), balances.getOrDefault(currency, List.of())))
                 .toList();
+    }
+
+    /** With the fills that wait for allocation, because the venues' equity includes them. */
+    private Collection<Statement.Balance> balances(Client client) {
+        Map<String, Statement.Balance> balances = new TreeMap<>();
+        client.account.statement(date(), state).balances().forEach(row -> balances.put(row.currency(), row));
+        for (Parent open : client.open) {
+            Instrument instrument = open.market.instrument();
+            Statement.Balance row = balances.getOrDefault(
+                    instrument.currency(), new Statement.Balance(instrument.currency(), 0, 0, 0, 0));
+            balances.put(
+                    row.currency(),
+                    new Statement.Balance(
+                            row.currency(),
+                            row.openingMicros(),
+                            row.cashMicros(),
+                            row.equityMicros() + open.unallocatedFloatingMicros(client),
+                            row.marginMicros() + open.unallocatedLots(client) * instrument.marginMicros()));
+        }
+        return balances.values();
     }
 
     /** What the broker's books say that it has at a venue, at the broker's marks. */

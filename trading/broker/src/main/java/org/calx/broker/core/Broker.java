@@ -57,6 +57,7 @@ public final class Broker {
             case Input.SetFrozen freeze -> office.setFrozen(state.client(freeze.client()), freeze.frozen());
             case Input.TakeOver take -> office.takeOver(state.client(take.client()), state.market(take.instrument()));
             case Input.Settle settle -> office.settle(state.market(settle.instrument()), settle.priceMicros());
+            case Input.Correct trade -> new Corrections(state).book(trade);
             case Input.Resolve resolve -> resolve(state.children.get(resolve.childId()));
             case Input.ClearBreaks clear -> state.route(clear.venue()).breaks.clear();
         }
@@ -106,6 +107,7 @@ public final class Broker {
             case Input.Disconnected lost -> disconnect(route, lost.reason());
             case Input.Report report -> work(children.onReport(route, report.report()));
             case Input.Fill fill -> work(children.onFill(route, fill.fill()));
+            case Input.Break found -> route.flag(found.subject(), found.text());
             case Input.Quote quote -> onQuote(route, quote);
             case Input.Reconciled answer -> {
                 reconciler.onReconciled(route, answer.requestId(), answer.state());

@@ -32,7 +32,7 @@ public record Checkpoint(
         List<Segregation> segregation,
         Feed feed) {
 
-    /** A client, or the house. */
+    /** A client, or the house. A replaced order is there under each id that it has had. */
     public record Client(
             String name,
             boolean frozen,
@@ -40,7 +40,7 @@ public record Checkpoint(
             Map<String, Account.Position> positions,
             List<Statement> statements,
             List<Statement.Line> lines,
-            List<OrderView> recentOrders) {}
+            Map<String, OrderView> recentOrders) {}
 
     /** The broker's own books for one venue. Positions are by instrument. */
     public record Venue(String name, long cashMicros, Map<String, Long> positionLots, Map<String, String> breaks) {}

@@ -3,8 +3,10 @@ package org.calx.broker.core;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.broker.client.Instrument;
 import org.calx.broker.client.OrderView;
@@ -135,6 +137,10 @@ final class Configurer {
 
     Checkpoint save() {
         long sinceNs = state.nowNs - KEPT_NS;
+        Set<Long> recentIds = state.feed.executions().stream()
+                .filter(item -> item.timestampNs() > sinceNs)
+                .map(item -> item.order().orderId())
+                .collect(Collectors.toSet());
         Map<String, Long> marks = new TreeMap<>();
         state.markets.forEach((name, market) -> marks.put(name, market.markMicros));
         List<Setup.Client> terms = state.clients.values().stream()
@@ -153,7 +159,7 @@ final class Configurer {
                 state.bankMicros,
                 state.references,
                 state.clients.values().stream()
-                        .map(client -> save(client, sinceNs))
+                        .map(client -> save(client, recentIds))
                         .toList(),
                 state.routes.values().stream().map(Configurer::save).toList(),
                 state.segregation,
@@ -169,10 +175,10 @@ final class Configurer {
                                 .toList()));
     }
 
-    private Checkpoint.Client save(Client client, long sinceNs) {
-        Stream<OrderView> current = state.parents.values().stream()
-                .filter(parent -> parent.client == client)
-                .map(Parent::view);
+    private static Checkpoint.Client save(Client client, Set<Long> recentIds) {
+        Map<String, OrderView> orders = new TreeMap<>(client.earlierOrders);
+        client.orders.forEach((id, parent) -> orders.put(id, parent.view()));
+        orders.values().removeIf(order -> !recentIds.contains(order.orderId()));
         return new Checkpoint.Client(
                 client.name(),
                 client.frozen,
@@ -180,9 +186,7 @@ final class Configurer {
                 client.account.positions(),
                 client.statements,
                 client.account.lines(),
-                Stream.concat(client.earlierOrders.values().stream(), current)
-                        .filter(order -> order.createdNs() > sinceNs)
-                        .toList());
+                orders);
     }
 
     private static Checkpoint.Venue save(Route route) {
@@ -196,7 +200,7 @@ final class Configurer {
             Client client = new Client(new Account(each.name(), each.cashMicros(), each.positions(), each.lines()));
             client.frozen = each.frozen();
             client.statements.addAll(each.statements());
-            each.recentOrders().forEach(order -> client.earlierOrders.put(order.clientOrderId(), order));
+            client.earlierOrders.putAll(each.recentOrders());
             state.clients.put(each.name(), client);
         }
         state.rateNanos.putAll(saved.rateNanos());

@@ -84,10 +84,21 @@ final class Credit {
     /** Equity plus the credit line, less margin and the reserve. */
     long availableMicros(Client owner) {
         return owner.account.cashMicros(state)
-                + owner.account.floatingMicros(state)
+                + floatingMicros(owner)
                 + owner.terms.creditLineMicros()
                 - marginMicros(owner)
                 - reserveMicros(owner);
+    }
+
+    /** The P&amp;L of positions, and of fills that wait for allocation. */
+    long floatingMicros(Client owner) {
+        long sum = owner.account.floatingMicros(state);
+        for (Parent open : owner.open) {
+            if (open.isAllocated()) {
+                sum += state.toBase(open.market.instrument().currency(), open.unallocatedFloatingMicros(owner));
+            }
+        }
+        return sum;
     }
 
     long marginMicros(Client owner) {
@@ -112,7 +123,8 @@ final class Credit {
                 long next = Intake.worstMicros(open, open.replacement.limitMicros());
                 worst = open.cap(worst, next) == worst ? next : worst;
             }
-            long own = Amounts.value(instrument, lots, Math.max(0, open.side.sign() * (worst - market.markMicros)))
+            long unfilled = Math.max(0, lots - open.unallocatedLots(owner));
+            long own = Amounts.value(instrument, unfilled, Math.max(0, open.side.sign() * (worst - market.markMicros)))
                     + booking.commissionMicros(open, lots, Amounts.value(instrument, lots, worst));
             if (counted.add(market)) {
                 long worstLots = Math.max(worstLots(owner, market, Side.BUY), worstLots(owner, market, Side.SELL));

@@ -49,6 +49,23 @@ public sealed interface Input {
     /** An instrument has expired at this price, at every venue. */
     record Settle(String instrument, long priceMicros) implements Request {}
 
+    /**
+     * A trade that changed the broker's position at a venue without an order, such as the reversal of a busted fill.
+     * Repeating the reference repeats nothing.
+     *
+     * @param lots negative for a sale
+     * @param refundMicros what the house pays the client, such as commission and markup, in the instrument's currency
+     */
+    record Correct(
+            String venue,
+            String client,
+            String instrument,
+            long lots,
+            long priceMicros,
+            long refundMicros,
+            String reference)
+            implements Request {}
+
     /** An operator has learnt from the venue that an unknown child will not fill any further. */
     record Resolve(long childId) implements Request {}
 
@@ -83,6 +100,9 @@ public sealed interface Input {
 
     /** A child's execution. */
     record Fill(String venue, VenueFill fill) implements FromVenue {}
+
+    /** Something that the broker cannot book by itself. */
+    record Break(String venue, String subject, String text) implements FromVenue {}
 
     /** A maker's answer to a request for quotes. */
     record Quote(String venue, long requestId, String quoteId, long priceMicros, long lots) implements FromVenue {}

@@ -33,6 +33,10 @@ final class Intake {
         if (earlier != null && earlier.request.equals(request)) {
             return earlier.view();
         }
+        OrderView ended = client.earlierOrders.get(request.clientOrderId());
+        if (ended != null && isRepeat(request, ended)) {
+            return ended;
+        }
         checkUnused(client, request.clientOrderId());
         Parent parent = draft(client, request);
         List<Parent> legs = parent.where() == Strategy.Where.SUBSTITUTE
@@ -52,6 +56,14 @@ final class Intake {
         }
         router.work(parent);
         return parent.view();
+    }
+
+    /** A checkpoint keeps an order's last terms, but not its parameters. */
+    private static boolean isRepeat(OrderRequest request, OrderView order) {
+        return order.instrument().equals(request.instrument())
+                && order.side() == request.side()
+                && order.lots() == request.lots()
+                && order.limitPriceMicros() == request.limitPriceMicros();
     }
 
     /** An order whose terms are valid, and which nothing knows yet. */

@@ -102,6 +102,21 @@ final class Parent {
         return isAllocated() ? shares(most)[owners.indexOf(owner)] : most - filledLots;
     }
 
+    /** An owner's part of the fills that wait for allocation. */
+    long unallocatedLots(Client owner) {
+        return isAllocated() ? shares(filledLots)[owners.indexOf(owner)] : 0;
+    }
+
+    /** The P&amp;L of those lots at the mark, in the instrument's currency. */
+    long unallocatedFloatingMicros(Client owner) {
+        long own = unallocatedLots(owner);
+        if (own == 0) {
+            return 0;
+        }
+        long marked = Amounts.value(market.instrument(), filledLots, market.markMicros);
+        return Amounts.floor(side.sign() * (marked - valueMicros), own, filledLots);
+    }
+
     /** The lots that are at venues, known or not. */
     long committedLots() {
         long sum = 0;

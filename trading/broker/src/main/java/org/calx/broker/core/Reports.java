@@ -194,7 +194,7 @@ public final class Reports {
                 name,
                 client.frozen,
                 client.account.cashMicros(state),
-                client.account.floatingMicros(state),
+                credit.floatingMicros(client),
                 client.terms.creditLineMicros(),
                 credit.marginMicros(client),
                 credit.reserveMicros(client),

@@ -147,6 +147,17 @@ final class Methods {
         operate("unfreeze", "client", in -> new Input.SetFrozen(in.text("client"), false));
         operate("take-over", "client instrument", in -> new Input.TakeOver(in.text("client"), in.text("instrument")));
         operate("settle", "instrument price", in -> new Input.Settle(in.text("instrument"), in.micros("price")));
+        operate(
+                "corrections",
+                "venue client instrument lots price refund reference",
+                in -> new Input.Correct(
+                        in.text("venue"),
+                        in.text("client"),
+                        in.text("instrument"),
+                        in.scaled("lots", 0),
+                        in.micros("price"),
+                        in.has("refund") ? in.micros("refund") : 0,
+                        in.text("reference")));
         operate("resolve", "child_id", in -> new Input.Resolve(in.scaled("child_id", 0)));
         operate("clear-breaks", "venue", in -> new Input.ClearBreaks(in.text("venue")));
     }

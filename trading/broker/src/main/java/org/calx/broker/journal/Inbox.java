@@ -51,6 +51,11 @@ public record Inbox(String venue, Consumer<Input> queue) implements VenueListene
     }
 
     @Override
+    public void onBreak(String subject, String text) {
+        queue.accept(new Input.Break(venue, subject, text));
+    }
+
+    @Override
     public void onQuote(long requestId, String quoteId, long priceMicros, long lots) {
         queue.accept(new Input.Quote(venue, requestId, quoteId, priceMicros, lots));
     }

@@ -23,6 +23,9 @@ public interface VenueListener {
 
     void onFill(VenueFill fill);
 
+    /** The venue has done something that an operator must book, such as a bust. A repeated subject replaces the text. */
+    void onBreak(String subject, String text);
+
     /** A maker's answer to {@link VenuePort#requestQuotes}. */
     void onQuote(long requestId, String quoteId, long priceMicros, long lots);
 

@@ -45,7 +45,7 @@ public interface VenuePort extends AutoCloseable {
      */
     void reconcile(long requestId, List<ChildOrder> orders);
 
-    /** Asks makers for firm quotes. Only called with {@link Feature#QUOTE_REQUESTS}. */
+    /** Asks makers for firm quotes, which come as quotes or in the book. Only called with {@link Feature#QUOTE_REQUESTS}. */
     default void requestQuotes(long requestId, String symbol, Side side, long lots) {}
 
     @Override

@@ -207,7 +207,8 @@ class RunningBrokerTest {
                         .asInt())
                 .isEqualTo(120);
         assertThat(JournalReader.files(folder.resolve("broker-data"))).hasSize(2);
-        call(ANN, "POST", "orders", ORDER, 409);
+        assertThat(call(ANN, "POST", "orders", ORDER, 200).path("status").asString())
+                .isEqualTo("filled");
         Poll.until("the venues are ready again", () -> broker.read(Reports::routes).join().stream()
                 .allMatch(route -> "ready".equals(route.status())));
     }

@@ -216,10 +216,14 @@ final class FixVenue implements VenuePort, FixSession.Reader {
         boolean isStatus = "I".equals(execType);
         boolean isRejected = message.is(Tag.ORD_STATUS, "8");
         if (id != 0 && Set.of("G", "H").contains(execType)) {
-            notices.add(
-                    "correction " + id,
-                    "a fill of order " + names.of(id)
-                            + " was busted or corrected; the broker's books need a manual correction");
+            listener.onBreak(
+                    "correction " + message.text(Tag.EXEC_ID),
+                    "%s %s lots at %s of child %d, and is not booked"
+                            .formatted(
+                                    "H".equals(execType) ? "busts" : "restates a fill as",
+                                    message.text(Tag.LAST_QTY),
+                                    message.text(Tag.LAST_PX),
+                                    id));
             return;
         }
         boolean saysNothing = isStatus

@@ -119,13 +119,9 @@ final class RpcReconciliation {
                 .thenCompose(_ -> isCalx || lots(found) >= report.filledLots()
                         ? CompletableFuture.completedFuture(null)
                         : ask.apply(Map.of("order_id", id, "historical", true)))
-                .thenRun(() -> {
-                    if (lots(found) < report.filledLots()) {
-                        throw new IllegalStateException(
-                                "the trades of order " + id + " do not add up to its filled amount");
-                    }
-                    fills.addAll(found.values());
-                });
+                // A busted trade leaves the list but not the order's total. The broker keeps unexplained lots
+                // committed.
+                .thenRun(() -> fills.addAll(found.values()));
     }
 
     /** A venue forgets closed orders sooner than trades, so an order that it does not know may still have traded. */

@@ -40,6 +40,7 @@ final class RpcVenue implements VenuePort, RpcSocket.Reader {
     private static final long LOST_AFTER_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long LIST_AGAIN_NS = TimeUnit.MINUTES.toNanos(1);
     private static final long VALID_FOR_MS = 10_000;
+    private static final long QUOTE_REQUEST_MS = 5_000;
     /** Errors that do not say whether the order was entered: no code, general and internal errors, a timeout, an unknown outcome, a known id. */
     private static final Set<Integer> UNDECIDED = Set.of(0, -32_603, -32_000, 10_001, 11_094, 13_888, 20_005, 20_021);
 
@@ -85,6 +86,7 @@ final class RpcVenue implements VenuePort, RpcSocket.Reader {
                         Feature.ICEBERG,
                         Feature.AT_CLOSE,
                         Feature.MIN_QUANTITY,
+                        Feature.QUOTE_REQUESTS,
                         Feature.SELF_MATCH)
                 : Set.of(Feature.FILL_OR_KILL, Feature.ICEBERG);
     }
@@ -300,6 +302,8 @@ final class RpcVenue implements VenuePort, RpcSocket.Reader {
         String name = names.of(order.id());
         Map<String, Object> params =
                 new HashMap<>(Map.of("instrument_name", order.symbol(), "type", "limit", "label", name));
+        // Deribit documents true as the default, which would keep a child from taking.
+        params.put("post_only", false);
         params.put("amount", rows.amount(order.symbol(), order.lots()));
         params.put("price", Micros.decimal(order.priceMicros()));
         switch (order.type()) {
@@ -327,6 +331,16 @@ final class RpcVenue implements VenuePort, RpcSocket.Reader {
     public void cancel(ChildOrder order) {
         if (isReady && throttle.tryAcquireUrgent(nowNs)) {
             socket.call("private/cancel_by_label", Map.of("label", names.of(order.id())));
+        }
+    }
+
+    /** The side stays hidden. Makers answer in the book, where the order's sweep finds them. */
+    @Override
+    public void requestQuotes(long requestId, String symbol, Side side, long lots) {
+        if (isReady && throttle.tryAcquire(nowNs)) {
+            socket.call(
+                    "private/calx.request_quote",
+                    Map.of("instrument_name", symbol, "amount", lots, "timeout", QUOTE_REQUEST_MS));
         }
     }
 

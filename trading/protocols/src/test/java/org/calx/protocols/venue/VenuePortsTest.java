@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.calx.api.client.ExchangeClient;
+import org.calx.api.event.ExchangeEvent;
 import org.calx.app.config.ConfigFile;
 import org.calx.broker.venue.ChildOrder;
 import org.calx.broker.venue.ChildReport;
@@ -30,6 +32,7 @@ import org.calx.fix.FixSettings;
 import org.calx.gateway.GatewayConfig;
 import org.calx.gateway.GatewayServer;
 import org.calx.gateway.auth.MemoryKeyStore;
+import org.calx.model.ErrorTrade;
 import org.calx.model.Side;
 import org.calx.testkit.process.Poll;
 import org.calx.testkit.venue.SmallVenue;
@@ -48,6 +51,7 @@ class VenuePortsTest implements VenueListener {
     private final Map<Long, ChildReport> reports = new HashMap<>();
     private final Map<String, VenueFill> fills = new LinkedHashMap<>();
     private final Map<Long, VenueState> states = new HashMap<>();
+    private final List<String> breaks = new ArrayList<>();
     private Venue venue;
     private Cable cable;
     private VenuePort port;
@@ -219,6 +223,58 @@ class VenuePortsTest implements VenueListener {
         assertThat(nowNs() - order.sentNs()).isGreaterThanOrEqualTo(OrderNames.IN_FLIGHT_NS);
         assertThat(states.get(1L).orders()).isEmpty();
         assertThat(reports).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"calx", "fix44"})
+    void aBustOnARestingOrderDoesNotBlockReconciliation(String type) throws IOException {
+        open(type);
+        ChildOrder order = buy(9, 15, 2_510_000, ChildOrder.Type.LIMIT);
+        until("ten lots are filled", () -> fills.size() == 1);
+        List<ErrorTrade> trades = new ArrayList<>();
+        venue.tell((_, timeNs, _, event) -> {
+            if (event instanceof ExchangeEvent.Trade trade) {
+                trades.add(new ErrorTrade(
+                        trade.tradeId(),
+                        1,
+                        251,
+                        10,
+                        SmallVenue.TRADER_ACCOUNT,
+                        SmallVenue.MAKER_ACCOUNT,
+                        trade.aggressorFeeMicros(),
+                        trade.restingFeeMicros(),
+                        SmallVenue.FIRST_DAY,
+                        timeNs));
+            }
+        });
+        venue.done(venue.operator.bustTrade(trades.getFirst()));
+        ChildOrder later = buy(10, 1, 2_400_000, ChildOrder.Type.LIMIT);
+        until("the gateway is past the bust", () -> has(10, Status.WORKING));
+        assertThat(reconcile(order, later).account().positionLots().getOrDefault(SYMBOL, 0L))
+                .isZero();
+        assertThat(breaks).hasSize("calx".equals(type) ? 0 : 1).allMatch(text -> text.startsWith("busts 10 lots"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = "calx")
+    void aRequestForQuotesReachesTheMakers(String type) throws IOException {
+        open(type);
+        port.requestQuotes(1, SYMBOL, Side.BUY, 40);
+        List<ExchangeEvent.QuoteRequested> requests = new ArrayList<>();
+        until("it is published", () -> {
+            venue.tell((_, _, _, event) -> {
+                if (event instanceof ExchangeEvent.QuoteRequested request) {
+                    requests.add(request);
+                }
+            });
+            return !requests.isEmpty();
+        });
+        assertThat(requests.getFirst().quantityLots()).isEqualTo(40);
+    }
+
+    @Override
+    public void onBreak(String subject, String text) {
+        breaks.add(text);
     }
 
     @Override
