@@ -9,6 +9,7 @@
   <dependencies>
     <dependency><groupId>org.calx</groupId><artifactId>index</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>service</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>grid</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>model</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>api</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>view</artifactId></dependency>

@@ -41,8 +41,8 @@ export function DeskPanels({ desk, venue, watchers }: { desk: Desk; venue: Venue
       </ul>
       {month && <ExpiriesPanel months={desk.months} chosen={month} onChoose={setName} />}
       {month && <SmilePanel month={month} />}
-      {desk.flow && <FlowPanel flow={desk.flow} />}
       <TradesPanel trades={venue.trades ?? []} watchers={watchers} />
+      {desk.flow && <FlowPanel flow={desk.flow} />}
       <LimitsPanel gauges={desk.limits.filter((gauge) => !venue.untold.includes(gauge.name))} />
       {month && <StrikesPanel month={month} />}
       <DutiesPanel duties={venue.duties} />

@@ -37,7 +37,9 @@ function byRegion(offers: Offer[]): Offer[] {
 export function RegionsPanel() {
   const texts = useTranslated(TEXTS);
   const format = useFormat();
-  const rows = byRegion((usePolled<Offer[]>('public/grid.get_prices').value ?? []).filter((it) => it.model !== 'CPU'));
+  const offers = usePolled<Offer[]>('public/grid.get_prices').value ?? [];
+  // A resale has no capacity of its own: its GPUs are booked.
+  const rows = byRegion(offers.filter(({ model, capacity }) => model !== 'CPU' && capacity > 0));
   const columns: Column<Offer>[] = [
     {
       key: 'region',

@@ -61,12 +61,14 @@ public final class OfferFile {
     public List<Offer> of(String name, Plan plan) {
         Set<String> providers = new TreeSet<>();
         if (provider >= 0) {
-            table.texts(provider).forEach(providers::add);
+            table.texts(provider).forEach(each -> providers.add(Columns.key(each)));
         }
         Map<String, List<Offer>> all = byProvider(plan.models(), plan.from(), plan.until());
-        List<Offer> own = providers.size() > 1
-                ? all.getOrDefault(name, List.of())
-                : all.values().stream().flatMap(List::stream).toList();
+        List<Offer> own = all.entrySet().stream()
+                .filter(each ->
+                        providers.size() <= 1 || Columns.key(each.getKey()).equals(Columns.key(name)))
+                .flatMap(each -> each.getValue().stream())
+                .toList();
         if (own.isEmpty()) {
             throw table.refuseRow(
                     -1,

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -126,6 +127,33 @@ class SecureSumTest {
         contributions.requireNew(from(march, march.until().plusDays(1)));
         assertThatThrownBy(() -> contributions.requireNew(from(march, march.until())))
                 .hasMessageContaining("already in a sum");
+    }
+
+    @Test
+    void anEditedListOfPeriodsStillProtects(@TempDir Path folder) throws IOException {
+        Plan march = new Group(5, Optional.empty()).plan;
+        Plan april = from(march, march.until().plusDays(1));
+        Contributions contributions =
+                new Contributions(Files.writeString(folder.resolve("periods"), "\uFEFF2026-03-01\t2026-03-31"));
+        contributions.add(april);
+        for (Plan plan : List.of(march, april)) {
+            assertThatThrownBy(() -> contributions.requireNew(plan)).hasMessageContaining("already in a sum");
+        }
+        Files.writeString(contributions.file(), "2026-03-01 to 2026-03-31\n");
+        assertThatThrownBy(() -> contributions.requireNew(march)).hasMessageContaining("two dates");
+    }
+
+    @Test
+    void aProvidersRowsCountHoweverItsNameIsWritten(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("prices.csv"), """
+            date,provider,model,price
+            2026-03-02,North,H100,2
+            2026-03-03,north,H100,3
+            2026-03-03,south,H100,4
+            """);
+        assertThat(new OfferFile(file).of("north", new Group(5, Optional.empty()).plan))
+                .extracting(PriceSums.Offer::pricePerGpuHour)
+                .containsExactly(2.0, 3.0);
     }
 
     private static Plan from(Plan plan, LocalDate day) {

@@ -12,6 +12,7 @@ import org.calx.app.ExitCode;
 import org.calx.app.FitWarnings;
 import org.calx.app.Progress;
 import org.calx.app.UserError;
+import org.calx.index.barometer.Elasticity;
 import org.calx.index.forecast.ArimaFit;
 import org.calx.index.forecast.ArimaOrder;
 import org.calx.index.forecast.DieboldMariano;
@@ -110,11 +111,16 @@ public final class ForecastCommand implements Callable<Integer> {
                     "The input is a job trace with submit_s, duration_s and gpus: forecast the GPUs in use by hour.")
     private boolean isJobTrace;
 
-    @Override
-    public Integer call() throws IOException {
-        if (horizon < 1 || horizon > SeriesForecast.MAX_HORIZON) {
-            throw new UserError(ExitCode.USAGE, "--horizon is 1 to " + SeriesForecast.MAX_HORIZON);
-        }
+    @Option(
+            names = "--elasticity",
+            split = ",",
+            paramLabel = "COLUMN",
+            description =
+                    "Estimate how the values respond to the price in this column. A second column is an instrument.")
+    private List<String> elasticity = List.of();
+
+    /** The columns to read beside the values. */
+    private List<String> columns() {
         List<String> columns =
                 Stream.concat(factors.stream(), knownFactors.stream()).toList();
         if (columns.size() > MOST_FACTORS || columns.stream().distinct().count() < columns.size()) {
@@ -122,6 +128,19 @@ public final class ForecastCommand implements Callable<Integer> {
                     ExitCode.USAGE,
                     "--factors and --known-factors are at most " + MOST_FACTORS + " columns, each once");
         }
+        if (!elasticity.isEmpty() && (elasticity.size() > 2 || column == null || elasticity.contains(column))) {
+            throw new UserError(
+                    ExitCode.USAGE, "--elasticity is PRICE or PRICE,INSTRUMENT, and needs --column for the demand");
+        }
+        return Stream.concat(columns.stream(), elasticity.stream()).distinct().toList();
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        if (horizon < 1 || horizon > SeriesForecast.MAX_HORIZON) {
+            throw new UserError(ExitCode.USAGE, "--horizon is 1 to " + SeriesForecast.MAX_HORIZON);
+        }
+        List<String> columns = columns();
         if (isJobTrace && (column != null || !columns.isEmpty() || !seriesColumns.isEmpty())) {
             throw new UserError(ExitCode.USAGE, "--jobs takes no columns or factors");
         }
@@ -169,14 +188,41 @@ public final class ForecastCommand implements Callable<Integer> {
                     .ifPresent(warning -> IndexInputs.tell(input + ": " + name(node) + warning));
             node.put("values", values.length).put("season", forecast.season());
             addArima(node.putObject("arima"), forecast.arima());
-            addForecasts(node.putArray("forecasts"), forecast, series.steps());
-            addEvaluation(node.putObject("evaluation"), forecast, series.steps());
+            String model = isJobTrace ? forecast.chosenOrNaive() : SeriesForecast.CHOSEN;
+            if (isJobTrace) {
+                node.put("model", model);
+            }
+            addForecasts(node.putArray("forecasts"), forecast, model, series.steps());
+            addEvaluation(node.putObject("evaluation"), forecast, model, series.steps());
+            if (!elasticity.isEmpty()) {
+                addElasticity(node.putObject("elasticity"), series, Math.max(1, candidate));
+            }
             ArrayNode changes = node.putArray("suddenChanges");
             forecast.changes().forEach(at -> changes.add(series.times().get(at)));
             return true;
         } catch (IllegalArgumentException e) {
             node.put("refused", e.getMessage());
             return false;
+        }
+    }
+
+    private void addElasticity(ObjectNode node, SeriesFile.Series series, int seasonSteps) {
+        try {
+            Elasticity estimate = Elasticity.ofLevels(
+                    series.values(),
+                    series.factors().get(elasticity.getFirst()),
+                    series.factors().get(elasticity.getLast()),
+                    seasonSteps);
+            if (elasticity.size() == 2) {
+                put(node, "firstStageF", estimate.firstStageF());
+                if (!estimate.isStrong()) {
+                    node.put("refused", "the instrument is too weak");
+                    return;
+                }
+            }
+            node.put("value", estimate.value()).put("standardError", estimate.standardError());
+        } catch (IllegalArgumentException e) {
+            node.put("refused", e.getMessage());
         }
     }
 
@@ -221,11 +267,11 @@ public final class ForecastCommand implements Callable<Integer> {
         node.put("aic", fit.aic());
     }
 
-    private void addForecasts(ArrayNode list, SeriesForecast forecast, Steps steps) {
-        double[] chosen = forecast.forecasts().get(SeriesForecast.CHOSEN);
+    private void addForecasts(ArrayNode list, SeriesForecast forecast, String model, Steps steps) {
+        double[] chosen = forecast.forecasts().get(model);
         for (int step = 1; step <= horizon; step++) {
             int place = steps.place(step);
-            double half = forecast.evaluation().absoluteErrorQuantile(SeriesForecast.CHOSEN, place, INTERVAL);
+            double half = forecast.evaluation().absoluteErrorQuantile(model, place, INTERVAL);
             ObjectNode node = list.addObject().put("step", step);
             if (!steps.time(step).isEmpty()) {
                 node.put("time", steps.time(step));
@@ -239,7 +285,7 @@ public final class ForecastCommand implements Callable<Integer> {
         }
     }
 
-    private void addEvaluation(ObjectNode node, SeriesForecast forecast, Steps clock) {
+    private void addEvaluation(ObjectNode node, SeriesForecast forecast, String chosen, Steps clock) {
         WalkForward walk = forecast.evaluation();
         node.put("origins", walk.origins());
         ObjectNode whole = node.putObject("allSteps");
@@ -254,7 +300,7 @@ public final class ForecastCommand implements Callable<Integer> {
         for (int step = 1; step <= horizon; step++) {
             ObjectNode byModel = steps.addObject().put("step", step);
             int place = clock.place(step);
-            put(byModel, "coverage", walk.coverage(SeriesForecast.CHOSEN, place, INTERVAL));
+            put(byModel, "coverage", walk.coverage(chosen, place, INTERVAL));
             for (String model : forecast.forecasts().keySet()) {
                 double error = walk.meanAbsoluteError(model, place);
                 ObjectNode one = byModel.putObject(model).put("mae", error);

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
+import java.util.SplittableRandom;
 import org.calx.app.Main;
 import org.calx.index.input.ObservationCsv;
 import org.junit.jupiter.api.BeforeEach;
@@ -279,6 +280,28 @@ class IndexCommandsTest {
         assertThat(step.has("boostedTrees")).isTrue();
         assertThat(series.get("forecasts").get(2).get("low").asDouble())
                 .isLessThan(series.get("forecasts").get(2).get("value").asDouble());
+    }
+
+    @Test
+    void forecastEstimatesAnElasticityAndRejectsAWeakInstrument() throws IOException {
+        StringBuilder text = new StringBuilder("date,gpus,price,noise\n");
+        SplittableRandom random = new SplittableRandom(1);
+        for (int day = 0; day < 70; day++) {
+            double price = random.nextDouble(2, 3);
+            text.append(LocalDate.of(2026, 1, 1).plusDays(day) + "," + 100 / Math.sqrt(price) + "," + price + ","
+                    + random.nextDouble() + "\n");
+        }
+        file("demand.csv", text.toString());
+        String command =
+                "forecast --input @demand.csv --horizon 1 --order 0,1,0,0,0,0,1 --column gpus --elasticity price";
+
+        assertThat(run(command).json().at("/series/0/elasticity/value").asDouble())
+                .isBetween(-0.5001, -0.4999);
+        assertThat(run(command + ",noise")
+                        .json()
+                        .at("/series/0/elasticity/refused")
+                        .asString())
+                .contains("weak");
     }
 
     @ParameterizedTest

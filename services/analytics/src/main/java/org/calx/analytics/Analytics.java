@@ -26,6 +26,7 @@ import org.calx.service.method.ServiceApi;
 import org.calx.service.store.Transaction;
 import org.calx.view.InstrumentView;
 import org.calx.view.ProductView;
+import tools.jackson.databind.JsonNode;
 
 /** Records each day's order flow and forward price, which the venue does not keep, and forecasts each index from them. */
 final class Analytics implements Service {
@@ -46,6 +47,7 @@ final class Analytics implements Service {
 
     private final ServiceRuntime runtime;
     private final Optional<FactorFile> factorFile;
+    private final Optional<Utilisation> utilisation;
 
     /** Net and total lots of this transaction's trades in futures. */
     private final Map<ProductView, long[]> traded = new HashMap<>();
@@ -57,10 +59,27 @@ final class Analytics implements Service {
 
     private record Day(int day, long netLots, long lots, long forwardMicros) {}
 
-    Analytics(ServiceRuntime runtime, ServiceApi api, Optional<FactorFile> factorFile) {
+    Analytics(
+            ServiceRuntime runtime,
+            ServiceApi api,
+            Optional<FactorFile> factorFile,
+            Optional<Utilisation> utilisation) {
         this.runtime = runtime;
         this.factorFile = factorFile;
+        this.utilisation = utilisation;
         api.method(GET_OUTLOOK, this::outlook);
+    }
+
+    @Override
+    public int doWork(long nowNs) {
+        List<JsonNode> offers = utilisation.isPresent() ? utilisation.get().poll(nowNs) : List.of();
+        if (offers.isEmpty()) {
+            return 0;
+        }
+        return runtime.transact(transaction -> {
+            products(ProductClass.COMPUTE).forEach(product -> Utilisation.add(transaction, product, offers));
+            return 1;
+        });
     }
 
     @Override
@@ -186,6 +205,10 @@ final class Analytics implements Service {
                         .on(each.day())
                         .map(it -> (double) it.fixing().priceMicros())
                         .orElse(Double.NaN))));
+        Map<Integer, Double> shares = runtime.transact(transaction -> Utilisation.byDay(transaction, product));
+        if (!shares.isEmpty()) {
+            factors.put("utilisation", column(fixings, each -> shares.getOrDefault(each.day(), Double.NaN)));
+        }
         factorFile.ifPresent(file -> file.of(product.spec.code())
                 .forEach((name, values) ->
                         factors.put(name, column(fixings, each -> Optional.ofNullable(values.floorEntry(each.day()))

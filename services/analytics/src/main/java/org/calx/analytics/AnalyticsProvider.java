@@ -1,8 +1,10 @@
 package org.calx.analytics;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.calx.app.config.ConfigFile;
+import org.calx.grid.client.HttpRpc;
 import org.calx.service.Service;
 import org.calx.service.ServiceProvider;
 import org.calx.service.ServiceRuntime;
@@ -22,7 +24,7 @@ public final class AnalyticsProvider implements ServiceProvider {
 
     @Override
     public Set<String> configKeys() {
-        return Set.of("factors-file");
+        return Set.of("factors-file", "gateway");
     }
 
     @Override
@@ -34,11 +36,20 @@ public final class AnalyticsProvider implements ServiceProvider {
                 net_lots BIGINT NOT NULL,
                 lots BIGINT NOT NULL,
                 forward_micros BIGINT NOT NULL,
+                PRIMARY KEY (product_id, day))""", """
+            CREATE TABLE utilisation_day (
+                product_id INTEGER NOT NULL,
+                day INTEGER NOT NULL,
+                booked BIGINT NOT NULL,
+                capacity BIGINT NOT NULL,
                 PRIMARY KEY (product_id, day))""");
     }
 
     @Override
     public Service create(ServiceRuntime runtime, ServiceApi api, ConfigFile config) {
-        return new Analytics(runtime, api, config.optionalPath("factors-file").map(FactorFile::new));
+        Optional<Utilisation> utilisation = config.has("gateway")
+                ? Optional.of(new Utilisation(new HttpRpc(config.text("gateway")), Thread::startVirtualThread))
+                : Optional.empty();
+        return new Analytics(runtime, api, config.optionalPath("factors-file").map(FactorFile::new), utilisation);
     }
 }

@@ -12,7 +12,7 @@ import org.calx.app.CsvTable;
 import org.calx.app.UserError;
 import org.calx.table.TimeForm;
 
-/** The operator's own factors, such as utilisation or hardware launches, in rows of {@code date,product,factor,value}. */
+/** The operator's own factors, such as hardware launches, in rows of {@code date,product,factor,value}. */
 final class FactorFile {
     private static final int MAX_FACTORS = 10;
 

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.calx.model.Fixing;
@@ -21,6 +22,7 @@ import org.calx.service.method.ServiceApi;
 import org.calx.service.store.Store;
 import org.calx.testkit.venue.ClockedVenue;
 import org.calx.view.Detail;
+import org.calx.view.ProductView;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -54,10 +56,22 @@ class AnalyticsTest {
                         Connection.of(venue.exchange, venue.exchange::feed), SENDER, null, timing, Detail.LISTINGS)) {
             store.migrate("analytics", new AnalyticsProvider().migrations());
             ServiceApi api = new ServiceApi("analytics");
-            runtime.start(new Analytics(runtime, api, Optional.of(factors)), store);
+            JsonNode offers = JsonMapper.shared().readTree("""
+                [{"model": "H100", "capacity": 64, "available": 16}, {"model": "H100", "capacity": 0, "available": 8},
+                 {"model": "B300", "capacity": 8, "available": 8}]""");
+            Utilisation utilisation = new Utilisation((_, _) -> offers, Runnable::run);
+            runtime.start(new Analytics(runtime, api, Optional.of(factors), Optional.of(utilisation)), store);
             for (long nowNs = 0; nowNs < 10_000_000_000L; nowNs += 50_000_000) {
                 runtime.doWork(nowNs);
             }
+            ProductView product = runtime.venue().listings().products().stream()
+                    .filter(each -> "H100".equals(each.spec.code()))
+                    .findFirst()
+                    .orElseThrow();
+            Map<Integer, Double> shares = runtime.transact(transaction -> Utilisation.byDay(transaction, product));
+            assertThat(shares)
+                    .as("48 of 64 are booked, and a resale adds none")
+                    .isEqualTo(Map.of((int) today.toEpochDay(), 0.75));
             JsonNode outlook = api.call(METHOD, null, JsonMapper.shared().readTree("{\"product\":\"H100\"}"));
             assertThat(outlook.path("fixings")).hasSize(DAYS);
             JsonNode tomorrow = outlook.path("horizons").path(0);

@@ -7,6 +7,8 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import org.calx.index.times.Spacing;
 
 /**
@@ -54,7 +56,8 @@ final class Bridge {
             double[] filled = new double[row.length];
             for (int column = 0; column < row.length; column++) {
                 double onLine = before[column] + (row[column] - before[column]) * step / steps;
-                filled[column] = isLong ? cells.get(earlier)[column] : onLine;
+                // A gap beside a value that is still to come must not get one.
+                filled[column] = isLong && !Double.isNaN(onLine) ? cells.get(earlier)[column] : onLine;
             }
             long missing = spacing.after(from, step);
             put(filled, LocalDateTime.ofEpochSecond(missing, 0, ZoneOffset.UTC).toString(), missing);
@@ -77,26 +80,70 @@ final class Bridge {
         double[] first = cells.get(at);
         cells.set(
                 at,
-                java.util.stream.IntStream.range(0, row.length)
-                        .mapToDouble(column -> (first[column] + row[column]) / 2)
+                IntStream.range(0, row.length)
+                        .mapToDouble(column -> DoubleStream.of(first[column], row[column])
+                                .filter(number -> !Double.isNaN(number))
+                                .average()
+                                .orElse(Double.NaN))
                         .toArray());
     }
 
+    /** The series from the first row without an empty cell. A factor ends with its last number, but not before the values. */
     SeriesFile.Series series(Steps steps, List<String> notes) {
-        int known = known();
-        double[][] all = new double[columns.size()][cells.size()];
-        for (int row = 0; row < cells.size(); row++) {
-            for (int column = 0; column < all.length; column++) {
-                all[column][row] = cells.get(row)[column];
+        for (int column = 0; column < columns.size(); column++) {
+            int at = column;
+            if (cells.stream().allMatch(row -> Double.isNaN(row[at]))) {
+                throw new IllegalArgumentException("the column " + columns.get(column) + " has no numbers");
             }
         }
-        if (Arrays.stream(all[0], 0, known).anyMatch(Double::isNaN)) {
-            throw new IllegalArgumentException("a value after a row without one");
+        int first = IntStream.range(0, cells.size())
+                .filter(row -> Arrays.stream(cells.get(row)).noneMatch(Double::isNaN))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("no row has both a value and all factors"));
+        List<String> allNotes = new ArrayList<>(notes);
+        if (first > 0) {
+            allNotes.add("the rows before " + times.get(first) + " have empty cells; they were skipped");
         }
+        double[] values = column(0, first, allNotes);
         Map<String, double[]> factors = new LinkedHashMap<>();
-        for (int column = 1; column < all.length; column++) {
-            factors.put(columns.get(column), all[column]);
+        for (int column = 1; column < columns.size(); column++) {
+            factors.put(columns.get(column), column(column, first, allNotes));
         }
-        return new SeriesFile.Series(times, Arrays.copyOf(all[0], known), factors, steps, notes);
+        return new SeriesFile.Series(times.subList(first, times.size()), values, factors, steps, allNotes);
+    }
+
+    /** Fills empty cells from earlier rows only, so that a backtest does not see ahead. */
+    private double[] column(int column, int first, List<String> notes) {
+        int known = known();
+        int end = cells.size();
+        while (end > known && Double.isNaN(cells.get(end - 1)[column])) {
+            end--;
+        }
+        double[] numbers = cells.subList(first, end).stream()
+                .mapToDouble(row -> row[column])
+                .toArray();
+        int[] empty = IntStream.range(0, numbers.length)
+                .filter(at -> Double.isNaN(numbers[at]))
+                .toArray();
+        if (2 * empty.length > numbers.length) {
+            throw new IllegalArgumentException("over half of the cells of " + columns.get(column) + " are empty");
+        }
+        int gapEnd = 0;
+        boolean isLong = false;
+        for (int at : empty) {
+            if (at >= gapEnd) {
+                gapEnd = at;
+                while (gapEnd < numbers.length && Double.isNaN(numbers[gapEnd])) {
+                    gapEnd++;
+                }
+                isLong = 4 * (gapEnd - at) >= season;
+            }
+            numbers[at] = numbers[at - (isLong && at >= season ? season : 1)];
+        }
+        if (empty.length > 0) {
+            notes.add(columns.get(column) + " is empty in " + empty.length + (empty.length == 1 ? " row" : " rows")
+                    + ", first at " + times.get(first + empty[0]) + "; earlier numbers were used");
+        }
+        return numbers;
     }
 }

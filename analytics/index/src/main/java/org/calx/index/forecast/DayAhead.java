@@ -21,6 +21,9 @@ public final class DayAhead implements Forecaster {
 
     private static final int MIN_SERIES_DAYS = 120;
 
+    /** When the clock skips an hour, 24 hours reach into the first hour of the next day. */
+    private static final int MAX_HORIZON = HOURS + 1;
+
     private final double[] values;
     private final List<double[]> factors;
     private final int days;
@@ -41,7 +44,7 @@ public final class DayAhead implements Forecaster {
     /** Whether the model is made for such a series. */
     static boolean suits(int length, int season, int horizon, Factors factors) {
         return season == HOURS
-                && horizon <= HOURS
+                && horizon <= MAX_HORIZON
                 && length >= MIN_SERIES_DAYS * HOURS
                 && !factors.known().isEmpty()
                 && factors.known().size() <= MAX_FACTORS;
@@ -55,7 +58,10 @@ public final class DayAhead implements Forecaster {
     /** @param history a beginning of the series; only its length is used */
     @Override
     public double[] forecast(double[] history, int horizon) {
-        return Arrays.copyOf(at(history.length), horizon);
+        double[] day = at(history.length);
+        double[] ahead = new double[horizon];
+        Arrays.setAll(ahead, hour -> day[hour % HOURS]);
+        return ahead;
     }
 
     /** The 24 values from this place on. @throws IllegalArgumentException outside the days that are forecast */

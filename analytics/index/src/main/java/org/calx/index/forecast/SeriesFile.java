@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -172,15 +173,16 @@ public final class SeriesFile {
             if (!series.containsKey(name) && series.size() == MAX_SERIES) {
                 throw new InputException(file + " has more than " + MAX_SERIES + " series");
             }
-            if (times != null && names.size() == 1 && UserTable.isAbsent(cells[columns.value()])) {
+            double[] row = new double[names.size()];
+            for (int at = 0; at < row.length; at++) {
+                String cell =
+                        cells[at == 0 ? columns.value() : columns.factors().get(at - 1)];
+                boolean isAbsent = (times != null || row.length > 1) && UserTable.isAbsent(cell);
+                row[at] = isAbsent ? Double.NaN : number(table, cell);
+            }
+            if (times != null && Arrays.stream(row).allMatch(Double::isNaN)) {
                 // Bridged like a row that is not there.
                 continue;
-            }
-            double[] row = new double[names.size()];
-            boolean isLater = row.length > 1 && cells[columns.value()].isEmpty();
-            row[0] = isLater ? Double.NaN : number(table, cells[columns.value()]);
-            for (int factor = 1; factor < row.length; factor++) {
-                row[factor] = number(table, cells[columns.factors().get(factor - 1)]);
             }
             series.computeIfAbsent(name, _ -> new SeriesRows(names))
                     .add(times == null ? cells[0] : times.written(cells), time(table, cells), row, table.row());

@@ -30,6 +30,7 @@ public record SeriesForecast(
     private static final int DAY_AHEAD_DAYS = MOST_ORIGINS + ShrunkCombination.PAST_ORIGINS + 2;
 
     private static final double SEASONAL_CORRELATION = 0.3;
+    private static final double SIGNIFICANCE = 0.05;
     private static final int SUDDEN = 8;
     private static final int HOURS = 24;
     /** Longest season of which every value is a regressor. */
@@ -128,6 +129,12 @@ public record SeriesForecast(
         return forecasts.keySet().stream()
                 .filter(model -> model.equals("naive") || model.equals("seasonalNaive"))
                 .toList();
+    }
+
+    /** {@link #CHOSEN} if its backtest beats the last value at the 5 % level, or else {@code naive}. */
+    public String chosenOrNaive() {
+        DieboldMariano test = evaluation.test(CHOSEN, "naive");
+        return test.statistic() < 0 && test.pValue() < SIGNIFICANCE ? CHOSEN : "naive";
     }
 
     /** Means of so many values each: from quarter-hour to quarter-hour noise would hide what recurs from hour to hour. */

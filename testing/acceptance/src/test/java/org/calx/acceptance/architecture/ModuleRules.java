@@ -50,7 +50,7 @@ final class ModuleRules {
             entry("maker", List.of("model", "pricing", "api", "view", "service", "connect")),
             entry("broker", List.of("model", "table", "api", "view", "service")),
             entry("federation", List.of("model", "table", "api", "service")),
-            entry("analytics", List.of("model", "table", "api", "view", "service", "index")),
+            entry("analytics", List.of("model", "table", "api", "view", "service", "index", "grid")),
             entry(
                     "venue",
                     List.of(
