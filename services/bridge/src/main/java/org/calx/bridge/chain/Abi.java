@@ -21,6 +21,7 @@ import tools.jackson.databind.JsonNode;
 public final class Abi {
     private static final int WORD_CHARS = 64;
     private static final Pattern QUANTITY = Pattern.compile("0x[0-9a-fA-F]{1,15}");
+    private static final Pattern WEI = Pattern.compile("0x[0-9a-fA-F]{1,64}");
     private static final Pattern DATA = Pattern.compile("0x[0-9a-fA-F]*");
 
     /** The address of nobody. */
@@ -67,6 +68,13 @@ public final class Abi {
     /** A number from JSON-RPC. */
     public static long quantity(JsonNode value) {
         return Long.parseLong(matching(value, QUANTITY).substring(2), 16);
+    }
+
+    /** An amount in wei from JSON-RPC, limited to what a {@code long} holds, which is about 9 ether. */
+    static long wei(JsonNode value) {
+        return new BigInteger(matching(value, WEI).substring(2), 16)
+                .min(BigInteger.valueOf(Long.MAX_VALUE))
+                .longValue();
     }
 
     /** The words of returned data, of which there must be {@code min} or more. */

@@ -1,6 +1,7 @@
 package org.calx.bridge.chain;
 
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -16,6 +17,7 @@ import tools.jackson.databind.JsonNode;
 public final class HttpNode implements Node {
     private static final long MAX_REPLY_BYTES = 16 << 20;
     private static final int MAX_ERROR_CHARS = 200;
+    private static final int MAX_PORT = 65_535;
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -24,11 +26,22 @@ public final class HttpNode implements Node {
 
     /** @param timeout for a whole reply @throws IllegalArgumentException if the URL is not one of HTTP */
     public HttpNode(String url, Duration timeout) {
-        if (!url.matches("https?://([A-Za-z0-9][A-Za-z0-9.-]*|\\[[0-9a-fA-F:]+])(:\\d{1,5})?(/[\\w./~?=&-]*)?")) {
-            throw new IllegalArgumentException("must be a URL such as http://127.0.0.1:8545");
-        }
-        uri = URI.create(url);
+        uri = parse(url);
         this.timeout = timeout;
+    }
+
+    /** The message never quotes the URL, which may hold a key. */
+    private static URI parse(String url) {
+        String rule = "must be a URL such as http://127.0.0.1:8545";
+        try {
+            URI uri = new URI(url);
+            if (url.matches("https?://[^@/]+(/.*)?") && uri.getHost() != null && uri.getPort() <= MAX_PORT) {
+                return uri;
+            }
+        } catch (URISyntaxException e) {
+            throw new IllegalArgumentException(rule + ": " + e.getReason());
+        }
+        throw new IllegalArgumentException(rule);
     }
 
     @Override

@@ -41,6 +41,12 @@ public final class Nodes {
                 .orElseThrow(() -> new ChainException(tooFew(what), false));
     }
 
+    /** The answers of all nodes that give one, if they are a quorum; else none. */
+    <T> List<T> confirmed(Function<Node, T> question) {
+        List<T> answers = each(question);
+        return answers.size() < quorum ? List.of() : answers;
+    }
+
     /** The first answer, for what the question itself verifies or what is harmless if false. */
     public <T> T any(String what, Function<Node, T> question) {
         return List.copyOf(working).stream()

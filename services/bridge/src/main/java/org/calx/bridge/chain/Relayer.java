@@ -64,7 +64,9 @@ public final class Relayer {
             throw new ChainException("gas costs " + marketWei + " wei, more than max-gas-price", true);
         }
         // Nodes replace a waiting transaction only by one that pays a tenth more.
-        sentPriceWei = Math.min(maxGasPriceWei, raised(Math.max(marketWei, replaces ? sentPriceWei : 0)));
+        long priceWei = Math.min(maxGasPriceWei, raised(Math.max(marketWei, replaces ? sentPriceWei : 0)));
+        requireEther(nodes, raised(gas), priceWei);
+        sentPriceWei = priceWei;
         sentNonce = nonce;
         sentAtS = nowS;
         String signed = wallet.transaction(
@@ -72,6 +74,15 @@ public final class Relayer {
         rejection =
                 nodes.each(node -> node.call("eth_sendRawTransaction", signed)).isEmpty() ? nodes.problem() : null;
         requireTaken();
+    }
+
+    /** Without this check an empty wallet would look like a stuck transaction, and drive the price to its max. */
+    private void requireEther(Nodes nodes, long gas, long priceWei) {
+        long balanceWei = nodes.reached(
+                "the relayer's balance", node -> Abi.wei(node.call("eth_getBalance", wallet.address(), "latest")));
+        if (balanceWei < Long.MAX_VALUE && balanceWei / gas < priceWei) {
+            throw new ChainException("the relayer " + wallet.address() + " has too little ether for gas", true);
+        }
     }
 
     private void requireTaken() {
@@ -102,9 +113,10 @@ public final class Relayer {
         return gas;
     }
 
+    /** A quorum must expect success, or one node could get a reverting order into every batch. */
     private long estimate(Nodes nodes, String data) {
         return nodes
-                .each(node -> node.quantity(
+                .confirmed(node -> node.quantity(
                         "eth_estimateGas",
                         Map.of("from", wallet.address(), "to", portal.address(), "data", data),
                         "latest"))

@@ -18,6 +18,10 @@ public record Transactor(Node node, Wallet wallet) {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
     private static final Duration PAUSE = Duration.ofMillis(20);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(2);
+    private static final int MIN_DECIMALS = 6;
+
+    /** Creation code: NUMBER, PUSH1 0, MSTORE, PUSH1 32, PUSH1 0, RETURN. */
+    private static final String RETURN_BLOCK_NUMBER = "0x4360005260206000f3";
 
     /** Calls a contract. @param arguments as for {@link Abi#encode} @throws ChainException if it reverts or is not mined */
     public JsonNode send(String contract, String signature, Object... arguments) {
@@ -31,9 +35,40 @@ public record Transactor(Node node, Wallet wallet) {
                 .asString(""));
     }
 
-    /** Deploys a portal, which creates its lease and title tokens. */
+    /**
+     * Deploys a portal, which creates its lease and title tokens.
+     *
+     * @throws ChainException also if the chain or the token is one that the portal cannot work with
+     */
     public Portal deployPortal(String stablecoin, Rules rules) {
+        requireOwnBlockNumbers();
+        requireMicros(stablecoin);
         return new Portal(node.quantity("eth_chainId"), deploy("Portal", stablecoin, rules.encoded()));
+    }
+
+    /** The portal's digests cover {@code block.number}, which on Arbitrum is the parent chain's. No deposit could be verified there. */
+    private void requireOwnBlockNumbers() {
+        long head = node.quantity("eth_blockNumber");
+        JsonNode seen = node.call("eth_call", Map.of("data", RETURN_BLOCK_NUMBER), Abi.hex(head));
+        // Some nodes run a call as if in the next block.
+        if (Math.abs(Abi.words(seen, 1).getFirst().longValue() - head) > 1) {
+            throw new ChainException(
+                    "contracts on this chain see another chain's block numbers, which the bridge does not support",
+                    true);
+        }
+    }
+
+    private void requireMicros(String stablecoin) {
+        if (node.call("eth_getCode", stablecoin, "latest").asString("").length() <= "0x".length()) {
+            throw new ChainException("there is no contract at " + stablecoin + " on this chain", true);
+        }
+        long decimals = Abi.view(node, stablecoin, Abi.call("decimals()"), "latest", 1)
+                .getFirst()
+                .longValue();
+        if (decimals < MIN_DECIMALS) {
+            throw new ChainException(
+                    "the stablecoin has " + decimals + " decimals and needs at least " + MIN_DECIMALS, true);
+        }
     }
 
     /** A file of the compiled contracts, such as {@code Portal.abi.json}. */
