@@ -91,6 +91,9 @@ final class StatusText {
     private static Map<String, Object> fields(HeldExpiry held) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("instrument", held.instrument());
+        if (!held.secondIndex().isEmpty()) {
+            fields.put("secondIndex", held.secondIndex());
+        }
         fields.put("finalFixings", held.coverage().finals());
         fields.put("expectedFixings", held.coverage().expected());
         fields.put("requiredFixings", held.coverage().required());

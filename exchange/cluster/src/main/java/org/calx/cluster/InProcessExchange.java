@@ -9,6 +9,7 @@ import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.SequencedClient;
 import org.calx.api.client.SigningKey;
 import org.calx.api.wire.EventDecoder;
+import org.calx.core.engine.DefaultDrill;
 import org.calx.core.engine.Exchange;
 import org.calx.core.snapshot.SnapshotWriter;
 
@@ -79,6 +80,11 @@ public final class InProcessExchange implements CommandLog {
     /** Digest of the exchange's state. */
     public synchronized long stateDigest() {
         return exchange.stateDigest();
+    }
+
+    /** Tries out a member's default, after which the exchange is of no use: see {@link Exchange#drill}. */
+    public synchronized DefaultDrill.Answer drill(DefaultDrill.Question question) {
+        return exchange.drill(question);
     }
 
     /** Writes the exchange's state, as a node's snapshot would hold it. */

@@ -71,12 +71,20 @@ public record VenueBooks(
     }
 
     private static VenueBooks of(AccountView account, Currency currency, PastLevels levels, OptionFigures figures) {
-        List<Exposure> exposures = account.positions().stream()
+        List<PositionView> held = account.positions().stream()
                 .filter(position -> position.lots() != 0
                         && position.instrument().product.spec.currency() == currency)
+                .toList();
+        List<Exposure> exposures = held.stream()
+                .filter(position -> position.instrument().spec.payoff() == null)
                 .map(position -> exposure(position, levels, figures))
                 .toList();
-        long margin = Math.min(account.coverMicros(currency), account.requirementMicros(currency));
+        // A short payoff may cost its cap in any scenario, so that part of the margin covers nothing else.
+        long caps = held.stream()
+                .mapToLong(position -> Math.max(0, -position.lots())
+                        * position.instrument().spec.capMicros())
+                .sum();
+        long margin = Math.min(account.coverMicros(currency), account.requirementMicros(currency)) - caps;
         return new VenueBooks(account.accountId, account.name, exposures, Math.max(0, margin) / MICROS, List.of());
     }
 

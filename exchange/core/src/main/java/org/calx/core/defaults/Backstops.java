@@ -60,7 +60,10 @@ public final class Backstops {
         for (Offer offer : cheapestFirst) {
             long lots = Math.clamp(tables.clearing().positionLots(order.accountId(), id), -offer.lots, offer.lots);
             long discountMicros = Math.abs(priceMicros) * offer.discountBps / RiskRules.UNIT_BPS;
-            Leg leg = new Leg(id, lots, priceMicros - Long.signum(lots) * discountMicros);
+            Leg leg = new Leg(
+                    id,
+                    lots,
+                    tables.instruments().row(id).cappedMicros(priceMicros - Long.signum(lots) * discountMicros));
             if (lots != 0 && risk.checkTaken(offer.accountId, leg) == RejectReason.NONE) {
                 tables.transfers().move(order.accountId(), leg.opposite(), MoveReason.BACKSTOP);
                 tables.transfers().move(offer.accountId, leg, MoveReason.BACKSTOP);

@@ -59,6 +59,9 @@ public final class DefaultDrill {
         Currency currency = question.currency();
         long before = clearing.equityMicros(member, currency) + optionsMicros(member, currency);
         movePrices(question.shockPpm());
+        if (question.shockPpm() != 0) {
+            movePayoffsAgainst(member);
+        }
         clearing.tryPayment(member, currency, optionsMicros(member, currency));
         long after = clearing.equityMicros(member, currency);
         CloseDefault command = new CloseDefault(member, currency, question.assessmentPercent());
@@ -97,6 +100,16 @@ public final class DefaultDrill {
         for (int id = 1; id <= instruments.highestId(); id++) {
             if (isLive(id) && !instruments.isPremiumStyle(id)) {
                 clearing.tryPrice(id, moved(instruments.prices().valuationMicros(id), shockPpm));
+            }
+        }
+    }
+
+    /** A payoff can jump at any level of its index, so the member's short lots cost the cap and its long lots bring nothing. */
+    private void movePayoffsAgainst(int accountId) {
+        for (int id = 1; id <= instruments.highestId(); id++) {
+            long lots = clearing.positionLots(accountId, id);
+            if (lots != 0 && isLive(id) && instruments.row(id).capMicros() != 0) {
+                clearing.tryPrice(id, lots < 0 ? instruments.row(id).capMicros() : 0);
             }
         }
     }

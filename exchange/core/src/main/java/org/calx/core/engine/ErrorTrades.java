@@ -2,6 +2,7 @@ package org.calx.core.engine;
 
 import java.util.ArrayDeque;
 import org.calx.core.contract.NumericBounds;
+import org.calx.core.reference.Instrument;
 import org.calx.core.reference.Instruments;
 import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
@@ -68,7 +69,8 @@ final class ErrorTrades {
         if (!venue.accounts.exists(trade.buyerAccountId()) || !venue.accounts.exists(trade.sellerAccountId())) {
             return RejectReason.UNKNOWN_ACCOUNT;
         }
-        if (instruments.spreads().isSpread(trade.instrumentId())) {
+        Instrument row = instruments.row(trade.instrumentId());
+        if (row.isSpread() || !isWithinCap(row, trade.priceTicks()) || !isWithinCap(row, newPriceTicks)) {
             return RejectReason.INVALID_PARAMETER;
         }
         if (instruments.isExpired(trade.instrumentId())) {
@@ -94,6 +96,10 @@ final class ErrorTrades {
                 && isFee(trade.buyerFeeMicros(), trade.quantityLots())
                 && isFee(trade.sellerFeeMicros(), trade.quantityLots())
                 && trade.tradedNs() <= nowNs;
+    }
+
+    private static boolean isWithinCap(Instrument row, long priceTicks) {
+        return row.capMicros() == 0 || NumericBounds.isWithin(priceTicks, 0, row.highestTicks());
     }
 
     private static boolean isFee(long micros, long lots) {

@@ -64,10 +64,9 @@ public final class PriceChanges {
         boolean far = parameters != null
                 && distance / instruments.tickMicros(instrumentId)
                         > MARK_BANDS * instruments.row(instrumentId).bandTicks();
-        long capMicros = instruments.row(instrumentId).capMicros();
         boolean possible = NumericBounds.isLotValue(markMicros, instruments.unitsPerLot(instrumentId))
                 && instruments.kind(instrumentId).isMark(markMicros)
-                && (capMicros == 0 || markMicros <= capMicros);
+                && instruments.row(instrumentId).cappedMicros(markMicros) == markMicros;
         return !possible || far ? RejectReason.PRICE_OUT_OF_BAND : RejectReason.NONE;
     }
 

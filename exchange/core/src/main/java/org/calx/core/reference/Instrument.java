@@ -100,6 +100,11 @@ public final class Instrument {
         return capMicros;
     }
 
+    /** The nearest price at which a payoff may be valued or change hands, from 0 to its cap; for anything else the price itself. */
+    public long cappedMicros(long priceMicros) {
+        return capMicros == 0 ? priceMicros : Math.clamp(priceMicros, 0, capMicros);
+    }
+
     /** The width of its price band. A payoff can jump from 0 to its cap, so its band is that whole range. */
     public long bandTicks() {
         return capMicros == 0 ? product.parameters.bandTicks() : Math.ceilDiv(capMicros, tickMicros);

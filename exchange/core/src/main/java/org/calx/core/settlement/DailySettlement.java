@@ -55,6 +55,7 @@ public final class DailySettlement {
             return reason;
         }
         boolean isPrice = NumericBounds.isLotValue(order.priceMicros(), instruments.unitsPerLot(id))
+                && instruments.row(id).cappedMicros(order.priceMicros()) == order.priceMicros()
                 && (order.priceMicros() >= 0
                         || instruments.kind(id).mayTradeBelowZero(instruments.productClass(instruments.productId(id))));
         if (!isPrice || instruments.spreads().isSpread(id)) {

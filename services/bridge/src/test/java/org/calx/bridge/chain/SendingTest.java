@@ -22,12 +22,18 @@ class SendingTest {
     private final Relayer relayer = new Relayer(new Portal(1, ADDRESS), wallet, 200 * GWEI);
     private final List<String> sent = new ArrayList<>();
     private final Map<String, String> answers = new HashMap<>(Map.of(
-            "eth_getTransactionCount", "0x0",
-            "eth_estimateGas", Abi.hex(100_000),
-            "eth_gasPrice", Abi.hex(GWEI),
-            "eth_getBalance", "0x" + "f".repeat(24),
-            "eth_blockNumber", Abi.hex(300_000_000),
-            "eth_getCode", "0x60"));
+            "eth_getTransactionCount",
+            "0x0",
+            "eth_estimateGas",
+            Abi.hex(100_000),
+            "eth_gasPrice",
+            Abi.hex(GWEI),
+            "eth_getBalance",
+            "0x" + "f".repeat(24),
+            "eth_blockNumber",
+            Abi.hex(300_000_000),
+            "eth_getCode",
+            "0x60"));
 
     private final Node node = (method, params) -> {
         if ("eth_sendRawTransaction".equals(method)) {
@@ -90,7 +96,8 @@ class SendingTest {
 
     @Test
     void aUrlThatCannotBeCalledIsRejectedAtOnce() {
-        for (String url : List.of("http://a..b/key", "http://a:99999/key", "ws://a/key", "http://u:key@a", "http://a/key ")) {
+        for (String url :
+                List.of("http://a..b/key", "http://a:99999/key", "ws://a/key", "http://u:key@a", "http://a/key ")) {
             assertThatThrownBy(() -> new HttpNode(url, Duration.ZERO))
                     .hasMessageStartingWith("must be a URL")
                     .hasMessageNotContaining("key");

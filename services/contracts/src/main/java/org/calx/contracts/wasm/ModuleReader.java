@@ -33,10 +33,14 @@ final class ModuleReader {
     PayoffModule read(byte[] code) {
         if (code.length > PayoffTerms.MAX_MODULE_BYTES) {
             throw new ModuleRejectedException(
-                    Reason.TOO_LARGE, "the module is larger than " + PayoffTerms.MAX_MODULE_BYTES + " bytes");
+                    Reason.TOO_LARGE,
+                    "the module is larger than " + PayoffTerms.MAX_MODULE_BYTES
+                            + " bytes; optimise it and strip its debug information");
         }
         if (!Arrays.equals(HEADER, Arrays.copyOf(code, Math.min(code.length, HEADER.length)))) {
-            throw new ModuleRejectedException(Reason.MALFORMED, "this is not a binary WebAssembly module of version 1");
+            throw new ModuleRejectedException(
+                    Reason.MALFORMED,
+                    "this is not a binary WebAssembly module of version 1; compile source or text first");
         }
         ByteReader in = new ByteReader(code, HEADER.length, code.length);
         int lastRank = -1;
@@ -63,7 +67,7 @@ final class ModuleReader {
         for (int i = 0; i < count && id != 12; i++) {
             switch (id) {
                 case 1 -> types.add(readType(in));
-                case 2 -> throw in.reject(Reason.IMPORT, "the module imports " + name(in) + "." + name(in));
+                case 2 -> throw in.reject(Reason.IMPORT, describeImport(name(in) + "." + name(in)));
                 case 3 -> signatures.add(types.get(in.index(types.size(), "type")));
                 case 4 -> readTable(in);
                 case 5 -> readMemory(in);
@@ -78,6 +82,11 @@ final class ModuleReader {
         if (in.hasMore()) {
             throw in.reject(Reason.MALFORMED, "section " + id + " is longer than its content");
         }
+    }
+
+    private static String describeImport(String name) {
+        return "the module imports " + name
+                + ("env.abort".equals(name) ? "; build it with AssemblyScript's --use abort=" : "");
     }
 
     /** A name as it may be shown on a terminal. */
@@ -110,7 +119,10 @@ final class ModuleReader {
         if (hasMemory || pages != 1) {
             throw in.reject(
                     Reason.MEMORY,
-                    hasMemory ? "the module has two memories" : "the memory has " + pages + " pages instead of 1");
+                    hasMemory
+                            ? "the module has two memories"
+                            : "the memory has " + pages
+                                    + " pages instead of 1; calx contract new writes build options that fit");
         }
         hasMemory = true;
     }

@@ -21,10 +21,12 @@ import org.calx.contracts.Modules;
 import org.calx.contracts.RandomModules;
 import org.calx.contracts.terms.Contract;
 import org.calx.contracts.terms.ContractFile;
+import org.calx.core.engine.DefaultDrill;
 import org.calx.model.AccessOrder;
 import org.calx.model.ClearingOrder;
 import org.calx.model.ClearingOrder.StagePayoffCode;
 import org.calx.model.Currency;
+import org.calx.model.ErrorTrade;
 import org.calx.model.Fixing;
 import org.calx.model.FixingStatus;
 import org.calx.model.GovernanceRules;
@@ -35,6 +37,7 @@ import org.calx.model.ProtocolVersion;
 import org.calx.model.RejectReason;
 import org.calx.model.SenderRole;
 import org.calx.model.Side;
+import org.calx.operations.day.HeldExpiry;
 import org.calx.service.Connection;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.Standby;
@@ -174,6 +177,56 @@ class PayoffVenueTest {
     }
 
     @Test
+    void operatorsCannotPriceAPayoffAboveItsCap() {
+        int id = venue.list("A", Modules.of("4200"));
+        venue.trade(id, MAKER, TRADER, 100, 1);
+        ErrorTrade trade = new ErrorTrade(
+                1, id, 100, 1, TRADER, MAKER, 0, 0, DAY, venue.mirror().logNowNs());
+
+        assertThat(venue.order(new ClearingOrder.SetSettlementPrice(id, DAY, 365 * USD + 1)))
+                .isEqualTo(RejectReason.INVALID_PARAMETER);
+        assertThat(venue.order(new ClearingOrder.SetSettlementPrice(id, DAY, 365 * USD)))
+                .isEqualTo(RejectReason.NONE);
+        assertThat(venue.order(new OperatorCommand.AdjustTrade(trade, 36_501)))
+                .isEqualTo(RejectReason.INVALID_PARAMETER);
+        assertThat(venue.order(new OperatorCommand.AdjustTrade(trade, -1))).isEqualTo(RejectReason.INVALID_PARAMETER);
+        assertThat(venue.order(new OperatorCommand.AdjustTrade(trade, 36_500))).isEqualTo(RejectReason.NONE);
+    }
+
+    @Test
+    void aBackstopTakesAShortLotAtNoMoreThanTheCapAndATearUpEndsTheRest() {
+        int id = venue.list("A", Modules.of("4200"));
+        venue.done(venue.operator.openAccount(13, "seller"));
+        venue.done(venue.operator.deposit(13, Currency.USD, 1_200 * USD));
+        venue.trade(id, 13, TRADER, 100, 2);
+        venue.trade(1, 13, MAKER, 251, 1);
+        venue.mark(1, 3_200_000);
+        venue.mark(id, 360 * USD);
+        ExchangeClient trader = venue.participant(log -> log, feed -> feed);
+        assertThat(venue.reason(trader, trader.setBackstop(TRADER, 1, 1, 1_000)))
+                .isEqualTo(RejectReason.NONE);
+        long before = account(venue.mirror(), 13).balanceMicros(Currency.USD);
+
+        assertThat(venue.order(new ClearingOrder.CallBackstops(13, id, 1_000))).isEqualTo(RejectReason.NONE);
+        assertThat(account(venue.mirror(), 13).balanceMicros(Currency.USD)).isEqualTo(before - 365 * USD);
+        assertThat(venue.order(new ClearingOrder.TearUp(13, id))).isEqualTo(RejectReason.NONE);
+        assertThat(account(venue.mirror(), 13).balanceMicros(Currency.USD)).isEqualTo(before - (365 + 360) * USD);
+    }
+
+    @Test
+    void aDrillChargesShortLotsTheirCapAndGivesLongLotsNothing() {
+        int sold = venue.list("A", Modules.of("4200"));
+        int bought = venue.list("B", Modules.of("4201"));
+        venue.trade(sold, TRADER, MAKER, 100, 4);
+        venue.trade(bought, MAKER, TRADER, 100, 3);
+
+        DefaultDrill.Answer answer =
+                venue.exchange().drill(new DefaultDrill.Question(Integer.toString(TRADER), Currency.USD, 400_000, 0));
+
+        assertThat(answer.beforeMicros() - answer.afterMicros()).isEqualTo((4 * (365 - 1) + 3) * USD);
+    }
+
+    @Test
     void aPayoffWaitsForItsSecondIndex() {
         venue.listSecondProduct();
         Contract contract = ContractFile.example("compute-power", Map.of());
@@ -184,6 +237,11 @@ class PayoffVenueTest {
         venue.done(venue.operator.publishFixing(new Fixing(1, DAY, 2_600_000, 5, FixingStatus.FINAL)));
 
         assertThat(venue.order(new OperatorCommand.ExpireInstrument(16, DAY))).isEqualTo(RejectReason.FIXING_MISSING);
+        venue.done(venue.operator.settleInstrument(16, DAY));
+        assertThat(HeldExpiry.all(venue.mirror())).singleElement().satisfies(held -> assertThat(held.advice())
+                .contains("0 of 1 fixings of "
+                        + venue.mirror().listings().product(2).spec.code())
+                .endsWith("--instrument M --fixings 1"));
         venue.done(venue.operator.publishFixing(new Fixing(2, DAY, 100 * USD, 5, FixingStatus.FINAL)));
         venue.done(venue.operator.expireInstrument(16, DAY));
         // (2.70 - (2.60 - 100 x 0.0014)) x 730

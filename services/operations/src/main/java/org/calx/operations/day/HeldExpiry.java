@@ -4,23 +4,33 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.calx.model.FixingCoverage;
 import org.calx.model.FixingStatus;
 import org.calx.model.InstrumentKind;
+import org.calx.model.PayoffTerms;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.RejectReason;
 import org.calx.view.InstrumentView;
+import org.calx.view.ProductView;
 import org.calx.view.PublishedFixing;
 import org.calx.view.VenueMirror;
 
 /**
- * A month future whose trading is over and whose fixings do not let it settle finally.
+ * A month future or payoff whose trading is over and whose fixings do not let it settle finally.
  *
  * @param preliminaryDates days of its period whose fixing is still preliminary, which no approval waives
  * @param approved whether two operators have approved it, so that it settles after its market's next close
+ * @param secondIndex the code of a payoff's second index if the coverage and dates are of that one, else empty
+ * @param fixings the number that an approval must state: the final fixings of its own index
  */
 public record HeldExpiry(
-        String instrument, FixingCoverage coverage, List<LocalDate> preliminaryDates, boolean approved) {
+        String instrument,
+        FixingCoverage coverage,
+        List<LocalDate> preliminaryDates,
+        boolean approved,
+        String secondIndex,
+        int fixings) {
 
     /** All of a venue, in the order of their listing. */
     public static List<HeldExpiry> all(VenueMirror venue) {
@@ -29,13 +39,24 @@ public record HeldExpiry(
         }
         return venue.listings().live().stream()
                 .filter(HeldExpiry::isDue)
-                .map(month -> new HeldExpiry(
-                        month.spec.symbol(),
-                        coverageOf(month),
-                        preliminaryDates(month),
-                        month.isFinalSettlementApproved()))
-                .filter(held -> held.coverage.check() != RejectReason.NONE || !held.preliminaryDates.isEmpty())
+                .flatMap(month -> indexes(venue, month)
+                        .map(index -> new HeldExpiry(
+                                month.spec.symbol(),
+                                coverageOf(month, index),
+                                preliminaryDates(month, index),
+                                month.isFinalSettlementApproved(),
+                                index == month.product ? "" : index.spec.code(),
+                                coverageOf(month).finals()))
+                        .filter(held -> held.coverage.check() != RejectReason.NONE || !held.preliminaryDates.isEmpty())
+                        .limit(1))
                 .toList();
+    }
+
+    private static Stream<ProductView> indexes(VenueMirror venue, InstrumentView month) {
+        PayoffTerms payoff = month.spec.payoff();
+        return payoff == null || payoff.secondProductId() == 0
+                ? Stream.of(month.product)
+                : Stream.of(month.product, venue.listings().product(payoff.secondProductId()));
     }
 
     /** The one that a step of the day is about, if it is held. */
@@ -52,10 +73,9 @@ public record HeldExpiry(
                 && Math.max(instrument.settledDay(), instrument.product.market.businessDay() - 1) >= lastTradingDay;
     }
 
-    private static List<LocalDate> preliminaryDates(InstrumentView month) {
+    private static List<LocalDate> preliminaryDates(InstrumentView month, ProductView index) {
         return IntStream.rangeClosed(month.spec.firstFixingDay(), month.spec.lastFixingDay())
-                .filter(day -> month.product
-                        .fixings
+                .filter(day -> index.fixings
                         .on(day)
                         .filter(each -> each.fixing().status() == FixingStatus.PRELIMINARY)
                         .isPresent())
@@ -65,16 +85,19 @@ public record HeldExpiry(
 
     /** The coverage of a month future by the fixings that are published so far. */
     public static FixingCoverage coverageOf(InstrumentView month) {
-        return FixingCoverage.of(month.spec, day -> month.product
-                .fixings
-                .on(day)
-                .map(PublishedFixing::fixing)
-                .orElse(null));
+        return coverageOf(month, month.product);
+    }
+
+    private static FixingCoverage coverageOf(InstrumentView month, ProductView index) {
+        return FixingCoverage.of(
+                month.spec,
+                day -> index.fixings.on(day).map(PublishedFixing::fixing).orElse(null));
     }
 
     /** What is wrong and what to do, for operators. */
     public String advice() {
-        String have = coverage.finals() + " of " + coverage.expected() + " fixings are final";
+        String have = coverage.finals() + " of " + coverage.expected() + " fixings"
+                + (secondIndex.isEmpty() ? "" : " of " + secondIndex) + " are final";
         if (!preliminaryDates.isEmpty()) {
             return "final settlement waits for the preliminary fixings of " + preliminaryDates
                     + " to be published as final; " + have;
@@ -88,6 +111,6 @@ public record HeldExpiry(
                         + have;
         return what
                 + ". Publish what is missing, or have two operators run: calx operate final-settlement --instrument "
-                + instrument + " --fixings " + coverage.finals();
+                + instrument + " --fixings " + fixings;
     }
 }
