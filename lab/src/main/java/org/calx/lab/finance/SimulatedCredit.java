@@ -49,6 +49,7 @@ final class SimulatedCredit implements AutoCloseable {
     private final SimulatedCluster cluster;
     private final Thread thread;
     private volatile boolean stopping;
+    private boolean isSecuritised;
 
     SimulatedCredit(String url, Map<String, String> secrets) {
         lender = new HttpRpc(url, FinanceDemo.LENDER, secrets.get(FinanceDemo.LENDER));
@@ -100,14 +101,14 @@ final class SimulatedCredit implements AutoCloseable {
                 2, GradeClass.A, BigDecimal.ONE, new Price("H100", new BigDecimal("3.90"), false, Optional.empty(), 0));
         cluster.tick();
         call(borrower, "finance.register_titles", call(borrower, "grid.get_title_statement", new NoParams()));
-        call(lender, "finance.fund_loan", new Act("fund", request("first")));
-        request("second");
+        call(lender, "finance.fund_loan", new Act("fund", request("first", Optional.of(FinanceDemo.LENDER_ACCOUNT))));
+        request("second", Optional.empty());
     }
 
-    private long request(String requestId) {
+    private long request(String requestId, Optional<Integer> onlyLender) {
         List<Covenant> covenants = List.of(
                 new Covenant(Ratio.DSCR, new BigDecimal("1.15"), 1, 1, 10, Consequence.TRAP_CASH),
-                new Covenant(Ratio.LTV, new BigDecimal("0.35"), 1, 0, 3, Consequence.TRAP_CASH),
+                new Covenant(Ratio.LTV, new BigDecimal("0.18"), 1, 0, 3, Consequence.TRAP_CASH),
                 new Covenant(Ratio.LTV, new BigDecimal("0.80"), 1, 0, 10, Consequence.DEFAULT));
         LoanTerms terms = new LoanTerms(
                 "H100",
@@ -124,7 +125,7 @@ final class SimulatedCredit implements AutoCloseable {
                 0,
                 BigDecimal.ZERO,
                 covenants);
-        return call(borrower, "finance.request_loan", new RequestLoan(requestId, terms, Optional.empty()))
+        return call(borrower, "finance.request_loan", new RequestLoan(requestId, terms, onlyLender))
                 .get("id")
                 .asLong();
     }
@@ -135,8 +136,9 @@ final class SimulatedCredit implements AutoCloseable {
             call(borrower, "finance.draw", new ActWith("draw " + loan.id(), loan.id(), loan.undrawn()));
         }
         if (loan.lender().orElseThrow() == FinanceDemo.LENDER_ACCOUNT
-                && loan.poolId().isEmpty()) {
+                && !isSecuritised) {
             securitise(loan);
+            isSecuritised = true;
         }
         if (loan.covenants().stream().anyMatch(covenant -> covenant.state() == CovenantState.UNCURED)) {
             call(
