@@ -135,8 +135,7 @@ final class SimulatedCredit implements AutoCloseable {
         if (loan.undrawn().signum() > 0) {
             call(borrower, "finance.draw", new ActWith("draw " + loan.id(), loan.id(), loan.undrawn()));
         }
-        if (loan.lender().orElseThrow() == FinanceDemo.LENDER_ACCOUNT
-                && !isSecuritised) {
+        if (loan.lender().orElseThrow() == FinanceDemo.LENDER_ACCOUNT && !isSecuritised) {
             securitise(loan);
             isSecuritised = true;
         }

@@ -8,15 +8,22 @@ import static org.calx.finance.Venue.INVESTOR;
 import static org.calx.finance.Venue.LENDER;
 
 import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
 import org.calx.finance.api.Investing.PoolView;
 import org.calx.finance.api.Investing.Regime;
 import org.calx.finance.api.Lending.CovenantState;
 import org.calx.finance.api.Lending.LoanView;
 import org.calx.model.AccountStatus;
+import org.calx.model.ClearingOrder.ListPayoff;
 import org.calx.model.ClearingOrder.MeterDelivery;
 import org.calx.model.ClearingOrder.MeterDeliveryHours;
+import org.calx.model.InstrumentSpec;
 import org.calx.model.MarketPhase;
+import org.calx.model.PayoffCode;
+import org.calx.model.PayoffTerms;
 import org.calx.model.Side;
+import org.calx.testkit.venue.ClockedVenue;
 import org.junit.jupiter.api.Test;
 
 /** What protects lenders, investors and the insured when finance meets the rest of the venue. */
@@ -83,6 +90,27 @@ class ProtectionTest extends VenueTestBase {
 
         venue.act(BORROWER, "cure", "'id': 1, 'amount': 90000");
         assertThat(venue.loan(id).covenants().getFirst().state()).isEqualTo(CovenantState.MET);
+    }
+
+    @Test
+    void aSoldPayoffIsNoHedge() {
+        byte[] paysNothing = HexFormat.of()
+                .parseHex("0061736d01000000" + "010a0160057f7f7f7f7f017e" + "03020100" + "050401010101"
+                        + "071002067061796f66660000036d656d0200" + "0a0601040042000b");
+        int day = venue.today() + 60;
+        PayoffTerms terms =
+                new PayoffTerms(PayoffCode.digestOf(paysNothing), 1_000_000, 0, PayoffTerms.MAX_FUEL, 0, List.of());
+        venue.done(venue.operator.order(PayoffCode.partsOf(paysNothing).getFirst()));
+        venue.done(venue.operator.order(new ListPayoff(
+                InstrumentSpec.payoff(3, "NOTHING", ClockedVenue.PRODUCT, day, day, day, 300_000, terms))));
+        venue.done(venue.operator.setMark(3, 300_000));
+        venue.order(Venue.MAKER, 3, Side.BUY, 30, 100);
+        venue.order(BORROWER, 3, Side.SELL, 30, 100);
+        venue.enrol(1);
+
+        long id = venue.lend("'hedge_lots': 1, 'covenants': [{'ratio': 'hedge', 'limit': 1, 'first_month': 0}]");
+
+        assertThat(venue.loan(id).covenants().getFirst().value().orElseThrow()).isZero();
     }
 
     @Test
