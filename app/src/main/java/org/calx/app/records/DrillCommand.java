@@ -23,23 +23,21 @@ import tools.jackson.databind.node.ObjectNode;
 /** {@code calx drill}. */
 @Command(
         name = "drill",
-        description = "Simulate a clearing member's default after a price shock, on a stopped exchange's data folder.")
+        description = "Simulate a clearing member's default after a price shock, on a stopped exchange's data folder.",
+        subcommands = {CrisisCommands.Run.class, CrisisCommands.Listing.class})
 public final class DrillCommand implements Callable<Integer> {
     private static final BigDecimal MOST_PERCENT = BigDecimal.valueOf(1_000);
     private static final int PPM_OF_PERCENT_DIGITS = 4;
     private static final int MICRO_DIGITS = 6;
 
-    @Option(names = "--dir", required = true, paramLabel = "FOLDER", description = "Data folder. It is not modified.")
+    // None can be required here, or the subcommands would need them too.
+    @Option(names = "--dir", paramLabel = "FOLDER", description = "Data folder. It is not modified.")
     private Path folder;
 
-    @Option(names = "--member", required = true, paramLabel = "ACCOUNT", description = "The account's number or name.")
+    @Option(names = "--member", paramLabel = "ACCOUNT", description = "The account's number or name.")
     private String member;
 
-    @Option(
-            names = "--shock",
-            required = true,
-            paramLabel = "PERCENT",
-            description = "Shock to all prices, such as -40 or 25.")
+    @Option(names = "--shock", paramLabel = "PERCENT", description = "Shock to all prices, such as -40 or 25.")
     private String shock;
 
     @Option(
@@ -61,6 +59,10 @@ public final class DrillCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (folder == null || member == null || shock == null) {
+            throw new UserError(
+                    ExitCode.USAGE, "give --dir, --member and --shock, or run a scenario with: calx drill run FILE");
+        }
         DefaultDrill.Answer answer = ask(new DefaultDrill.Question(member, currency, shockPpm(), assessmentPercent));
         if (answer.accountId() == 0) {
             throw new UserError(ExitCode.NOT_FOUND, "--member: there is no account " + member);

@@ -3,6 +3,7 @@ package org.calx.app.export;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -103,6 +104,23 @@ class ExportTest {
         assertThat(drill(data, "Beta", "1000%")).isEqualTo(ExitCode.OK);
         assertThat(drill(data, "Gamma", "-40")).isEqualTo(ExitCode.NOT_FOUND);
         assertThat(drill(data, "Beta", "much")).isEqualTo(ExitCode.USAGE);
+    }
+
+    /** Beta's three short lots lose 5,475 when the price doubles, which its million covers unless it has withdrawn it. */
+    @Test
+    void aScenarioRunsOnATwinOfAStoppedNode() throws IOException {
+        Path data = folder.resolve("data");
+        trade(data);
+        Path file = folder.resolve("double.drill");
+        String[] command = {"drill", "run", file.toString(), "--venue", data.toString()};
+
+        Files.writeString(
+                file, "default short:1\r\nshock 100%\r\nmanage\r\nexpect defaults = 1\r\n", StandardCharsets.UTF_16);
+        assertThat(Main.execute(command)).isEqualTo(ExitCode.OK);
+        Files.writeString(file, "shock 100%\nmanage\nexpect defaults = 1\n");
+        assertThat(Main.execute(command)).isEqualTo(ExitCode.FAILED);
+        Files.writeString(file, "shock much\n");
+        assertThat(Main.execute(command)).isEqualTo(ExitCode.USAGE);
     }
 
     private static int drill(Path data, String member, String shock) {

@@ -1,5 +1,6 @@
 package org.calx.cluster;
 
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.SystemEpochNanoClock;
@@ -11,6 +12,8 @@ import org.calx.api.client.SigningKey;
 import org.calx.api.wire.EventDecoder;
 import org.calx.core.engine.DefaultDrill;
 import org.calx.core.engine.Exchange;
+import org.calx.core.engine.TwinAccess;
+import org.calx.core.snapshot.MemorySnapshot;
 import org.calx.core.snapshot.SnapshotWriter;
 
 /**
@@ -90,5 +93,22 @@ public final class InProcessExchange implements CommandLog {
     /** Writes the exchange's state, as a node's snapshot would hold it. */
     public synchronized void writeTo(SnapshotWriter writer) {
         exchange.writeTo(writer);
+    }
+
+    /**
+     * Makes this exchange, which has executed nothing, a twin of another.
+     *
+     * @param state writes the other's state, as {@link #writeTo} does
+     */
+    public synchronized TwinAccess copy(Consumer<SnapshotWriter> state) {
+        MemorySnapshot snapshot = new MemorySnapshot();
+        state.accept(snapshot);
+        exchange.readFrom(snapshot);
+        return TwinAccess.takeOver(exchange);
+    }
+
+    /** Checks every invariant of the whole state. @throws IllegalStateException if one is broken */
+    public synchronized void audit() {
+        exchange.audit();
     }
 }

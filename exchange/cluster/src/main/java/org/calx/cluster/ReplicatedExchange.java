@@ -129,4 +129,9 @@ public final class ReplicatedExchange {
                 exchange.protocolVersion().number(),
                 exchange.retainedAfter());
     }
+
+    /** Writes the core's state alone, for {@link InProcessExchange#copy}. */
+    void writeCoreTo(SnapshotWriter snapshot) {
+        exchange.writeTo(snapshot);
+    }
 }

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.calx.api.client.EventRecording;
@@ -13,6 +14,7 @@ import org.calx.api.event.EventReader;
 import org.calx.api.wire.EventDecoder;
 import org.calx.core.engine.DefaultDrill;
 import org.calx.core.engine.MarginVisitor;
+import org.calx.core.snapshot.SnapshotWriter;
 import org.calx.model.ParameterSet;
 import org.calx.model.RejectReason;
 
@@ -150,6 +152,15 @@ public final class StoppedNode implements AutoCloseable {
      */
     public RejectReason preview(ParameterSet set, MarginVisitor before, MarginVisitor after) {
         return recover((buffer, length, first, last) -> {}).preview(set, before, after);
+    }
+
+    /**
+     * Its state for {@link InProcessExchange#copy}, which stays usable after this node is closed.
+     *
+     * @throws DamagedFileException if the state cannot be read
+     */
+    public Consumer<SnapshotWriter> coreState() {
+        return recover((buffer, length, first, last) -> {})::writeCoreTo;
     }
 
     /** Tries out a member's default on its state. @throws DamagedFileException if the state cannot be read */

@@ -32,13 +32,13 @@ import org.calx.model.VenueLimits;
  */
 public final class Exchange {
     private final ExchangeEvents events;
-    private final LogClock clock = new LogClock();
+    final LogClock clock = new LogClock();
     private final CommandEnvelope envelope;
     private final AccountDesk accountDesk;
     private final int step;
 
     // From the opening of the venue on.
-    private Venue venue;
+    Venue venue;
     private Amendments amendments;
     private Approvals approvals;
     private OperatorDesk desk;

@@ -192,4 +192,9 @@ final class Governance {
             ballots.put(proposalId, ballot);
         }
     }
+
+    /** For a {@link TwinAccess twin} only: no quorum, time lock or bounds. */
+    void drop() {
+        rules = null;
+    }
 }

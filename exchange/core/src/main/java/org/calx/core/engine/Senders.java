@@ -129,4 +129,16 @@ final class Senders {
         }
         isKeyed = wasKeyed;
     }
+
+    /** For a {@link TwinAccess twin} only: nobody signs, and no operator is left to approve anything. */
+    void dropOperators() {
+        for (int i = 0; i < count; i++) {
+            Sender old = inOrder[i];
+            if (old.isOperator()) {
+                inOrder[i] = new Sender(old.senderId(), SenderRole.SERVICE, 0, old.window(), PublicKey.NONE);
+                byId[old.senderId()] = inOrder[i];
+            }
+        }
+        isKeyed = false;
+    }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.calx.app.ExitCode;
@@ -229,6 +230,29 @@ public final class Restore {
     private static List<Path> children(Path folder) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
             return files.toList();
+        }
+    }
+
+    /**
+     * Unpacks a backup into the temporary folder, reads its node and removes the folder again.
+     *
+     * @param source a backup file, or the folder of a running or stopped venue, which is backed up first
+     * @throws UserError if the source is damaged or cannot be read
+     */
+    public static <T> T read(Path source, Function<StoppedNode, T> reader) {
+        try (Scratch scratch = Scratch.in(Path.of(System.getProperty("java.io.tmpdir")))) {
+            Path file = source;
+            if (Files.isDirectory(source)) {
+                file = scratch.path().resolve("venue.zip");
+                Backup.write(VenueFolder.of(source), file);
+            }
+            Path unpacked = Files.createDirectory(scratch.path().resolve("unpacked"));
+            check(file, unpacked, Optional.empty());
+            try (StoppedNode node = StoppedNode.open(unpacked.resolve(Manifest.NODE))) {
+                return reader.apply(node);
+            }
+        } catch (IOException e) {
+            throw new UserError(ExitCode.FAILED, source + " cannot be copied: " + e, e);
         }
     }
 }
