@@ -61,7 +61,10 @@ contract Portal is Committee, Multicall, ReentrancyGuard {
     mapping(uint64 size => bytes32 root) public anchors;
     mapping(string name => IndexFeed) public feeds;
 
-    event Message(uint64 indexed number, Kind kind, address sender, uint32 account, uint64 subject, uint64 micros);
+    /// @param orderHash the struct hash of an executed order, since its id does not say what was done; else zero
+    event Message(
+        uint64 indexed number, Kind kind, address sender, uint32 account, uint64 subject, uint64 micros, bytes32 orderHash
+    );
     event Anchored(uint64 indexed size, bytes32 root, string checkpoint);
     event FeedCreated(string name, IndexFeed feed);
 
@@ -84,30 +87,31 @@ contract Portal is Committee, Multicall, ReentrancyGuard {
         token.safeTransferFrom(msg.sender, address(this), amount);
         uint256 micros = (token.balanceOf(address(this)) - before) / _unitsPerMicro;
         require(micros > 0 && micros <= MAX_DEPOSIT_MICROS, BadAmount());
-        _post(Kind.Deposited, account, 0, uint64(micros));
+        _post(Kind.Deposited, account, 0, uint64(micros), 0);
     }
 
     /// @notice Burns all hours of a lease, which the caller must hold, and gives its machines to an account of the venue.
     function redeemLease(uint64 id, uint32 account) external whenRunning {
         leases.burn(msg.sender, id);
-        _post(Kind.Redeemed, account, id, 0);
+        _post(Kind.Redeemed, account, id, 0, 0);
     }
 
     /// @notice Burns the caller's title token, and gives the title to an account of the venue.
     function redeemTitle(uint64 id, uint32 account) external whenRunning {
         titles.burn(msg.sender, id);
-        _post(Kind.Redeemed, account, id, 0);
+        _post(Kind.Redeemed, account, id, 0, 0);
     }
 
     /// @notice Executes an order once, and never after its deadline. Anybody may submit it.
     function execute(Order calldata order, bytes calldata signatures) external nonReentrant whenRunning {
-        uint256 signers = _countSigners(_hash(order), signatures);
+        bytes32 orderHash = _hash(order);
+        uint256 signers = _countSigners(orderHash, signatures);
         require(signers >= (order.action == Action.Price ? _rules.priceQuorum : _rules.quorum), TooFewSignatures());
         require(!executed[order.id], AlreadyExecuted());
         require(block.timestamp <= order.deadline, Expired());
         require(order.amount >= 0 || order.action == Action.Price, BadAmount());
         executed[order.id] = true;
-        _post(Kind.Executed, 0, order.id, 0);
+        _post(Kind.Executed, 0, order.id, 0, orderHash);
         uint64 amount = uint64(order.amount);
         if (order.action == Action.Withdraw) {
             _withdraw(order.to, amount, signers);
@@ -148,12 +152,13 @@ contract Portal is Committee, Multicall, ReentrancyGuard {
         }
     }
 
-    function _post(Kind kind, uint32 account, uint64 subject, uint64 micros) private {
+    function _post(Kind kind, uint32 account, uint64 subject, uint64 micros, bytes32 orderHash) private {
         bytes24 previous = entries[messageCount].digest;
         uint64 number = ++messageCount;
-        bytes32 digest = keccak256(abi.encode(previous, block.number, number, kind, msg.sender, account, subject, micros));
+        bytes32 digest =
+            keccak256(abi.encode(previous, block.number, number, kind, msg.sender, account, subject, micros, orderHash));
         entries[number] = Entry(uint64(block.number), bytes24(digest));
-        emit Message(number, kind, msg.sender, account, subject, micros);
+        emit Message(number, kind, msg.sender, account, subject, micros, orderHash);
     }
 
     function _hash(Order calldata o) private pure returns (bytes32) {

@@ -79,7 +79,7 @@ contract Invariants {
         portal.deposit(account, amount);
         assert(portal.reserveMicros() == RESERVE + amount);
         (, bytes24 digest) = portal.entries(1);
-        assert(digest == bytes24(keccak256(abi.encode(bytes24(0), block.number, 1, 0, ALICE, account, 0, amount))));
+        assert(digest == bytes24(keccak256(abi.encode(bytes24(0), block.number, 1, 0, ALICE, account, 0, amount, 0))));
     }
 
     function check_onlyAWithdrawalLowersTheVault(uint8 action, uint64 id, uint256 subject, int64 amount, uint64 deadline, uint8 signers, uint64 time) public {

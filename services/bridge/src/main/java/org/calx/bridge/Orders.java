@@ -98,6 +98,11 @@ record Orders(Settings settings, Cash cash) {
                 deposit(book, message);
                 changeMicros = message.micros();
             } else if (message.kind() == Message.Kind.EXECUTED && subject != null && subject.state == State.SENDING) {
+                if (!subject.order.hash().equals(message.orderHash())) {
+                    book.halt("message " + message.number() + " is about order " + message.subject()
+                            + ", which differs from the order that this bridge has issued under that id");
+                    break;
+                }
                 executed(book, subject);
                 changeMicros = -subject.micros;
             } else if (message.kind() == Message.Kind.REDEEMED && subject != null) {
@@ -161,6 +166,7 @@ record Orders(Settings settings, Cash cash) {
             return;
         }
         Transfer again = new Transfer(t.kind, State.SENDING, t.accountId);
+        again.mintedAgain = true;
         again.address = message.sender();
         again.assetId = t.assetId;
         again.expiresS = t.expiresS;

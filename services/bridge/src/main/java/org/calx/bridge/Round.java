@@ -187,12 +187,14 @@ final class Round {
         }
     }
 
-    /** Sends the orders that have enough signatures, except those of accounts that were restricted meanwhile. */
+    /** Sends the orders that have enough signatures, except those that take something out of an account that was restricted meanwhile. */
     void relay(Relayer relayer, Sight sight, long nowS) {
         List<Transfer> sending = books.get(book -> book.halted().isPresent()
                 ? List.of()
                 : book.in(State.SENDING).stream()
-                        .filter(t -> t.accountId == 0 || orders.cash().status(t.accountId) == AccountStatus.ACTIVE)
+                        .filter(t -> t.accountId == 0
+                                || t.mintedAgain
+                                || orders.cash().status(t.accountId) == AccountStatus.ACTIVE)
                         .toList());
         Set<Long> mined = sight.pending().stream()
                 .filter(message -> message.kind() == Message.Kind.EXECUTED)

@@ -37,6 +37,9 @@ final class Transfer {
     /** Whether the order needs the large quorum. */
     public boolean large;
 
+    /** Whether it replaces a token that was redeemed for no open account. Its holder need not be the customer. */
+    public boolean mintedAgain;
+
     /** Signatures from outside, by signer. */
     public Map<String, String> signatures = new TreeMap<>();
 

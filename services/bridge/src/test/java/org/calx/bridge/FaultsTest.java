@@ -10,14 +10,18 @@ import static org.calx.bridge.BridgedVenue.TREASURY;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.calx.bridge.chain.Abi;
 import org.calx.bridge.chain.ChainException;
 import org.calx.bridge.chain.Node;
+import org.calx.bridge.chain.Order;
 import org.calx.bridge.chain.Transactor;
+import org.calx.bridge.chain.Wallet;
 import org.calx.bridge.tool.Anvil;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.ApiJson;
@@ -37,8 +41,8 @@ class FaultsTest extends BridgeTestBase {
 
     private Node forgingLogs() {
         return altering("eth_getLogs", logs -> {
-            logs.forEach(log ->
-                    ((ObjectNode) log).put("data", log.path("data").asString().replaceFirst(".{10}$", "0fffffffff")));
+            logs.forEach(log -> ((ObjectNode) log)
+                    .put("data", log.path("data").asString().replaceFirst(".{10}(.{64})$", "0fffffffff$1")));
             return logs;
         });
     }
@@ -129,6 +133,39 @@ class FaultsTest extends BridgeTestBase {
         world.call(0, "bridge.resume");
         world.work();
         assertThat(List.of(health(), world.gain(ALICE))).containsExactly("running", 57.0);
+    }
+
+    @Test
+    @Tag("long")
+    void anotherOrderUnderAWithdrawalsIdHaltsTheBridgeAndBooksNoPayment() {
+        world.deposit(world.alice, ALICE, 500);
+        world.finalise();
+        long id = world.withdraw(ALICE, world.alice, 100);
+        // The same amount, so that the vault's balance shows nothing.
+        Order other = new Order(
+                Order.Action.WITHDRAW,
+                id,
+                world.bob.wallet().address(),
+                "0x0",
+                100 * DOLLAR,
+                0,
+                world.nowS + 3_600,
+                "");
+        Map<String, String> signatures = BridgedVenue.SIGNERS.stream()
+                .limit(2)
+                .collect(Collectors.toMap(Wallet::address, signer -> signer.sign(other.digest(world.portal))));
+        world.bob.transact(world.portal.address(), other.call(signatures));
+        world.work();
+        world.settle();
+        assertThat(List.of(world.gain(world.alice), world.gain(world.bob))).containsExactly(-500.0, 100.0);
+        assertThat(world.info().path("halted").asString()).contains("order " + id + ", which differs");
+
+        world.call(0, "bridge.resume");
+        world.restart();
+        world.pass(Duration.ofHours(25));
+        world.finalise();
+        assertThat(List.of(health(), lastState(ALICE), world.heldMicros(ALICE), world.gain(TREASURY)))
+                .containsExactly("halted", "sending", 100 * DOLLAR, -500.0);
     }
 
     @Test

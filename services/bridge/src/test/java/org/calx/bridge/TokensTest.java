@@ -14,6 +14,7 @@ import java.util.List;
 import org.calx.bridge.chain.ChainException;
 import org.calx.bridge.chain.Transactor;
 import org.calx.finance.FinanceProvider;
+import org.calx.model.AccountStatus;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -63,6 +64,18 @@ class TokensTest extends BridgeTestBase {
         redeem(world.bob, again, BOB);
         world.finalise();
         assertThat(received(BOB)).hasSize(1);
+    }
+
+    @Test
+    void aBuyerGetsAMistypedTokenBackWhileItsFirstOwnerIsFrozen() {
+        sell(token, 80);
+        world.done(world.operator.setAccountStatus(ALICE, AccountStatus.FROZEN));
+        redeem(world.bob, token, 99);
+        world.finalise();
+        world.settle();
+        assertThat(hours(
+                        world.bob, world.lastTransfer(ALICE).path("transfer_id").asLong()))
+                .isEqualTo(80);
     }
 
     @Test

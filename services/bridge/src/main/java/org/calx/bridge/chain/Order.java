@@ -50,7 +50,12 @@ public record Order(
 
     /** The EIP-712 digest that signers sign. */
     public String digest(Portal portal) {
-        return portal.digest(Abi.hash(
+        return portal.digest(hash());
+    }
+
+    /** The EIP-712 hash of all its fields, which the portal emits when it executes it. */
+    public String hash() {
+        return Abi.hash(
                 Hash.sha3String(TYPE),
                 action.ordinal(),
                 id,
@@ -59,7 +64,7 @@ public record Order(
                 amount,
                 time,
                 deadline,
-                Hash.sha3String(text)));
+                Hash.sha3String(text));
     }
 
     /** The call that executes it. @param signatures by signer */

@@ -49,7 +49,7 @@ class ParsingTest {
                     .isTrue();
             JsonNode log = ApiJson.MAPPER.valueToTree(Map.of(
                     "data",
-                    damage("0x" + Abi.encode(0, wallet.address(), 1, 0, 5), random),
+                    damage("0x" + Abi.encode(0, wallet.address(), 1, 0, 5, digest), random),
                     "blockNumber",
                     random.nextBoolean() ? "0x10" : damage("0x10", random),
                     "topics",
