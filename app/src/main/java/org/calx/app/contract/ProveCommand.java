@@ -116,13 +116,17 @@ final class ProveCommand implements Callable<Integer> {
 
     private static void print(Contract contract, List<Verdict> verdicts) {
         System.out.println("for up to " + contract.days() + " fixings from " + Amounts.text(contract.minPriceMicros())
-                + " to " + Amounts.text(contract.maxPriceMicros()));
+                + " to " + Amounts.text(contract.maxPriceMicros())
+                + (contract.hasSecondIndex() ? ", in two series of equal length" : ""));
         for (Verdict verdict : verdicts) {
+            boolean coversOneLength =
+                    verdict.property() == Property.MONOTONE && verdict.status() == Verdict.Status.PROVED;
             System.out.printf(
-                    "%-12s %s%s%n",
+                    "%-12s %s%s%s%n",
                     word(verdict.property()),
                     word(verdict.status()),
-                    verdict.note().isEmpty() ? "" : ": " + verdict.note());
+                    verdict.note().isEmpty() ? "" : ": " + verdict.note(),
+                    coversOneLength ? " (for exactly " + contract.days() + " fixings)" : "");
             for (Verdict.Case each : verdict.cases()) {
                 System.out.println("  fixings " + Amounts.series(each.fixingsMicros())
                         + (contract.hasSecondIndex() ? "; second " + Amounts.series(each.secondFixingsMicros()) : "")

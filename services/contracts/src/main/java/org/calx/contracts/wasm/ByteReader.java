@@ -28,7 +28,7 @@ final class ByteReader {
 
     int next() {
         if (position >= end) {
-            throw reject(Reason.MALFORMED, "the module or one of its sections ends early");
+            throw reject(Reason.MALFORMED, "the module is truncated or damaged: it or one of its sections ends early");
         }
         return bytes[position++] & 0xFF;
     }
@@ -87,12 +87,16 @@ final class ByteReader {
 
     /** The bytes that follow their length, as a reader of their own. */
     ByteReader slice() {
-        int length = count(end - position, Reason.MALFORMED, "bytes are declared");
+        long length = unsigned();
         if (length > end - position) {
-            throw reject(Reason.MALFORMED, "the module or one of its sections ends early");
+            throw reject(
+                    Reason.MALFORMED,
+                    "the module is truncated or damaged: " + length + " bytes are declared and " + (end - position)
+                            + " follow");
         }
-        position += length;
-        return new ByteReader(bytes, position - length, position);
+        int start = position;
+        position += (int) length;
+        return new ByteReader(bytes, start, position);
     }
 
     byte[] rest() {

@@ -14,6 +14,7 @@ import org.calx.model.PayoffTerms;
 final class ModuleReader {
     private static final byte[] HEADER = {0, 'a', 's', 'm', 1, 0, 0, 0};
     private static final byte[] ENTRY_NAME = "payoff".getBytes(StandardCharsets.US_ASCII);
+    private static final int TEXT_SAMPLE_BYTES = 256;
     private static final int[] ENTRY_PARAMETERS = {I32, I32, I32, I32, I32};
 
     /** Section ids in the order in which they must appear. */
@@ -31,17 +32,7 @@ final class ModuleReader {
     private int entry = -1;
 
     PayoffModule read(byte[] code) {
-        if (code.length > PayoffTerms.MAX_MODULE_BYTES) {
-            throw new ModuleRejectedException(
-                    Reason.TOO_LARGE,
-                    "the module is larger than " + PayoffTerms.MAX_MODULE_BYTES
-                            + " bytes; optimise it and strip its debug information");
-        }
-        if (!Arrays.equals(HEADER, Arrays.copyOf(code, Math.min(code.length, HEADER.length)))) {
-            throw new ModuleRejectedException(
-                    Reason.MALFORMED,
-                    "this is not a binary WebAssembly module of version 1; compile source or text first");
-        }
+        checkFile(code);
         ByteReader in = new ByteReader(code, HEADER.length, code.length);
         int lastRank = -1;
         while (in.hasMore()) {
@@ -56,6 +47,38 @@ final class ModuleReader {
             }
         }
         return finish();
+    }
+
+    private static void checkFile(byte[] code) {
+        if (code.length == 0) {
+            throw new ModuleRejectedException(Reason.MALFORMED, "the module is empty; build it again");
+        }
+        int present = Math.min(code.length, HEADER.length);
+        boolean hasHeader = Arrays.equals(HEADER, 0, present, code, 0, present);
+        if (!hasHeader && isText(code)) {
+            throw new ModuleRejectedException(
+                    Reason.MALFORMED, "this is WebAssembly text, not a binary module; assemble it with wat2wasm");
+        }
+        if (code.length > PayoffTerms.MAX_MODULE_BYTES) {
+            throw new ModuleRejectedException(
+                    Reason.TOO_LARGE,
+                    "the module is larger than " + PayoffTerms.MAX_MODULE_BYTES
+                            + " bytes; optimise it and strip its debug information");
+        }
+        if (!hasHeader) {
+            throw new ModuleRejectedException(
+                    Reason.MALFORMED, "this is not a binary WebAssembly module of version 1; compile its source first");
+        }
+        if (code.length <= HEADER.length) {
+            throw new ModuleRejectedException(Reason.MALFORMED, "the module has no sections; it may be truncated");
+        }
+    }
+
+    /** Whether it starts as the text format does, in UTF-8 or UTF-16. */
+    private static boolean isText(byte[] code) {
+        String start = new String(code, 0, Math.min(code.length, TEXT_SAMPLE_BYTES), StandardCharsets.ISO_8859_1)
+                .replaceAll("[^!-~]", "");
+        return start.matches("(\\(module|\\(;|;;).*");
     }
 
     private void readSection(int id, ByteReader in) {
@@ -193,7 +216,11 @@ final class ModuleReader {
 
     private PayoffModule finish() {
         if (functions.size() != signatures.size()) {
-            throw new ModuleRejectedException(Reason.MALFORMED, "a function has no body");
+            throw new ModuleRejectedException(Reason.MALFORMED, "a function has no body; the module may be truncated");
+        }
+        if (functions.isEmpty()) {
+            throw new ModuleRejectedException(
+                    Reason.ENTRY_POINT, "the module has no function, so it is truncated or does not export payoff");
         }
         if (entry < 0
                 || !Arrays.equals(signatures.get(entry).parameters(), ENTRY_PARAMETERS)
