@@ -40,7 +40,7 @@ public final class Dispatcher {
     private final Overload overload;
     private final Turns turns = new Turns();
     private final Guesses guesses;
-    private final long answerWithinMs;
+    private final Timeouts timeouts;
     private volatile RequestMetrics requestMetrics;
     private volatile boolean refusesCredentials;
 
@@ -50,7 +50,7 @@ public final class Dispatcher {
         this.rates = rates;
         overload = new Overload(context.client(), context.loop());
         guesses = new Guesses(System::nanoTime);
-        answerWithinMs = limits.answerWithin().toMillis();
+        timeouts = new Timeouts(limits.answerWithin().toNanos());
     }
 
     /** From now on serves public data only, and logs why. */
@@ -216,8 +216,7 @@ public final class Dispatcher {
 
     private CompletableFuture<Answer> answer(
             CompletableFuture<? extends JsonNode> result, Call call, Envelope envelope) {
-        return result.<JsonNode>thenApply(node -> node)
-                .orTimeout(answerWithinMs, TimeUnit.MILLISECONDS)
+        return timeouts.limit(result.<JsonNode>thenApply(node -> node))
                 .handle((node, failure) ->
                         failure == null ? envelope.result(node, call.afterAnswer()) : envelope.error(counted(failure)));
     }
