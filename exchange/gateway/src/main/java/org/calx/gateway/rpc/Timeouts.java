@@ -15,7 +15,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class Timeouts {
     private static final long SWEEP_MS = 20;
-    private static final Executor LATER = CompletableFuture.delayedExecutor(SWEEP_MS, TimeUnit.MILLISECONDS, Runnable::run);
+    private static final Executor LATER =
+            CompletableFuture.delayedExecutor(SWEEP_MS, TimeUnit.MILLISECONDS, Runnable::run);
 
     private final long timeoutNs;
     private final Map<CompletableFuture<?>, Long> deadlinesNs = new ConcurrentHashMap<>();

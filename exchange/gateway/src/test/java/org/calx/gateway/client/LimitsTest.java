@@ -1,17 +1,17 @@
 package org.calx.gateway.client;
 
-import org.calx.model.OptionType;
-import org.calx.model.OptionTerms;
-import org.calx.model.InstrumentSpec;
-import org.calx.model.InstrumentNames;
-import java.util.stream.Stream;
-import java.util.stream.IntStream;
-import java.util.stream.Collectors;
-import java.time.LocalDate;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.LocalDate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.calx.gateway.rate.Rate;
 import org.calx.gateway.session.GatewayLimits;
+import org.calx.model.InstrumentNames;
+import org.calx.model.InstrumentSpec;
+import org.calx.model.OptionTerms;
+import org.calx.model.OptionType;
 import org.calx.testkit.client.TestClient;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -42,7 +42,8 @@ class LimitsTest {
         int end = (int) LocalDate.of(2026, 12, 31).toEpochDay();
         String symbol = InstrumentNames.option(GatewayVenue.SYMBOL, strikeMicros, OptionType.CALL);
         OptionTerms terms = new OptionTerms(1, OptionType.CALL, strikeMicros);
-        venue.done(venue.operator.listInstrument(new InstrumentSpec(id, symbol, 1, end - 30, end, end, 730, 200_000, terms)));
+        venue.done(venue.operator.listInstrument(
+                new InstrumentSpec(id, symbol, 1, end - 30, end, end, 730, 200_000, terms)));
         return symbol;
     }
 

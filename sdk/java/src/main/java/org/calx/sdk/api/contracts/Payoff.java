@@ -4,4 +4,15 @@ import java.math.BigDecimal;
 import java.util.List;
 
 /** Generated; the API reference describes its fields. */
-public record Payoff(String instrumentName, String index, String secondIndex, String currency, String firstDay, String lastDay, BigDecimal cap, BigDecimal fallback, long fuel, List<BigDecimal> parameters, String module) {}
+public record Payoff(
+        String instrumentName,
+        String index,
+        String secondIndex,
+        String currency,
+        String firstDay,
+        String lastDay,
+        BigDecimal cap,
+        BigDecimal fallback,
+        long fuel,
+        List<BigDecimal> parameters,
+        String module) {}
