@@ -1,5 +1,7 @@
 package org.calx.acceptance.reference;
 
+import java.lang.reflect.Method;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,7 +44,13 @@ final class CommandPage {
     static List<ArgSpec> arguments(CommandSpec command) {
         return Stream.<ArgSpec>concat(command.positionalParameters().stream(), command.options().stream())
                 .filter(argument -> !argument.hidden() && !isCommon(argument))
+                .sorted(Comparator.comparing(CommandPage::setterName))
                 .toList();
+    }
+
+    /** Reflection lists methods in no fixed order, so options that are setters follow the others, by name. */
+    private static String setterName(ArgSpec argument) {
+        return argument.userObject() instanceof Method setter ? setter.getName() : "";
     }
 
     private static boolean isCommon(ArgSpec argument) {
