@@ -83,7 +83,7 @@ final class Prices {
         if (isFrozen) {
             return;
         }
-        // Orders at the old prices would be a gift to whoever is liquidated.
+        // Stale orders would let a liquidation trade at pre-shock prices.
         twin.accounts().stream()
                 .filter(account -> !account.openOrders().isEmpty())
                 .forEach(account -> twin.send(twin.operator.massCancel(account.accountId, 0)));

@@ -123,7 +123,7 @@ final class Tally implements EventReader {
         return figure == Figure.UNCOVERED ? Math.ceilDiv(uncoveredMicros(), Currency.MICROS) : figures.get(figure);
     }
 
-    /** Money that came from nowhere: zero if every gain is somebody's loss. */
+    /** The sum of all gains and losses: zero if money is conserved. */
     long imbalanceMicros() {
         return houseAccountsMicros
                 + twin.accounts().stream()

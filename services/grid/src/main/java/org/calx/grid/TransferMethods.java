@@ -17,7 +17,7 @@ import org.calx.service.method.ApiException;
 import org.calx.service.method.Caller;
 import org.calx.service.method.NoParams;
 
-/** Transfers of a lease's use. The buyer's money stays held, so the hours are paid for whoever uses them. */
+/** Transfers of a lease's use. The buyer's money stays held, so the hours stay paid after a transfer. */
 record TransferMethods(GridService service, Methods methods) {
 
     void declare() {

@@ -20,8 +20,8 @@ import org.calx.grid.state.Amounts;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A signer whose key the bridge does not have. It trusts the bridge for nothing: it is told the portal, and compares each order with what it
- * knows from elsewhere.
+ * A signer whose key the bridge does not have. It does not trust the bridge: the portal's address is configured, and
+ * each order is checked against independent sources.
  */
 public record Cosigner(Rpc venue, Portal portal, Wallet wallet) {
     private static final int PRICE_DIGITS = 8;

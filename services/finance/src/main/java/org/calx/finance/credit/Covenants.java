@@ -80,13 +80,13 @@ public record Covenants(Books books, Facility loan) {
     private Optional<Double> cover(int windowMonths) {
         int ended = loan.months.size() - 1;
         long costMicros = Money.micros(loan.terms.runningCost()) * Fleet.MONTH_HOURS * loan.gpus;
-        double cashMicros = 0;
+        long cashMicros = 0;
         long instalmentsMicros = 0;
         for (Facility.Month month : loan.months.subList(Math.max(0, ended - windowMonths), ended)) {
             cashMicros += month.revenueMicros + month.cureMicros - costMicros;
             instalmentsMicros += month.instalmentsMicros;
         }
-        return instalmentsMicros == 0 ? Optional.empty() : Optional.of(cashMicros / instalmentsMicros);
+        return instalmentsMicros == 0 ? Optional.empty() : Optional.of((double) cashMicros / instalmentsMicros);
     }
 
     /** The discounted cash of the GPUs' remaining life at the venue's forward prices; empty if no month is listed. */
