@@ -19,10 +19,9 @@ import org.calx.lab.abuse.Abuse;
 import org.calx.lab.abuse.HonestDays;
 import org.calx.service.store.Store;
 import org.calx.supervision.audit.AuditLog;
-import org.calx.supervision.audit.Entry;
+import org.calx.supervision.audit.EntryWriter;
 import org.calx.supervision.audit.EventFields;
 import org.calx.supervision.audit.MerkleTree;
-import org.calx.supervision.audit.Salts;
 import org.calx.supervision.screening.ListEntry;
 import org.calx.supervision.screening.Screener;
 import org.calx.supervision.surveillance.Surveillance;
@@ -39,6 +38,7 @@ import picocli.CommandLine.Option;
 final class SupervisionBench implements Callable<Integer> {
     private static final int KEPT_EVENTS = 1_000_000;
     private static final int STORED_EVENTS = 100_000;
+    private static final int PASSES = 6;
     private static final int LISTED = 20_000;
     private static final int QUERIES = 500;
 
@@ -102,16 +102,14 @@ final class SupervisionBench implements Callable<Integer> {
             @Override
             public void put(int level, long index, byte[] hash) {}
         };
-        for (int pass = 1; pass <= 3; pass++) {
+        for (int pass = 1; pass <= PASSES; pass++) {
             MerkleTree tree = new MerkleTree(unstored, 0);
-            Salts salts = new Salts();
+            EntryWriter writer = new EntryWriter();
             Surveillance surveillance = new Surveillance(Threshold.defaults(), List.of(), alert -> {});
             long startNs = cpuNs();
             for (Timed each : events) {
-                tree.append(
-                        unstored,
-                        Entry.of(EventFields.of(tree.size() + 1, each.timeNs, each.event), salts)
-                                .leafHash());
+                EventFields.write(tree.size() + 1, each.timeNs, each.event, writer);
+                tree.append(unstored, writer.finish().leafHash());
                 surveillance = surveillance.apply(each.timeNs, each.event);
             }
             rate("all rules and the Merkle tree, without storage, pass " + pass, events.size(), startNs);

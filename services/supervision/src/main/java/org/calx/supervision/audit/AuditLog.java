@@ -72,7 +72,7 @@ public final class AuditLog {
     public record Logged(long leaf, String kind, Entry entry, byte[] hash) {}
 
     private final MerkleTree tree;
-    private final Salts salts = new Salts();
+    private final EntryWriter writer = new EntryWriter();
 
     /** Goes on after the last stored entry. */
     public AuditLog(Transaction transaction) {
@@ -91,21 +91,12 @@ public final class AuditLog {
 
     /** Appends an event. @param sequence its number in the stream, or 0 for one of supervision's own @return its leaf */
     public long append(Transaction transaction, long sequence, long timeNs, Record event) {
-        List<String> fields = EventFields.of(sequence, timeNs, event);
-        Entry entry = Entry.of(fields, salts);
         long leaf = tree.size();
-        long account = 0;
-        boolean personal = false;
-        for (String field : fields) {
-            String name = field.substring(0, field.indexOf('='));
-            String value = field.substring(name.length() + 1);
-            account = "accountId".equals(name) ? Long.parseLong(value) : account;
-            personal |= PERSONAL.contains(name) && !value.isEmpty() && !"0".equals(value);
-            if (KEYS.containsKey(name) && !"0".equals(value)) {
-                index(transaction, KEYS.get(name), Long.parseLong(value), leaf);
-            }
-        }
-        if (personal && account > 0) {
+        Indexer fields = new Indexer(transaction, leaf);
+        EventFields.write(sequence, timeNs, event, fields);
+        Entry entry = writer.finish();
+        long account = fields.accountId;
+        if (fields.isPersonal && account > 0) {
             // State images repeat what has been erased.
             if (transaction.number("SELECT COUNT(*) FROM audit_erased WHERE account = ?", account) > 0) {
                 entry = entry.disclosing(name -> !PERSONAL.contains(name));
@@ -122,6 +113,37 @@ public final class AuditLog {
                 hash);
         tree.append(hashes(transaction), hash);
         return leaf;
+    }
+
+    /** Passes an entry's fields to the writer, indexes its keys, and notes whose personal data it may hold. */
+    private final class Indexer implements EventFields.Sink {
+        private final Transaction transaction;
+        private final long leaf;
+        private long accountId;
+        private boolean isPersonal;
+
+        Indexer(Transaction transaction, long leaf) {
+            this.transaction = transaction;
+            this.leaf = leaf;
+        }
+
+        @Override
+        public void number(String name, long value) {
+            writer.number(name, value);
+            if (value != 0) {
+                accountId = "accountId".equals(name) ? value : accountId;
+                isPersonal |= PERSONAL.contains(name);
+                if (KEYS.containsKey(name)) {
+                    index(transaction, KEYS.get(name), value, leaf);
+                }
+            }
+        }
+
+        @Override
+        public void text(String name, String value) {
+            writer.text(name, value);
+            isPersonal |= PERSONAL.contains(name) && !value.isEmpty();
+        }
     }
 
     private static void index(Transaction transaction, Key key, long id, long leaf) {

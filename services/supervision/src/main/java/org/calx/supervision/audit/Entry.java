@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
@@ -16,29 +15,13 @@ import java.util.function.Predicate;
  * the commitments in order. As bytes, each field has a 4-byte big-endian length; length 0 is followed by the commitment alone.
  */
 public final class Entry {
-    private static final int SALT_BYTES = 16;
+    static final int SALT_BYTES = 16;
 
     private final byte[] bytes;
 
     /** Wraps the bytes of an entry; the other methods throw {@link IllegalArgumentException} if they are malformed. */
     public Entry(byte[] bytes) {
         this.bytes = bytes;
-    }
-
-    /** Commits to fields, each written as {@code name=value}. */
-    public static Entry of(List<String> fields, Salts salts) {
-        byte[][] texts = new byte[fields.size()][];
-        int length = 0;
-        for (int i = 0; i < texts.length; i++) {
-            texts[i] = fields.get(i).getBytes(UTF_8);
-            length += Integer.BYTES + SALT_BYTES + texts[i].length;
-        }
-        ByteBuffer out = ByteBuffer.allocate(length);
-        for (byte[] text : texts) {
-            salts.putInto(out.putInt(SALT_BYTES + text.length), SALT_BYTES);
-            out.put(text);
-        }
-        return new Entry(out.array());
     }
 
     /** As it is stored and disclosed. */

@@ -1,6 +1,10 @@
 package org.calx.supervision.audit;
 
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Array;
+import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -12,24 +16,82 @@ import java.util.stream.Stream;
 
 /** Turns an event into the fields of an entry and back. The fields of a nested record have dotted names. */
 public final class EventFields {
-    private static final ClassValue<RecordComponent[]> COMPONENTS = new ClassValue<>() {
+    private static final ClassValue<List<Getter>> GETTERS = new ClassValue<>() {
         @Override
-        protected RecordComponent[] computeValue(Class<?> type) {
-            RecordComponent[] components = type.getRecordComponents();
-            Stream.of(components).forEach(component -> component.getAccessor().setAccessible(true));
-            return components;
+        protected List<Getter> computeValue(Class<?> type) {
+            return Stream.of(type.getRecordComponents()).map(Getter::of).toList();
         }
     };
 
+    /** Takes the fields of an event in order. */
+    public interface Sink {
+        /** A whole number. */
+        void number(String name, long value);
+
+        /** Any other value. */
+        void text(String name, String value);
+    }
+
+    /** Reads one component of a record; a whole number is read without boxing. */
+    private record Getter(String name, Class<?> type, boolean isNumber, MethodHandle handle) {
+        static Getter of(RecordComponent component) {
+            Class<?> type = component.getType();
+            boolean isNumber = type == long.class || type == int.class;
+            Method accessor = component.getAccessor();
+            accessor.setAccessible(true);
+            try {
+                MethodType shape = MethodType.methodType(isNumber ? long.class : Object.class, Record.class);
+                return new Getter(
+                        component.getName(),
+                        type,
+                        isNumber,
+                        MethodHandles.lookup().unreflect(accessor).asType(shape));
+            } catch (IllegalAccessException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+
+        long number(Record event) {
+            try {
+                return (long) handle.invokeExact(event);
+            } catch (Throwable e) {
+                throw new IllegalStateException(e);
+            }
+        }
+
+        Object value(Record event) {
+            try {
+                return handle.invokeExact(event);
+            } catch (Throwable e) {
+                throw new IllegalStateException(e);
+            }
+        }
+    }
+
     private EventFields() {}
 
-    /** The fields {@code event}, {@code eventSequence} and {@code timeNs}, then the event's own that are not null. */
+    /** Emits the fields {@code event}, {@code eventSequence} and {@code timeNs}, then the event's own that are not null. */
+    public static void write(long sequence, long timeNs, Record event, Sink sink) {
+        sink.text("event", event.getClass().getSimpleName());
+        sink.number("eventSequence", sequence);
+        sink.number("timeNs", timeNs);
+        write("", event, sink);
+    }
+
+    /** The fields of {@link #write}, each as {@code name=value}. */
     public static List<String> of(long sequence, long timeNs, Record event) {
-        List<String> fields = new ArrayList<>(16);
-        fields.add("event=" + event.getClass().getSimpleName());
-        fields.add("eventSequence=" + sequence);
-        fields.add("timeNs=" + timeNs);
-        add(fields, "", event);
+        List<String> fields = new ArrayList<>();
+        write(sequence, timeNs, event, new Sink() {
+            @Override
+            public void number(String name, long value) {
+                fields.add(name + "=" + value);
+            }
+
+            @Override
+            public void text(String name, String value) {
+                fields.add(name + "=" + value);
+            }
+        });
         return fields;
     }
 
@@ -38,18 +100,19 @@ public final class EventFields {
         return type.cast(value(type, "", fields));
     }
 
-    private static void add(List<String> fields, String prefix, Record event) {
-        try {
-            for (RecordComponent component : COMPONENTS.get(event.getClass())) {
-                Object value = component.getAccessor().invoke(event);
-                if (value instanceof Record nested) {
-                    add(fields, prefix + component.getName() + ".", nested);
-                } else if (value != null) {
-                    fields.add(prefix + component.getName() + "=" + text(value));
-                }
+    private static void write(String prefix, Record event, Sink sink) {
+        for (Getter getter : GETTERS.get(event.getClass())) {
+            String name = prefix.isEmpty() ? getter.name : prefix + getter.name;
+            if (getter.isNumber) {
+                sink.number(name, getter.number(event));
+                continue;
             }
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(e);
+            Object value = getter.value(event);
+            if (value instanceof Record nested) {
+                write(name + ".", nested, sink);
+            } else if (value != null) {
+                sink.text(name, text(value));
+            }
         }
     }
 
@@ -87,12 +150,12 @@ public final class EventFields {
     }
 
     private static Object build(Class<?> type, String prefix, Map<String, String> fields) {
-        RecordComponent[] components = COMPONENTS.get(type);
+        List<Getter> getters = GETTERS.get(type);
         try {
             return type.getDeclaredConstructor(
-                            Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new))
-                    .newInstance(Stream.of(components)
-                            .map(c -> value(c.getType(), prefix + c.getName(), fields))
+                            getters.stream().map(Getter::type).toArray(Class<?>[]::new))
+                    .newInstance(getters.stream()
+                            .map(c -> value(c.type, prefix + c.name, fields))
                             .toArray());
         } catch (ReflectiveOperationException e) {
             throw new IllegalArgumentException("the fields do not make a " + type.getSimpleName(), e);

@@ -1,21 +1,22 @@
 package org.calx.supervision.audit;
 
-import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import javax.crypto.Cipher;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
+import org.agrona.MutableDirectBuffer;
 
 /** Unpredictable bytes at the speed of the log: AES in counter mode under a random key that is never stored. Not thread-safe. */
-public final class Salts {
+final class Salts {
     private static final byte[] ZEROS = new byte[4096];
 
     private final Cipher cipher;
-    private ByteBuffer ready = ByteBuffer.allocate(0);
+    private byte[] ready = {};
+    private int used;
 
     /** Draws a key. */
-    public Salts() {
+    Salts() {
         byte[] key = new byte[32];
         new SecureRandom().nextBytes(key);
         try {
@@ -26,11 +27,12 @@ public final class Salts {
         }
     }
 
-    void putInto(ByteBuffer out, int count) {
-        if (ready.remaining() < count) {
-            ready = ByteBuffer.wrap(cipher.update(ZEROS));
+    void putInto(MutableDirectBuffer out, int at, int count) {
+        if (ready.length - used < count) {
+            ready = cipher.update(ZEROS);
+            used = 0;
         }
-        out.put(ready.array(), ready.position(), count);
-        ready.position(ready.position() + count);
+        out.putBytes(at, ready, used, count);
+        used += count;
     }
 }

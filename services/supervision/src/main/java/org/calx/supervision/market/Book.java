@@ -3,6 +3,7 @@ package org.calx.supervision.market;
 import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -67,12 +68,14 @@ public final class Book {
 
     /** The lots shown on the best levels of a side by the orders that pass a test. */
     public long depth(Side side, int maxLevels, Predicate<Order> counted) {
-        return levels(side).values().stream()
-                .limit(maxLevels)
-                .flatMap(Set::stream)
-                .filter(counted)
-                .mapToLong(order -> order.shownLots)
-                .sum();
+        long lots = 0;
+        Iterator<Set<Order>> levels = levels(side).values().iterator();
+        for (int level = 0; level < maxLevels && levels.hasNext(); level++) {
+            for (Order order : levels.next()) {
+                lots += counted.test(order) ? order.shownLots : 0;
+            }
+        }
+        return lots;
     }
 
     /** An account's signed position. */

@@ -39,28 +39,34 @@ public final class Screener {
     /** A listed party that may be the screened one. @param matchedName the name or alias that matched */
     public record Hit(ListEntry entry, String matchedName, double score, List<String> reasons) {}
 
-    private record Listed(ListEntry entry, Name name, boolean weak, int keys) {}
+    private record Listed(ListEntry entry, Name name, boolean weak) {}
 
     private final List<Listed> names = new ArrayList<>();
+    /** How many keys each name has. An array, because a query reads most of them. */
+    private final int[] keyCounts;
+
     private final Map<String, int[]> index = new HashMap<>();
     private final Map<String, List<ListEntry>> byIdentifier = new HashMap<>();
 
     /** Indexes these entries. */
     public Screener(List<ListEntry> entries) {
         Map<String, IntStream.Builder> postings = new HashMap<>();
+        IntStream.Builder counts = IntStream.builder();
         for (ListEntry entry : entries) {
             Stream.concat(entry.names().stream(), entry.weakAliases().stream()).forEach(written -> {
                 Name name = Name.of(written.substring(0, Math.min(written.length(), Name.MAX_CHARACTERS)));
                 Set<String> keys = keys(name);
                 keys.forEach(key -> postings.computeIfAbsent(key, absent -> IntStream.builder())
                         .add(names.size()));
-                names.add(new Listed(entry, name, !entry.names().contains(written), keys.size()));
+                names.add(new Listed(entry, name, !entry.names().contains(written)));
+                counts.add(keys.size());
             });
             withParts(entry.identifiers()).forEach(id -> byIdentifier
                     .computeIfAbsent(id, absent -> new ArrayList<>())
                     .add(entry));
         }
         postings.forEach((key, posting) -> index.put(key, posting.build().toArray()));
+        keyCounts = counts.build().toArray();
     }
 
     /** The hits, best first, one for each listed party. */
@@ -130,7 +136,7 @@ public final class Screener {
         float floor = 0;
         for (int at = 0; at < weights.length; at++) {
             if (weights[at] > 0) {
-                weights[at] /= keys.size() + names.get(at).keys();
+                weights[at] /= keys.size() + keyCounts[at];
                 if (weights[at] > floor && top.add(at) && top.size() > CANDIDATES) {
                     floor = weights[top.remove()];
                 }

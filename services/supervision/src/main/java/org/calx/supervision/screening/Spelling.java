@@ -6,7 +6,7 @@ import java.util.Arrays;
 final class Spelling {
     private static final String[] SOUNDS =
             "tsch ch tch ch sch sh ph f kh h gh g dh d th t dj j ck k ou u oo u ee i x ks q k w v y i".split(" ");
-    private static final double VOWEL_EDIT = 0.5;
+    private static final int HALVES = 2;
 
     private Spelling() {}
 
@@ -33,36 +33,38 @@ final class Spelling {
 
     /** Edits that turn one word into the other; swapping two neighbours is one edit. */
     static double edits(String a, String b) {
-        return distance(a, b, 1);
+        return distance(a, b, HALVES);
     }
 
     /** As {@link #edits}, but exchanging one vowel for another counts half. */
     static double soundEdits(String a, String b) {
-        return distance(a, b, VOWEL_EDIT);
+        return distance(a, b, 1);
     }
 
-    private static double distance(String a, String b, double vowelEdit) {
-        double[] older = new double[b.length() + 1];
-        double[] last = new double[b.length() + 1];
-        double[] row = new double[b.length() + 1];
-        Arrays.setAll(last, j -> j);
+    /** Counts in half edits, because a minimum of integers is several times faster than one of doubles. */
+    private static double distance(String a, String b, int vowelHalves) {
+        int[] older = new int[b.length() + 1];
+        int[] last = new int[b.length() + 1];
+        int[] row = new int[b.length() + 1];
+        Arrays.setAll(last, j -> HALVES * j);
         for (int i = 1; i <= a.length(); i++) {
-            row[0] = i;
+            row[0] = HALVES * i;
             char x = a.charAt(i - 1);
+            int forVowel = isVowel(x) ? vowelHalves : HALVES;
             for (int j = 1; j <= b.length(); j++) {
                 char y = b.charAt(j - 1);
-                double change = x == y ? 0 : isVowel(x) && isVowel(y) ? vowelEdit : 1;
-                row[j] = Math.min(last[j - 1] + change, Math.min(last[j], row[j - 1]) + 1);
+                int change = x == y ? 0 : forVowel != HALVES && isVowel(y) ? forVowel : HALVES;
+                row[j] = Math.min(last[j - 1] + change, Math.min(last[j], row[j - 1]) + HALVES);
                 if (i > 1 && j > 1 && x == b.charAt(j - 2) && y == a.charAt(i - 2)) {
-                    row[j] = Math.min(row[j], older[j - 2] + 1);
+                    row[j] = Math.min(row[j], older[j - 2] + HALVES);
                 }
             }
-            double[] free = older;
+            int[] free = older;
             older = last;
             last = row;
             row = free;
         }
-        return last[b.length()];
+        return (double) last[b.length()] / HALVES;
     }
 
     private static boolean isVowel(char c) {

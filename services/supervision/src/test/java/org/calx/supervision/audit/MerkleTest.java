@@ -154,7 +154,11 @@ class MerkleTest {
 
     private Receipt receipt() {
         grow(37);
-        Entry entry = Entry.of(List.of("event=Trade", "priceTicks=250", "name=Zoë\n=x"), new Salts());
+        EntryWriter writer = new EntryWriter();
+        writer.text("event", "Trade");
+        writer.number("priceTicks", 250);
+        writer.text("name", "Zoë\n=x");
+        Entry entry = writer.finish();
         append(entry.leafHash());
         grow(20);
         return new Receipt(entry, 37, MerkleTree.inclusion(hashes, 37, 58), Checkpoint.sign(key, 58, tree.root()));

@@ -23,10 +23,10 @@ import org.calx.service.method.Caller;
 import org.calx.supervision.audit.AuditLog;
 import org.calx.supervision.audit.Checkpoint;
 import org.calx.supervision.audit.Entry;
+import org.calx.supervision.audit.EntryWriter;
 import org.calx.supervision.audit.LogCheck;
 import org.calx.supervision.audit.NoteKey;
 import org.calx.supervision.audit.Receipt;
-import org.calx.supervision.audit.Salts;
 import org.calx.supervision.audit.Witness;
 import org.calx.testkit.process.Poll;
 import org.calx.testkit.venue.SmallVenue;
@@ -95,11 +95,13 @@ class AuditTrailTest {
     void anEntryForgedWithItsHashIsLocatedWithinSixteen() throws IOException {
         try (SupervisedVenue venue = new SupervisedVenue(folder, "")) {
             venue.store.transact(transaction -> {
-                Entry forged = Entry.of(
-                        AuditLog.get(transaction, 40).orElseThrow().entry().fields().entrySet().stream()
-                                .map(field -> field.getKey().equals("timeNs") ? "timeNs=1" : field.toString())
-                                .toList(),
-                        new Salts());
+                EntryWriter writer = new EntryWriter();
+                AuditLog.get(transaction, 40)
+                        .orElseThrow()
+                        .entry()
+                        .fields()
+                        .forEach((name, value) -> writer.text(name, "timeNs".equals(name) ? "1" : value));
+                Entry forged = writer.finish();
                 return transaction.update(
                         "UPDATE audit_entry SET body = ?, hash = ? WHERE leaf = 40", forged.bytes(), forged.leafHash());
             });
