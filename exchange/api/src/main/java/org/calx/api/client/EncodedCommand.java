@@ -24,13 +24,23 @@ public final class EncodedCommand {
      * @throws IllegalArgumentException if it calls none or several
      */
     public static EncodedCommand of(int protocolVersion, Consumer<ExchangeCommands> command) {
-        Capture capture = new Capture();
-        capture.encoder.venueIsAt(protocolVersion);
-        command.accept(capture);
-        if (capture.count != 1) {
-            throw new IllegalArgumentException("exactly one command must be given, not " + capture.count);
+        return new Encoder().encode(protocolVersion, command);
+    }
+
+    /** Encodes many commands: making one costs far more than using it. Not thread-safe. */
+    public static final class Encoder {
+        private final Capture capture = new Capture();
+
+        /** As {@link EncodedCommand#of}. */
+        public EncodedCommand encode(int protocolVersion, Consumer<ExchangeCommands> command) {
+            capture.count = 0;
+            capture.encoder.venueIsAt(protocolVersion);
+            command.accept(capture);
+            if (capture.count != 1) {
+                throw new IllegalArgumentException("exactly one command must be given, not " + capture.count);
+            }
+            return new EncodedCommand(capture.bytes);
         }
-        return new EncodedCommand(capture.bytes);
     }
 
     /** The command whose {@link #bytes()} were stored. */

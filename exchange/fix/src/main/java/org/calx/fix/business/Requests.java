@@ -49,6 +49,7 @@ final class Requests {
     private final ExchangeClient client;
     private final Map<RequestType, Handler> handlers;
     private final Runnable commit;
+    private final EncodedCommand.Encoder encoder = new EncodedCommand.Encoder();
     private final Map<Long, Inbox> inboxes = new HashMap<>();
     private final Set<Inbox> runnable = new LinkedHashSet<>();
     private final Map<CommandNumber, Request> sent = new LinkedHashMap<>();
@@ -153,7 +154,7 @@ final class Requests {
                 journal.remove(PREFIX + request.id());
                 return;
             }
-            command = EncodedCommand.of(desk.mirror().venue().protocolVersion(), wanted);
+            command = encoder.encode(desk.mirror().venue().protocolVersion(), wanted);
         } catch (Rejection rejection) {
             inbox.rejected.put(request, rejection);
             return;

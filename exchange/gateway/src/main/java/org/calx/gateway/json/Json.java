@@ -1,6 +1,7 @@
 package org.calx.gateway.json;
 
 import java.math.BigDecimal;
+import java.util.LinkedHashMap;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
@@ -71,6 +72,11 @@ public final class Json {
     /** An empty object. */
     public static ObjectNode object() {
         return JsonNodeFactory.instance.objectNode();
+    }
+
+    /** An empty object with room for so many fields. */
+    public static ObjectNode object(int fields) {
+        return new ObjectNode(JsonNodeFactory.instance, LinkedHashMap.newLinkedHashMap(fields));
     }
 
     /** An empty list. */

@@ -64,7 +64,7 @@ public final class Params {
         if (!value.isValueNode()) {
             throw RpcException.invalid(name, "must be a text or a number");
         }
-        String text = value.isString() ? value.stringValue() : value.toString();
+        String text = value.asString();
         if (text.length() > MAX_TEXT) {
             throw RpcException.invalid(name, "longer than " + MAX_TEXT + " characters");
         }

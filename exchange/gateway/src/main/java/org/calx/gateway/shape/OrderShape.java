@@ -16,11 +16,13 @@ import tools.jackson.databind.node.ObjectNode;
 public final class OrderShape {
     private static final String CONFIG = "otoco_config";
 
+    private static final int USUAL_FIELDS = 32;
+
     private OrderShape() {}
 
     /** An order in the state that it has now; the price of a market order is the worst at which it may trade. */
     public static ObjectNode order(OrderView order) {
-        ObjectNode json = Json.object()
+        ObjectNode json = Json.object(USUAL_FIELDS)
                 .put("order_id", Long.toString(order.orderId))
                 .put("instrument_name", order.instrument.spec.symbol())
                 .put("direction", Codes.of(order.side))
