@@ -207,6 +207,7 @@ public final class FixApplication implements SessionListener, EventReader {
             journal.put(CURSOR_TIME, Long.toString(reportedNs));
             committedSequence = reportedSequence;
         }
+        desk.orders().stage();
         desk.sessions().commit();
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
+import java.util.regex.Pattern;
 import org.calx.fix.message.Tag;
 import org.calx.fix.session.FixSession;
 import org.calx.fix.store.Journal;
@@ -21,12 +22,14 @@ final class Orders {
     private static final int MAX_CLOSED = 50_000;
     private static final int MAX_FILLS = 100_000;
     private static final String ORDER = "order ";
+    private static final Pattern ORDER_ID = Pattern.compile("\\d{1,18}");
     private static final String FILL = "fill ";
 
     private final Journal journal;
     private final Map<Long, Order> byId = new HashMap<>();
     private final Map<Name, Order> byName = new HashMap<>();
     private final SequencedSet<Order> closed = new LinkedHashSet<>();
+    private final SequencedSet<Order> changed = new LinkedHashSet<>();
     private final SequencedMap<String, Long> orderIdByExecId = new LinkedHashMap<>();
 
     private record Name(long sessionId, String clOrdId) {}
@@ -50,7 +53,7 @@ final class Orders {
     /** The order of the request's account that it names by OrderID, else by the ClOrdID in a tag; or null. */
     Order named(Request request, int clOrdIdTag) {
         String orderId = request.body().text(Tag.ORDER_ID, "");
-        Order order = orderId.matches("\\d{1,18}")
+        Order order = ORDER_ID.matcher(orderId).matches()
                 ? byId(Long.parseLong(orderId))
                 : byClOrdId(request.session(), request.body().text(clOrdIdTag, ""));
         return order != null && order.accountId == request.accountId() ? order : null;
@@ -68,7 +71,7 @@ final class Orders {
     /** Notes a new or changed order. */
     void save(Order order) {
         index(order);
-        journal.put(ORDER + order.orderId, order.row());
+        changed.add(order);
         if (closed.size() > MAX_CLOSED) {
             forget(closed.getFirst());
         }
@@ -94,6 +97,14 @@ final class Orders {
         List.copyOf(byId.values()).forEach(this::forget);
         orderIdByExecId.keySet().forEach(execId -> journal.remove(FILL + execId));
         orderIdByExecId.clear();
+    }
+
+    /** Puts each order that was saved since the last call into the journal, once. */
+    void stage() {
+        while (!changed.isEmpty()) {
+            Order order = changed.removeFirst();
+            journal.put(ORDER + order.orderId, order.row());
+        }
     }
 
     private void index(Order order) {
@@ -126,6 +137,7 @@ final class Orders {
     private void forget(Order order) {
         byId.remove(order.orderId);
         closed.remove(order);
+        changed.remove(order);
         unindex(order);
         journal.remove(ORDER + order.orderId);
     }

@@ -10,6 +10,7 @@ public final class Inbound extends Message {
     private static final long serialVersionUID = 1;
 
     private final String text;
+    private final String type;
     private transient Rejection rejection;
     private long guardNumber;
     private String keyId = "";
@@ -22,8 +23,9 @@ public final class Inbound extends Message {
      */
     public Inbound(FixVersion version, String text) throws ProtocolException {
         this.text = text;
+        type = Frames.value(text, Tag.MSG_TYPE);
         try {
-            boolean isSessionMessage = MessageUtils.isAdminMessage(type());
+            boolean isSessionMessage = MessageUtils.isAdminMessage(type);
             fromString(
                     text,
                     version.transport(),
@@ -49,7 +51,7 @@ public final class Inbound extends Message {
 
     /** Its MsgType. */
     public String type() {
-        return Frames.value(text, Tag.MSG_TYPE);
+        return type;
     }
 
     /** Whether the client says that it may have sent the message before. */
