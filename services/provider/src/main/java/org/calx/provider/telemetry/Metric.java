@@ -19,7 +19,7 @@ public enum Metric {
     MEMORY_MIB(
             Kind.MEMORY,
             "fbmemoryusage/total memoryusage/total memorytotal fbtotal vramtotalmemory vram/size vram/vramsizemb"
-                    + " memusage/totalvram"),
+                    + " memusage/totalvram totalmemory"),
     MEMORY_USED_MIB(
             Kind.MEMORY, "fbmemoryusage/used memoryusage/used memoryused fbused vramtotalusedmemory memusage/usedvram"),
     UTILISATION_PCT(

@@ -57,6 +57,8 @@ public final class ToolOutput {
     public static Report parse(String output, List<String> columns) {
         String text =
                 COLOUR.matcher(output).replaceAll("").replace("\r\n", "\n").replace('\r', '\n');
+        // Text that was copied from a web page or a ticket has no-break spaces.
+        text = text.replace('\u00a0', ' ').replace('\u202f', ' ');
         Matcher lost = LOST_GPU.matcher(text);
         List<String> lostGpus = lost.results().map(found -> found.group()).toList();
         text = lost.replaceAll("");

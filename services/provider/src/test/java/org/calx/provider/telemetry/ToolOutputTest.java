@@ -30,6 +30,15 @@ class ToolOutputTest {
     }
 
     @Test
+    void aTableThatWentThroughAWebPageReadsLikeTheOriginal() {
+        String original = "name, memory.total [MiB]\nNVIDIA H100 PCIe, 81559 MiB\n";
+        String copied =
+                original.replace("memory.total [MiB]", "Total memory (MiB)").replace(' ', '\u00a0');
+
+        assertThat(parse(copied).toMap()).isEqualTo(parse(original).toMap());
+    }
+
+    @Test
     void aCsvWithoutAHeaderNeedsItsColumns() {
         String rows = "Tesla V100-SXM2-16GB, 16384, 7\n";
 
