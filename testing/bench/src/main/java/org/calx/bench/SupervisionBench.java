@@ -19,6 +19,7 @@ import org.calx.lab.abuse.Abuse;
 import org.calx.lab.abuse.HonestDays;
 import org.calx.service.store.Store;
 import org.calx.supervision.audit.AuditLog;
+import org.calx.supervision.audit.Entry;
 import org.calx.supervision.audit.EntryWriter;
 import org.calx.supervision.audit.EventFields;
 import org.calx.supervision.audit.MerkleTree;
@@ -38,7 +39,8 @@ import picocli.CommandLine.Option;
 final class SupervisionBench implements Callable<Integer> {
     private static final int KEPT_EVENTS = 1_000_000;
     private static final int STORED_EVENTS = 100_000;
-    private static final int PASSES = 6;
+    private static final int PASSES = 8;
+    private static final int BATCH = 1_000;
     private static final int LISTED = 20_000;
     private static final int QUERIES = 500;
 
@@ -106,13 +108,25 @@ final class SupervisionBench implements Callable<Integer> {
             MerkleTree tree = new MerkleTree(unstored, 0);
             EntryWriter writer = new EntryWriter();
             Surveillance surveillance = new Surveillance(Threshold.defaults(), List.of(), alert -> {});
+            List<Entry> entries = new ArrayList<>();
+            long hashingNs = 0;
             long startNs = cpuNs();
-            for (Timed each : events) {
-                EventFields.write(tree.size() + 1, each.timeNs, each.event, writer);
-                tree.append(unstored, writer.finish().leafHash());
-                surveillance = surveillance.apply(each.timeNs, each.event);
+            for (int from = 0; from < events.size(); from += BATCH) {
+                for (Timed each : events.subList(from, Math.min(events.size(), from + BATCH))) {
+                    EventFields.write(tree.size() + entries.size() + 1, each.timeNs, each.event, writer);
+                    entries.add(writer.finish());
+                    surveillance = surveillance.apply(each.timeNs, each.event);
+                }
+                long hashingFromNs = cpuNs();
+                entries.forEach(entry -> tree.append(unstored, entry.leafHash()));
+                hashingNs += cpuNs() - hashingFromNs;
+                entries.clear();
             }
-            rate("all rules and the Merkle tree, without storage, pass " + pass, events.size(), startNs);
+            rate(
+                    "all rules and the Merkle tree, without storage, pass %d, %d%% of it hashing"
+                            .formatted(pass, 100 * hashingNs / (cpuNs() - startNs)),
+                    events.size(),
+                    startNs);
         }
     }
 
@@ -123,8 +137,8 @@ final class SupervisionBench implements Callable<Integer> {
             store.migrate("audit", List.of(AuditLog.TABLES));
             AuditLog log = store.transact(AuditLog::new);
             long startNs = cpuNs();
-            for (int from = 0; from < events.size(); from += 1_000) {
-                List<Timed> batch = events.subList(from, Math.min(events.size(), from + 1_000));
+            for (int from = 0; from < events.size(); from += BATCH) {
+                List<Timed> batch = events.subList(from, Math.min(events.size(), from + BATCH));
                 store.transact(t -> batch.stream()
                         .mapToLong(each -> log.append(t, log.size() + 1, each.timeNs, each.event))
                         .sum());
