@@ -53,6 +53,9 @@ final class BrokerBench implements Callable<Integer> {
             description = "Orders through the broker and the relay; 0 skips them.")
     private int orders;
 
+    @Option(names = "--timing-only", description = "Skip the simulations.")
+    private boolean timingOnly;
+
     @Option(names = "--seed", defaultValue = "1", description = "The first seed.")
     private long seed;
 
@@ -61,7 +64,10 @@ final class BrokerBench implements Callable<Integer> {
         routing();
         if (orders > 0) {
             BrokerLatency.compare(orders, false);
-            BrokerLatency.compare(Math.max(1, orders / 10), true);
+            BrokerLatency.compare(Math.max(1, orders / 20), true);
+        }
+        if (timingOnly) {
+            return 0;
         }
         shortfall();
         for (int sniperMs : new int[] {10, 1}) {
@@ -93,20 +99,20 @@ final class BrokerBench implements Callable<Integer> {
         for (int i = 0; i < LADDERS; i++) {
             costs[i] = random.longs(VENUES, 1_825_000_000, 1_840_000_000).toArray();
             ladders[i] = new Ladder();
-            merge(ladders[i], costs[i]);
+            load(ladders[i], costs[i]);
         }
         time("choose among 5 venues, 20 lots", i -> ladders[i].cheapestVenue(20));
         time("choose among 5 venues, 90 lots", i -> ladders[i].cheapestVenue(90));
         time("sweep 15 levels", i -> ladders[i].sweep(450));
-        time("merge 15 levels by net cost", i -> merge(ladders[i], costs[i]));
+        time("load 15 levels", i -> load(ladders[i], costs[i]));
     }
 
-    private static long merge(Ladder ladder, long[] costs) {
+    private static long load(Ladder ladder, long[] costs) {
         ladder.clear();
         for (long cost : costs) {
-            int venue = ladder.addVenue(1);
+            ladder.addVenue(1);
             for (int level = 0; level < LEVELS; level++) {
-                ladder.add(venue, cost + level * 7_300_000L, level, 30);
+                ladder.add(cost + level * 7_300_000L, level, 30);
             }
         }
         return costs.length;

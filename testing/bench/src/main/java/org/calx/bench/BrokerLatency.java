@@ -41,6 +41,7 @@ final class BrokerLatency implements VenuePort {
             instruments.H100 { units-per-lot = 730, tick = 0.01, margin = 200 }
             venues.a { type = simulated, prices.H100 = 2.50, listings.H100 {} }
             clients.c { secret = "%2$s", credit-line = 1000000 }
+            rate-limit = 1000000, burst = 1000000
             policy.stale-after = 1h
             """;
     private static final int MESSAGE_BYTES = 64;

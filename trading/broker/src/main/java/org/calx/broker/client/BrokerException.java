@@ -20,6 +20,8 @@ public final class BrokerException extends RuntimeException {
         OPEN_ORDER_LIMIT,
         INSUFFICIENT_CREDIT,
         ACCOUNT_FROZEN,
+        /** The request was not looked at, so it says nothing of an earlier one with the same id. */
+        RATE_LIMIT,
         /** The broker is overloaded or stopping, and did not take the request. */
         UNAVAILABLE
     }

@@ -126,7 +126,7 @@ final class Survey {
         int sign = parent.side.sign();
         long units = parent.market.instrument().unitsPerLot();
         for (Offer offer : lit) {
-            int venue = ladder.addVenue(offer.listing().contract.lotSize());
+            ladder.addVenue(offer.listing().contract.lotSize());
             long extra = offer.listing().takerFeeMicros + surchargeMicros.applyAsLong(offer.listing());
             Listing.Depth depth = offer.listing().depth(parent.side.opposite());
             long room = offer.capacityLots();
@@ -136,10 +136,7 @@ final class Survey {
                     break;
                 }
                 ladder.add(
-                        venue,
-                        sign * level.priceMicros() * units + extra,
-                        depth.venueMicros[i],
-                        Math.min(room, level.lots()));
+                        sign * level.priceMicros() * units + extra, depth.venueMicros[i], Math.min(room, level.lots()));
                 room -= level.lots();
             }
         }

@@ -69,7 +69,7 @@ record Arguments(JsonNode fields) {
     }
 
     OrderRequest order() {
-        if (!text("side").matches("buy|sell")) {
+        if (!"buy".equals(text("side")) && !"sell".equals(text("side"))) {
             throw invalid("side must be buy or sell");
         }
         Arguments given = new Arguments(fields.path("parameters"));

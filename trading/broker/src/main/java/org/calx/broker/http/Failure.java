@@ -20,6 +20,7 @@ record Failure(String reason, String message) {
                             case INVALID_REQUEST, UNKNOWN_STRATEGY -> 400;
                             case UNKNOWN_CLIENT, UNKNOWN_INSTRUMENT, UNKNOWN_ORDER -> 404;
                             case DUPLICATE_ID, ORDER_CLOSED -> 409;
+                            case RATE_LIMIT -> 429;
                             case UNAVAILABLE -> 503;
                             default -> 422;
                         },

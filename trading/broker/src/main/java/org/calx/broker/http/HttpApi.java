@@ -1,7 +1,9 @@
 package org.calx.broker.http;
 
+import io.helidon.common.tls.Tls;
 import io.helidon.http.HeaderNames;
 import io.helidon.webserver.WebServer;
+import io.helidon.webserver.WebServerConfig;
 import io.helidon.webserver.http.HttpRouting;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
@@ -15,11 +17,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
-import org.calx.app.config.HostPort;
+import org.calx.app.config.CertificateFiles;
 import org.calx.broker.client.ClientPort;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -29,6 +34,8 @@ public final class HttpApi implements AutoCloseable {
 
     private static final String API = "/api/";
     private static final String ORDERS = "orders/";
+    private static final Pattern PREFIX = Pattern.compile("^/api/?");
+    private static final Pattern SEPARATOR = Pattern.compile("[ :]");
     private static final Pattern FILE = Pattern.compile("/((?:assets/)?[\\w-]+\\.(html|js|css|svg|woff2))");
     private static final Map<String, String> TYPES = Map.of(
             "html",
@@ -42,16 +49,19 @@ public final class HttpApi implements AutoCloseable {
             "woff2",
             "font/woff2");
 
+    private final ScheduledExecutorService renewal =
+            Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
     private final Methods methods;
     private final Optional<Path> page;
     private final WebServer server;
 
-    private HttpApi(HostPort address, ClientPort port, Office office, Optional<Path> webPage) {
+    private HttpApi(HttpSettings settings, ClientPort port, Office office, Optional<Path> webPage) {
         methods = new Methods(port, office);
         page = webPage.map(folder -> folder.resolve("broker"));
-        server = WebServer.builder()
-                .host(address.host())
-                .port(address.port())
+        WebServerConfig.Builder builder = WebServer.builder();
+        settings.tls().ifPresent(files -> builder.tls(tls(files.read())));
+        server = builder.host(settings.address().host())
+                .port(settings.address().port())
                 .shutdownHook(false)
                 .shutdownGracePeriod(Duration.ofMillis(200))
                 .connectionOptions(options -> options.tcpNoDelay(true))
@@ -63,12 +73,29 @@ public final class HttpApi implements AutoCloseable {
                 .build();
     }
 
+    private static Tls tls(CertificateFiles.Identity identity) {
+        return Tls.builder()
+                .privateKey(identity.key())
+                .privateKeyCertChain(identity.chain())
+                // Clients show no certificates, but the web server cannot reload without a trust manager.
+                .trust(identity.chain())
+                .enabledProtocols(CertificateFiles.PROTOCOLS)
+                .build();
+    }
+
+    private void watch(CertificateFiles files) {
+        renewal.scheduleWithFixedDelay(
+                () -> files.changed().map(HttpApi::tls).ifPresent(server::reloadTls), 1, 1, TimeUnit.SECONDS);
+    }
+
     /** @throws UserError if it cannot listen */
-    public static HttpApi start(HostPort address, ClientPort port, Office office, Optional<Path> webPage) {
-        String problem = "cannot listen on " + address.host() + ":" + address.port();
+    public static HttpApi start(HttpSettings settings, ClientPort port, Office office, Optional<Path> webPage) {
+        String problem = "cannot listen on " + settings.address().host() + ":"
+                + settings.address().port();
         try {
-            HttpApi api = new HttpApi(address, port, office, webPage);
+            HttpApi api = new HttpApi(settings, port, office, webPage);
             if (api.server.start().isRunning()) {
+                settings.tls().ifPresent(api::watch);
                 return api;
             }
         } catch (RuntimeException e) {
@@ -97,15 +124,15 @@ public final class HttpApi implements AutoCloseable {
     }
 
     private Object answer(ServerRequest request, String body) {
-        String[] credentials =
-                request.headers().first(HeaderNames.AUTHORIZATION).orElse("").split("[ :]", 3);
+        String[] credentials = SEPARATOR.split(
+                request.headers().first(HeaderNames.AUTHORIZATION).orElse(""), 3);
         if (credentials.length < 3 || !credentials[0].equalsIgnoreCase("Bearer")) {
             throw new Methods.Denied(false);
         }
-        Methods.User user = methods.signIn(credentials[1], credentials[2]);
+        Methods.User user = methods.signIn(request.remotePeer(), credentials[1], credentials[2]);
         ObjectNode fields = Json.read(body);
         request.query().names().forEach(name -> fields.put(name, request.query().get(name)));
-        String path = request.prologue().uriPath().rawPath().replaceFirst("^/api/?", "");
+        String path = PREFIX.matcher(request.prologue().uriPath().rawPath()).replaceFirst("");
         if (path.startsWith(ORDERS)) {
             fields.put("client_order_id", decode(path.substring(ORDERS.length())));
             path = ORDERS + "*";
@@ -150,6 +177,7 @@ public final class HttpApi implements AutoCloseable {
 
     @Override
     public void close() {
+        renewal.shutdownNow();
         server.stop();
     }
 }

@@ -1,5 +1,8 @@
 package org.calx.broker.http;
 
+import io.helidon.common.socket.PeerInfo;
+import java.net.InetSocketAddress;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +26,8 @@ final class Methods {
     private static final String ID = "client_order_id";
 
     private final Map<String, Method> byName = new LinkedHashMap<>();
+    private final Map<String, Method> byRoute = new HashMap<>();
+    private final Guesses guesses = new Guesses(System::nanoTime);
     private final ClientPort port;
     private final Office office;
 
@@ -74,6 +79,7 @@ final class Methods {
         addTrading();
         addReports();
         addOperations();
+        byName.values().forEach(method -> byRoute.put(method.route(), method));
     }
 
     private void addTrading() {
@@ -104,7 +110,7 @@ final class Methods {
                 "order",
                 "GET orders/*",
                 ID,
-                (user, in) -> office.read(reports -> reports.detail(user.client(in), in.text(ID))));
+                (user, in) -> office.read(user.name(), reports -> reports.detail(user.client(in), in.text(ID))));
         read("account", "", (reports, user, in) -> reports.account(user.client(in)));
         read("statements", "", (reports, user, in) -> reports.statements(user.client(in)));
         read(
@@ -132,8 +138,9 @@ final class Methods {
     private void addOperations() {
         Map.<String, Function<Reports, ?>>of(
                         "accounts", Reports::accounts, "routes", Reports::routes, "segregation", Reports::segregation)
-                .forEach((name, query) ->
-                        byName.put(name, new Method("GET " + name, true, List.of(), (_, _) -> office.read(query))));
+                .forEach((name, query) -> byName.put(
+                        name,
+                        new Method("GET " + name, true, List.of(), (user, _) -> office.read(user.name(), query))));
         operate(
                 "payments",
                 "client currency amount reference",
@@ -167,7 +174,11 @@ final class Methods {
     }
 
     private void read(String name, String fields, Query query) {
-        add(name, "GET " + name, fields, (user, in) -> office.read(reports -> query.answer(reports, user, in)));
+        add(
+                name,
+                "GET " + name,
+                fields,
+                (user, in) -> office.read(user.name(), reports -> query.answer(reports, user, in)));
     }
 
     private void add(
@@ -188,14 +199,13 @@ final class Methods {
     }
 
     Optional<Method> at(String route) {
-        return byName.values().stream()
-                .filter(method -> method.route().equals(route))
-                .findFirst();
+        return Optional.ofNullable(byRoute.get(route));
     }
 
-    User signIn(String name, String secret) {
+    User signIn(PeerInfo peer, String name, String secret) {
         boolean operator = office.isOperator(name, secret);
-        if (!operator && !port.authenticate(name, secret)) {
+        if (!guesses.check(
+                ((InetSocketAddress) peer.address()).getAddress(), () -> operator || port.authenticate(name, secret))) {
             throw new Denied(false);
         }
         return new User(name, operator);

@@ -12,6 +12,6 @@ public interface Office {
 
     CompletableFuture<OrderView> request(Input.Request request);
 
-    /** Runs a query on the broker's thread. */
-    <T> CompletableFuture<T> read(Function<Reports, T> query);
+    /** Runs a query on the broker's thread, within the user's rate limit. */
+    <T> CompletableFuture<T> read(String user, Function<Reports, T> query);
 }

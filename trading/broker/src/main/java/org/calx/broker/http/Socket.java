@@ -1,6 +1,7 @@
 package org.calx.broker.http;
 
 import io.helidon.common.buffers.BufferData;
+import io.helidon.common.socket.PeerInfo;
 import io.helidon.websocket.WsCloseCodes;
 import io.helidon.websocket.WsListener;
 import io.helidon.websocket.WsSession;
@@ -23,6 +24,7 @@ final class Socket implements WsListener {
     private final ClientPort port;
     private Methods.User user;
     private Thread writer;
+    private PeerInfo peer;
 
     private record Result(JsonNode id, Object result) {}
 
@@ -37,6 +39,7 @@ final class Socket implements WsListener {
 
     @Override
     public void onOpen(WsSession session) {
+        peer = session.socketContext().remotePeer();
         writer = Thread.startVirtualThread(() -> write(session));
     }
 
@@ -90,7 +93,7 @@ final class Socket implements WsListener {
 
     private Object call(String method, Arguments arguments) {
         if ("login".equals(method) && user == null) {
-            user = methods.signIn(arguments.text("name"), arguments.text("secret"));
+            user = methods.signIn(peer, arguments.text("name"), arguments.text("secret"));
             return "ok";
         } else if (user == null) {
             throw new Methods.Denied(false);

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.agrona.ExpandableArrayBuffer;
+import org.calx.broker.venue.VenueBook;
 
 /**
  * Writes records as their components in order, with variable-length numbers. Enum values and the records of a sealed
@@ -125,11 +126,21 @@ public final class Codec {
             when c == boolean.class ->
                 new Form((out, value) -> out.put((boolean) value ? 1 : 0), in -> number(in) != 0);
             case Class<?> c when c == String.class -> new Form((out, value) -> out.put((String) value), Codec::text);
+            case Class<?> c
+            when c == VenueBook.Level.class ->
+                new Form(Codec::level, components(c).reader());
             case Class<?> c when c.isEnum() -> constants(c);
             case Class<?> c when c.isRecord() -> components(c);
             case Class<?> c when c.isSealed() -> choice(c);
             default -> throw new IllegalArgumentException("the journal cannot store " + type);
         };
+    }
+
+    /** Levels are most of the journal, so they are written without reflection. */
+    private void level(Object value) {
+        VenueBook.Level level = (VenueBook.Level) value;
+        put(level.priceMicros());
+        put(level.lots());
     }
 
     private static Form list(Form element) {

@@ -3,66 +3,106 @@ package org.calx.broker.routing;
 import java.util.Arrays;
 
 /**
- * One side of several books, merged by the net cost of a lot. A seller's costs are negative, so lower is always better.
- * Once it has grown to its size, nothing here allocates.
+ * One side of several books, as the net cost of a lot. A seller's costs are negative, so lower is always better. The
+ * books stay apart: choosing one venue needs no merge, and a sweep merges only as far as it goes. Once it has grown to
+ * its size, nothing here allocates.
  */
 public final class Ladder {
     /** The most venues in one ladder. */
     public static final int MAX_VENUES = 64;
 
     private static final int FIRST_CAPACITY = 32;
+    private static final long EXHAUSTED = Long.MAX_VALUE;
 
+    /** A venue's levels end where the next one's start. */
+    private final int[] start = new int[MAX_VENUES + 1];
+
+    private final int[] next = new int[MAX_VENUES];
+    private final long[] nextCost = new long[MAX_VENUES];
     private final long[] stepLots = new long[MAX_VENUES];
     private final long[] takenLots = new long[MAX_VENUES];
     private final long[] takenCost = new long[MAX_VENUES];
     private final long[] worstPrice = new long[MAX_VENUES];
-    private int[] venue = new int[FIRST_CAPACITY];
     private long[] cost = new long[FIRST_CAPACITY];
     private long[] price = new long[FIRST_CAPACITY];
     private long[] lots = new long[FIRST_CAPACITY];
-    private int size;
+    /** Sums over a venue's levels up to this one. The cost may wrap, which cancels out where it is used. */
+    private long[] totalLots = new long[FIRST_CAPACITY];
+
+    private long[] totalCost = new long[FIRST_CAPACITY];
     private int venues;
 
     public void clear() {
-        size = 0;
         venues = 0;
     }
 
-    /** Adds a venue that trades multiples of {@code step} lots. @return its index, counted from 0 */
-    public int addVenue(long step) {
+    /** Adds a venue that trades multiples of {@code step} lots. Indices count from 0, and the lower one wins a tie. */
+    public void addVenue(long step) {
         stepLots[venues] = step;
-        return venues++;
+        start[venues + 1] = start[venues];
+        venues++;
     }
 
-    /** Adds a level behind those of the same cost. The price is only handed back by {@link #worstPrice}. */
-    public void add(int venueIndex, long costMicros, long levelPrice, long levelLots) {
-        if (size == cost.length) {
-            venue = Arrays.copyOf(venue, 2 * size);
-            cost = Arrays.copyOf(cost, 2 * size);
-            price = Arrays.copyOf(price, 2 * size);
-            lots = Arrays.copyOf(lots, 2 * size);
+    /** Adds the last venue's next level, best first. The price is only handed back by {@link #worstPrice}. */
+    public void add(long costMicros, long levelPrice, long levelLots) {
+        long usable = inSteps(levelLots, stepLots[venues - 1]);
+        if (usable <= 0) {
+            return;
         }
-        int at = size++;
-        for (; at > 0 && cost[at - 1] > costMicros; at--) {
-            venue[at] = venue[at - 1];
-            cost[at] = cost[at - 1];
-            price[at] = price[at - 1];
-            lots[at] = lots[at - 1];
+        int at = start[venues]++;
+        if (at == cost.length) {
+            cost = Arrays.copyOf(cost, 2 * at);
+            price = Arrays.copyOf(price, 2 * at);
+            lots = Arrays.copyOf(lots, 2 * at);
+            totalLots = Arrays.copyOf(totalLots, 2 * at);
+            totalCost = Arrays.copyOf(totalCost, 2 * at);
         }
-        venue[at] = venueIndex;
         cost[at] = costMicros;
         price[at] = levelPrice;
-        lots[at] = levelLots;
+        lots[at] = usable;
+        boolean isFirst = at == start[venues - 1];
+        totalLots[at] = usable + (isFirst ? 0 : totalLots[at - 1]);
+        totalCost[at] = usable * costMicros + (isFirst ? 0 : totalCost[at - 1]);
     }
 
     /** Takes the cheapest lots, wherever they are. @return how many there were */
     public long sweep(long wantedLots) {
-        reset();
+        for (int venue = 0; venue < venues; venue++) {
+            takenLots[venue] = 0;
+            takenCost[venue] = 0;
+            moveTo(venue, start[venue]);
+        }
         long left = wantedLots;
-        for (int level = 0; level < size && left > 0; level++) {
-            left -= take(level, left);
+        for (int levels = start[venues]; levels > 0 && left > 0; levels--) {
+            int venue = cheapestNext();
+            int level = next[venue];
+            long taken = inSteps(Math.min(left, lots[level]), stepLots[venue]);
+            if (taken > 0) {
+                takenLots[venue] += taken;
+                takenCost[venue] += taken * cost[level];
+                worstPrice[venue] = price[level];
+                left -= taken;
+            }
+            moveTo(venue, level + 1);
         }
         return wantedLots - left;
+    }
+
+    private void moveTo(int venue, int level) {
+        next[venue] = level;
+        nextCost[venue] = level < start[venue + 1] ? cost[level] : EXHAUSTED;
+    }
+
+    private int cheapestNext() {
+        int best = 0;
+        long lowest = nextCost[0];
+        for (int venue = 1; venue < venues; venue++) {
+            if (nextCost[venue] < lowest) {
+                lowest = nextCost[venue];
+                best = venue;
+            }
+        }
+        return best;
     }
 
     /**
@@ -71,39 +111,36 @@ public final class Ladder {
      * @return the venue that fills the most, and of those the cheapest; -1 if none fills anything
      */
     public int cheapestVenue(long wantedLots) {
-        reset();
-        for (int level = 0; level < size; level++) {
-            take(level, wantedLots - takenLots[venue[level]]);
-        }
-        int best = 0;
-        for (int each = 1; each < venues; each++) {
-            if (takenLots[each] > takenLots[best]
-                    || takenLots[each] == takenLots[best] && takenCost[each] < takenCost[best]) {
-                best = each;
+        int best = -1;
+        long bestLots = 0;
+        long bestCost = Long.MIN_VALUE;
+        for (int venue = 0; venue < venues; venue++) {
+            long wanted = inSteps(wantedLots, stepLots[venue]);
+            long filled = 0;
+            long sum = 0;
+            int level = start[venue];
+            int last = start[venue + 1] - 1;
+            if (level <= last) {
+                while (level < last && totalLots[level] < wanted) {
+                    level++;
+                }
+                filled = Math.min(wanted, totalLots[level]);
+                sum = totalCost[level] - (totalLots[level] - filled) * cost[level];
+                worstPrice[venue] = price[level];
+            }
+            takenLots[venue] = filled;
+            takenCost[venue] = sum;
+            if (filled > bestLots || filled == bestLots && sum < bestCost) {
+                best = venue;
+                bestLots = filled;
+                bestCost = sum;
             }
         }
-        return venues == 0 || takenLots[best] == 0 ? -1 : best;
+        return best;
     }
 
-    private void reset() {
-        for (int each = 0; each < venues; each++) {
-            takenLots[each] = 0;
-            takenCost[each] = 0;
-        }
-    }
-
-    private long take(int level, long maxLots) {
-        int at = venue[level];
-        long taken = Math.min(maxLots, lots[level]);
-        if (stepLots[at] > 1) {
-            taken -= taken % stepLots[at];
-        }
-        if (taken > 0) {
-            takenLots[at] += taken;
-            takenCost[at] += taken * cost[level];
-            worstPrice[at] = price[level];
-        }
-        return taken;
+    private static long inSteps(long quantityLots, long step) {
+        return step == 1 ? quantityLots : quantityLots - quantityLots % step;
     }
 
     /** What the last {@link #sweep} or {@link #cheapestVenue} took at a venue. */

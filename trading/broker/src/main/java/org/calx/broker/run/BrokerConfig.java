@@ -12,12 +12,13 @@ import java.util.stream.Stream;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.config.ConfigFile;
-import org.calx.app.config.HostPort;
 import org.calx.broker.client.ClientProtocol;
+import org.calx.broker.http.HttpSettings;
 import org.calx.broker.setup.Setup;
 import org.calx.broker.setup.SetupReader;
 import org.calx.broker.venue.VenueFactory;
 import org.calx.broker.venue.VenuePort;
+import org.calx.gateway.rate.Rate;
 
 /**
  * A broker's configuration file, checked in full.
@@ -29,7 +30,8 @@ public record BrokerConfig(
         ConfigFile file,
         Path folder,
         boolean syncs,
-        HostPort http,
+        HttpSettings http,
+        Rate rate,
         Setup setup,
         Map<String, String> secrets,
         Map<String, VenuePort> ports,
@@ -37,7 +39,9 @@ public record BrokerConfig(
     /** The name with which the broker's staff sign in. */
     public static final String OPERATOR = "operator";
 
-    private static final Set<String> KEYS = Set.of("data", "sync", "http", "operator-secret", "protocols");
+    private static final Set<String> KEYS = Set.of(
+            "data", "sync", "http", "tls", "insecure-http", "rate-limit", "burst", "operator-secret", "protocols");
+    private static final int MAX_RATE = 1_000_000;
     private static final int MIN_SECRET_LENGTH = 16;
 
     /** @throws UserError naming the file, line and key of a mistake */
@@ -57,8 +61,17 @@ public record BrokerConfig(
                 secrets.put(client.name(), secret(file, key));
             }
         }
-        HostPort http = file.has("http") ? file.address("http") : new HostPort("127.0.0.1", 8090);
-        return new BrokerConfig(file, folder, file.yes("sync", true), http, setup, secrets, ports, protocols(file));
+        Rate rate = new Rate(file.whole("burst", 1, MAX_RATE, 500), file.whole("rate-limit", 1, MAX_RATE, 200));
+        return new BrokerConfig(
+                file,
+                folder,
+                file.yes("sync", true),
+                HttpSettings.read(file),
+                rate,
+                setup,
+                secrets,
+                ports,
+                protocols(file));
     }
 
     private static String secret(ConfigFile file, String key) {

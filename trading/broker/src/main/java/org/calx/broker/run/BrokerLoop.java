@@ -40,7 +40,9 @@ final class BrokerLoop {
     private final Set<CompletableFuture<?>> waiting = ConcurrentHashMap.newKeySet();
     private final List<Runnable> answers = new ArrayList<>();
     private final Set<String> connected = new TreeSet<>();
-    private final Thread thread = Thread.ofPlatform().name("calx-broker").unstarted(this::run);
+    /** Virtual, so that a request's own carrier thread can go on with it, without waiting for another to wake. */
+    private final Thread thread = Thread.ofVirtual().name("calx-broker").unstarted(this::run);
+
     private final BrokerConfig config;
     private final FileJournal journal;
     private final LongSupplier clockNs;
@@ -167,6 +169,8 @@ final class BrokerLoop {
         config.ports().values().forEach(port -> port.poll(nowNs));
         if (tasks.isEmpty()) {
             LockSupport.parkNanos(IDLE_NS);
+        } else {
+            Thread.yield();
         }
     }
 

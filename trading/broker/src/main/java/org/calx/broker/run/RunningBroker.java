@@ -55,9 +55,11 @@ public final class RunningBroker implements ClientPort, Office, AutoCloseable {
     private final BrokerConfig config;
     private final Map<String, HostPort> addresses = new LinkedHashMap<>();
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
+    private final RateLimits limits;
     private BrokerLoop loop;
 
-    private RunningBroker(BrokerConfig config) {
+    private RunningBroker(BrokerConfig config, LongSupplier clockNs) {
+        limits = new RateLimits(config.rate(), clockNs);
         this.config = config;
     }
 
@@ -87,7 +89,7 @@ public final class RunningBroker implements ClientPort, Office, AutoCloseable {
             BooleanSupplier stopped,
             Runnable onStandby,
             LongSupplier clockNs) {
-        RunningBroker broker = new RunningBroker(config);
+        RunningBroker broker = new RunningBroker(config, clockNs);
         boolean started = false;
         try {
             Standby standby = new Standby(config.folder());
@@ -116,7 +118,8 @@ public final class RunningBroker implements ClientPort, Office, AutoCloseable {
         parts.push(loop::stop);
         HttpApi http = HttpApi.start(config.http(), this, this, webPage);
         parts.push(http);
-        addresses.put("http", new HostPort(config.http().host(), http.port()));
+        addresses.put(
+                config.http().scheme(), new HostPort(config.http().address().host(), http.port()));
         for (ClientProtocol protocol : config.protocols()) {
             Path folder =
                     Files.createDirectories(config.folder().resolve("protocols").resolve(protocol.name()));
@@ -144,6 +147,11 @@ public final class RunningBroker implements ClientPort, Office, AutoCloseable {
     }
 
     @Override
+    public <T> CompletableFuture<T> read(String user, Function<Reports, T> query) {
+        return limits.call(user, RateLimits.Kind.QUERIES, () -> read(query));
+    }
+
+    /** Runs a query on the broker's thread. */
     public <T> CompletableFuture<T> read(Function<Reports, T> query) {
         return loop.read(query);
     }
@@ -173,18 +181,21 @@ public final class RunningBroker implements ClientPort, Office, AutoCloseable {
 
     @Override
     public CompletableFuture<OrderView> submit(String client, OrderRequest request) {
-        return request(new Input.Submit(client, request));
+        return limits.call(client, RateLimits.Kind.ORDERS, () -> request(new Input.Submit(client, request)));
     }
 
     @Override
     public CompletableFuture<OrderView> cancel(String client, String clientOrderId) {
-        return request(new Input.Cancel(client, clientOrderId));
+        return limits.call(client, RateLimits.Kind.CANCELS, () -> request(new Input.Cancel(client, clientOrderId)));
     }
 
     @Override
     public CompletableFuture<OrderView> replace(
             String client, String clientOrderId, String newClientOrderId, long lots, long limitPriceMicros) {
-        return request(new Input.Replace(client, clientOrderId, newClientOrderId, lots, limitPriceMicros));
+        return limits.call(
+                client,
+                RateLimits.Kind.ORDERS,
+                () -> request(new Input.Replace(client, clientOrderId, newClientOrderId, lots, limitPriceMicros)));
     }
 
     @Override

@@ -1,21 +1,18 @@
 package org.calx.protocols.detect;
 
-import io.helidon.common.configurable.Resource;
-import io.helidon.common.pki.Keys;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
+import org.calx.app.config.CertificateFiles;
 import org.calx.app.config.ConfigFile;
 import org.calx.app.config.HostPort;
 import org.calx.broker.client.ClientPort;
@@ -37,8 +34,9 @@ public final class DetectingPort implements ClientProtocol {
     @Override
     public AutoCloseable start(
             ClientPort broker, ConfigFile config, String section, Path folder, Map<String, HostPort> addresses) {
-        SSLContext tls =
-                config.has(section + ".certificate") || config.has(section + ".key") ? tls(config, section) : null;
+        Supplier<SSLContext> tls = config.has(section + ".certificate") || config.has(section + ".key")
+                ? renewing(CertificateFiles.checked(config, section))
+                : null;
         boolean allowsPlain = tls == null || config.yes(section + ".insecure", false);
         Map<String, HostPort> targets = Map.copyOf(addresses);
         Listener listener =
@@ -47,9 +45,10 @@ public final class DetectingPort implements ClientProtocol {
                     if (!Sniffer.TLS.equals(first.protocol()) && allowsPlain) {
                         relay(socket, first, targets, onGreeted);
                     } else if (Sniffer.TLS.equals(first.protocol()) && tls != null) {
-                        try (SSLSocket inner = (SSLSocket) tls.getSocketFactory()
+                        try (SSLSocket inner = (SSLSocket) tls.get()
+                                .getSocketFactory()
                                 .createSocket(socket, new ByteArrayInputStream(first.consumed()), true)) {
-                            inner.setEnabledProtocols(new String[] {"TLSv1.3", "TLSv1.2"});
+                            inner.setEnabledProtocols(CertificateFiles.PROTOCOLS.toArray(String[]::new));
                             // gRPC clients offer only h2. Browsers offer both, and must not get it: HTTP/2 here is
                             // gRPC.
                             inner.setHandshakeApplicationProtocolSelector((_, offered) -> Stream.of("http/1.1", "h2")
@@ -88,29 +87,11 @@ public final class DetectingPort implements ClientProtocol {
         }
     }
 
-    private static SSLContext tls(ConfigFile config, String section) {
-        Path certificate = config.path(section + ".certificate");
-        Path key = config.path(section + ".key");
-        try {
-            Keys keys = Keys.builder()
-                    .pem(pem -> pem.certChain(Resource.create(certificate)).key(Resource.create(key)))
-                    .build();
-            KeyStore store = KeyStore.getInstance("PKCS12");
-            store.load(null, null);
-            store.setKeyEntry(
-                    "broker",
-                    keys.privateKey().orElseThrow(),
-                    new char[0],
-                    keys.certChain().toArray(Certificate[]::new));
-            KeyManagerFactory managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-            managers.init(store, new char[0]);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(managers.getKeyManagers(), null, null);
-            return context;
-        } catch (IOException | GeneralSecurityException | RuntimeException e) {
-            throw config.wrong(
-                    section + ".certificate",
-                    "must be PEM certificates, and key an unencrypted PKCS #8 key: " + e.getMessage());
-        }
+    private static Supplier<SSLContext> renewing(CertificateFiles files) {
+        AtomicReference<SSLContext> context = new AtomicReference<>(files.read().sslContext());
+        return () -> {
+            files.changed().ifPresent(renewed -> context.set(renewed.sslContext()));
+            return context.get();
+        };
     }
 }

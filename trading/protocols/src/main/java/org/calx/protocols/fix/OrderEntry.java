@@ -136,7 +136,13 @@ final class OrderEntry implements AutoCloseable {
         OrderRequest order = OrderTerms.order(request, client);
         // The broker answers in order, so this tells a repeat, which causes no execution, from a new order.
         CompletableFuture<OrderView> earlier = broker.status(client, order.clientOrderId());
-        OrderView placed = broker.submit(client, order).join();
+        // The rate limit must not make an order that exists look rejected.
+        OrderView placed = broker.submit(client, order)
+                .exceptionallyCompose(problem ->
+                        problem instanceof BrokerException why && why.reason() == BrokerException.Reason.RATE_LIMIT
+                                ? earlier.exceptionallyCompose(_ -> CompletableFuture.failedFuture(why))
+                                : CompletableFuture.failedFuture(problem))
+                .join();
         if (earlier.handle((found, _) -> found != null).join()) {
             out.accept(Reports.of(placed, "I", "0"));
         }

@@ -200,6 +200,7 @@ final class BrokerService {
                     case INVALID_REQUEST, UNKNOWN_INSTRUMENT, UNKNOWN_STRATEGY -> Status.INVALID_ARGUMENT;
                     case UNKNOWN_ORDER -> Status.NOT_FOUND;
                     case DUPLICATE_ID -> Status.ALREADY_EXISTS;
+                    case RATE_LIMIT -> Status.RESOURCE_EXHAUSTED;
                     case UNAVAILABLE -> Status.UNAVAILABLE;
                     default -> Status.FAILED_PRECONDITION;
                 };
