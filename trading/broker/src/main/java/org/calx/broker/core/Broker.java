@@ -8,7 +8,7 @@ import org.calx.broker.client.OrderView;
 import org.calx.broker.evidence.Decision;
 import org.calx.broker.setup.Setup;
 
-/** The broker's state machine. One thread uses it. */
+/** The broker's state machine. One thread at a time uses it. */
 public final class Broker {
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long MAX_RATE_NANOS = 1_000_000 * Setup.ONE_NANOS;

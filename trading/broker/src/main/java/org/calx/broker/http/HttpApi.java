@@ -34,8 +34,7 @@ public final class HttpApi implements AutoCloseable {
 
     private static final String API = "/api/";
     private static final String ORDERS = "orders/";
-    private static final Pattern PREFIX = Pattern.compile("^/api/?");
-    private static final Pattern SEPARATOR = Pattern.compile("[ :]");
+    private static final String BEARER = "Bearer ";
     private static final Pattern FILE = Pattern.compile("/((?:assets/)?[\\w-]+\\.(html|js|css|svg|woff2))");
     private static final Map<String, String> TYPES = Map.of(
             "html",
@@ -124,15 +123,17 @@ public final class HttpApi implements AutoCloseable {
     }
 
     private Object answer(ServerRequest request, String body) {
-        String[] credentials = SEPARATOR.split(
-                request.headers().first(HeaderNames.AUTHORIZATION).orElse(""), 3);
-        if (credentials.length < 3 || !credentials[0].equalsIgnoreCase("Bearer")) {
+        String credentials = request.headers().first(HeaderNames.AUTHORIZATION).orElse("");
+        int colon = credentials.indexOf(':');
+        if (colon < 0 || !credentials.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
             throw new Methods.Denied(false);
         }
-        Methods.User user = methods.signIn(request.remotePeer(), credentials[1], credentials[2]);
+        Methods.User user = methods.signIn(
+                request.remotePeer(), credentials.substring(BEARER.length(), colon), credentials.substring(colon + 1));
         ObjectNode fields = Json.read(body);
         request.query().names().forEach(name -> fields.put(name, request.query().get(name)));
-        String path = PREFIX.matcher(request.prologue().uriPath().rawPath()).replaceFirst("");
+        String whole = request.prologue().uriPath().rawPath();
+        String path = whole.startsWith(API) ? whole.substring(API.length()) : whole;
         if (path.startsWith(ORDERS)) {
             fields.put("client_order_id", decode(path.substring(ORDERS.length())));
             path = ORDERS + "*";

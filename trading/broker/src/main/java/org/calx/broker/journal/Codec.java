@@ -1,5 +1,6 @@
 package org.calx.broker.journal;
 
+import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
@@ -8,6 +9,7 @@ import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -15,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.agrona.ExpandableArrayBuffer;
 import org.calx.broker.venue.VenueBook;
 
 /**
@@ -25,10 +26,12 @@ import org.calx.broker.venue.VenueBook;
 public final class Codec {
     private static final Map<Type, Form> FORMS = new HashMap<>();
     private static final Form ENTRY = form(Entry.class);
+    private static final int FIRST_BYTES = 4_096;
+    private static final int MAX_NUMBER_BYTES = 10;
     private static final int DIGIT_BITS = 7;
     private static final int MORE = 1 << DIGIT_BITS;
 
-    private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+    private byte[] buffer = new byte[FIRST_BYTES];
     private int size;
 
     private interface Writer {
@@ -49,7 +52,7 @@ public final class Codec {
         } catch (ReflectiveOperationException | RuntimeException e) {
             throw new IllegalStateException("cannot encode " + entry, e);
         }
-        return ByteBuffer.wrap(buffer.byteArray(), 0, size);
+        return ByteBuffer.wrap(buffer, 0, size);
     }
 
     /** @throws IllegalStateException if the bytes are not an entry */
@@ -62,11 +65,14 @@ public final class Codec {
     }
 
     private void put(long value) {
+        if (size + MAX_NUMBER_BYTES > buffer.length) {
+            buffer = Arrays.copyOf(buffer, Math.multiplyExact(2, buffer.length));
+        }
         long rest = value << 1 ^ value >> (Long.SIZE - 1);
         for (; (rest & -MORE) != 0; rest >>>= DIGIT_BITS) {
-            buffer.putByte(size++, (byte) (rest | MORE));
+            buffer[size++] = (byte) (rest | MORE);
         }
-        buffer.putByte(size++, (byte) rest);
+        buffer[size++] = (byte) rest;
     }
 
     private static long number(ByteBuffer in) {
@@ -207,6 +213,8 @@ public final class Codec {
         RecordComponent[] parts = type.getRecordComponents();
         Form[] forms = Stream.of(parts).map(part -> form(part.getGenericType())).toArray(Form[]::new);
         Method[] getters = Stream.of(parts).map(RecordComponent::getAccessor).toArray(Method[]::new);
+        // Spares each call the check of its caller.
+        AccessibleObject.setAccessible(getters, true);
         Constructor<?> constructor;
         try {
             constructor = type.getConstructor(

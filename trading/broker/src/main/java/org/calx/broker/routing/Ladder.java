@@ -26,10 +26,6 @@ public final class Ladder {
     private long[] cost = new long[FIRST_CAPACITY];
     private long[] price = new long[FIRST_CAPACITY];
     private long[] lots = new long[FIRST_CAPACITY];
-    /** Sums over a venue's levels up to this one. The cost may wrap, which cancels out where it is used. */
-    private long[] totalLots = new long[FIRST_CAPACITY];
-
-    private long[] totalCost = new long[FIRST_CAPACITY];
     private int venues;
 
     public void clear() {
@@ -54,15 +50,10 @@ public final class Ladder {
             cost = Arrays.copyOf(cost, 2 * at);
             price = Arrays.copyOf(price, 2 * at);
             lots = Arrays.copyOf(lots, 2 * at);
-            totalLots = Arrays.copyOf(totalLots, 2 * at);
-            totalCost = Arrays.copyOf(totalCost, 2 * at);
         }
         cost[at] = costMicros;
         price[at] = levelPrice;
         lots[at] = usable;
-        boolean isFirst = at == start[venues - 1];
-        totalLots[at] = usable + (isFirst ? 0 : totalLots[at - 1]);
-        totalCost[at] = usable * costMicros + (isFirst ? 0 : totalCost[at - 1]);
     }
 
     /** Takes the cheapest lots, wherever they are. @return how many there were */
@@ -118,15 +109,14 @@ public final class Ladder {
             long wanted = inSteps(wantedLots, stepLots[venue]);
             long filled = 0;
             long sum = 0;
-            int level = start[venue];
-            int last = start[venue + 1] - 1;
-            if (level <= last) {
-                while (level < last && totalLots[level] < wanted) {
-                    level++;
+            for (int level = start[venue], end = start[venue + 1]; level < end; level++) {
+                long taken = Math.min(wanted - filled, lots[level]);
+                filled += taken;
+                sum += taken * cost[level];
+                if (filled == wanted || level + 1 == end) {
+                    worstPrice[venue] = price[level];
+                    break;
                 }
-                filled = Math.min(wanted, totalLots[level]);
-                sum = totalCost[level] - (totalLots[level] - filled) * cost[level];
-                worstPrice[venue] = price[level];
             }
             takenLots[venue] = filled;
             takenCost[venue] = sum;

@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -28,7 +29,10 @@ import org.calx.broker.journal.FileJournal;
 import org.calx.broker.journal.Inbox;
 import org.calx.broker.setup.Setup;
 
-/** The active broker's thread: it takes inputs in batches, journals them, and only then sends and answers. */
+/**
+ * Runs the active broker: it takes inputs in batches, journals them, and only then sends and answers. A caller that
+ * finds it idle runs its own batch, because waking the loop's thread would take as long as routing the order.
+ */
 final class BrokerLoop {
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final int MAX_WAITING_REQUESTS = 10_000;
@@ -40,15 +44,16 @@ final class BrokerLoop {
     private final Set<CompletableFuture<?>> waiting = ConcurrentHashMap.newKeySet();
     private final List<Runnable> answers = new ArrayList<>();
     private final Set<String> connected = new TreeSet<>();
-    /** Virtual, so that a request's own carrier thread can go on with it, without waiting for another to wake. */
-    private final Thread thread = Thread.ofVirtual().name("calx-broker").unstarted(this::run);
-
+    private final Thread thread = Thread.ofPlatform().name("calx-broker").unstarted(this::run);
+    private final ReentrantLock turn = new ReentrantLock();
     private final BrokerConfig config;
     private final FileJournal journal;
     private final LongSupplier clockNs;
     private Engine engine;
     private String fileDate;
     private long committedSequence;
+    private boolean portsStarted;
+    private Throwable failure;
     private volatile boolean stopping;
 
     /** @throws BrokerException if the configuration does not fit the journal */
@@ -84,7 +89,7 @@ final class BrokerLoop {
             return CompletableFuture.failedFuture(
                     new BrokerException(BrokerException.Reason.UNAVAILABLE, "the broker is not taking requests"));
         }
-        enqueue(() -> {
+        tasks.add(() -> {
             try {
                 T value = work.get();
                 answers.add(() -> result.complete(value));
@@ -96,7 +101,27 @@ final class BrokerLoop {
             }
             answers.add(() -> waiting.remove(result));
         });
+        runIfIdle();
+        LockSupport.unpark(thread);
         return result;
+    }
+
+    /** An interrupt would close the journal's channel, so an interrupted caller leaves the work to the loop. */
+    private void runIfIdle() {
+        if (Thread.currentThread().isInterrupted() || turn.isHeldByCurrentThread() || !turn.tryLock()) {
+            return;
+        }
+        try {
+            if (portsStarted && !stopping) {
+                runTasks();
+                commit();
+            }
+        } catch (RuntimeException | Error e) {
+            failure = e;
+            stopping = true;
+        } finally {
+            turn.unlock();
+        }
     }
 
     private void enqueue(Runnable task) {
@@ -116,7 +141,7 @@ final class BrokerLoop {
     }
 
     private void run() {
-        Throwable failure = null;
+        turn.lock();
         try {
             for (Setup.Venue venue : config.setup().venues()) {
                 Set<String> symbols = venue.contracts().stream()
@@ -126,14 +151,23 @@ final class BrokerLoop {
                         .get(venue.name())
                         .start(symbols, new Inbox(venue.name(), input -> enqueue(() -> onVenue(input))));
             }
+            portsStarted = true;
             while (!stopping) {
                 cycle();
+                turn.unlock();
+                if (tasks.isEmpty()) {
+                    LockSupport.parkNanos(IDLE_NS);
+                }
+                turn.lock();
             }
-            startFile();
+            if (failure == null) {
+                startFile();
+            }
         } catch (IOException | RuntimeException | Error e) {
             failure = e;
         }
         stopping = true;
+        turn.unlock();
         // After a failure a request may be in the journal, so its caller must not take this for a rejection.
         RuntimeException answer = failure == null
                 ? new BrokerException(BrokerException.Reason.UNAVAILABLE, "the broker has stopped")
@@ -147,31 +181,35 @@ final class BrokerLoop {
         }
     }
 
-    private void cycle() throws IOException {
+    private void runTasks() {
         for (int i = 0; i < MAX_BATCH && !tasks.isEmpty(); i++) {
             tasks.remove().run();
         }
+    }
+
+    private void commit() {
+        long sequence = engine.broker().sequence();
+        engine.commit(!answers.isEmpty() || sequence != committedSequence);
+        committedSequence = sequence;
+        answers.forEach(Runnable::run);
+        answers.clear();
+    }
+
+    private void cycle() throws IOException {
+        runTasks();
         long nowNs = clockNs.getAsLong();
         Broker broker = engine.broker();
         boolean ticks = nowNs >= broker.wakeNs();
         if (ticks) {
             engine.apply(nowNs, new Input.Tick());
         }
-        engine.commit(!answers.isEmpty() || broker.sequence() != committedSequence);
-        committedSequence = broker.sequence();
-        answers.forEach(Runnable::run);
-        answers.clear();
+        commit();
         feeds.publish(broker, nowNs);
         if (ticks && !fileDate.equals(broker.reports().date()) && startFile()) {
             engine.apply(nowNs, new Input.Start(config.setup()));
             connected.forEach(venue -> engine.apply(nowNs, new Input.Connected(venue)));
         }
         config.ports().values().forEach(port -> port.poll(nowNs));
-        if (tasks.isEmpty()) {
-            LockSupport.parkNanos(IDLE_NS);
-        } else {
-            Thread.yield();
-        }
     }
 
     /** Continues from a checkpoint in a new file, which bounds memory and recovery. @return false if orders are open */

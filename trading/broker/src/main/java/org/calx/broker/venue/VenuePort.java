@@ -5,7 +5,7 @@ import java.util.Set;
 import org.calx.model.Side;
 
 /**
- * The broker's connection to one venue. One thread calls it, and no method may block. A request that cannot be sent is
+ * The broker's connection to one venue. One thread at a time calls it, and no method may block. A request that cannot be sent is
  * dropped, never queued for the next connection: the broker notices the silence and reconciles.
  */
 public interface VenuePort extends AutoCloseable {
