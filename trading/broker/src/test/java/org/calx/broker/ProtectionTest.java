@@ -6,6 +6,7 @@ import static org.calx.broker.Desk.H100;
 import static org.calx.broker.Desk.venue;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.calx.broker.client.BookView;
 import org.calx.broker.core.Input;
@@ -100,6 +101,37 @@ class ProtectionTest {
                 .extracting(BookView.Level::venue)
                 .containsExactly("b");
         assertThat(desk.run(6_500).listing("a")).isEqualTo("open");
+    }
+
+    @Test
+    void theSpareFeedStandsInForOneThatFloodsBreaksOrFallsSilent() {
+        for (String fault : List.of("flood", "gap", "silence")) {
+            Desk desk = market("a");
+            String resting = desk.buy("directed", 5, 200, "venue", "a");
+            VenueBook main = new VenueBook(
+                    H100, desk.book("a").levels(Side.BUY), desk.book("a").levels(Side.SELL));
+            Input spare = new Input.SpareBook(
+                    "a", new VenueBook(H100, main.bids(), List.of(new VenueBook.Level(252 * CENT, 9))));
+            desk.rig.pace(10, () -> desk.rig.apply(spare));
+            assertThat(bestAsk(desk.run(50))).isEqualTo(251 * CENT);
+            desk.rig.venue("a").silence(true);
+            desk.run(20);
+            switch (fault) {
+                case "flood" -> IntStream.range(0, 2_001).forEach(_ -> desk.rig.apply(new Input.Book("a", main)));
+                case "gap" -> desk.rig.apply(new Input.Gap("a", H100));
+                default -> desk.run(3_200);
+            }
+            assertThat(bestAsk(desk.run(50))).as(fault).isEqualTo(252 * CENT);
+            assertThat(desk.route("a").listings().getFirst().reason()).isEqualTo("on the spare feed");
+            assertThat(desk.detail(resting).children()).singleElement().matches(child -> "working"
+                    .equals(child.status()));
+            desk.rig.venue("a").silence(false);
+            assertThat(bestAsk(desk.run(6_000))).as(fault).isEqualTo(251 * CENT);
+        }
+    }
+
+    private static long bestAsk(Desk desk) {
+        return desk.rig.reports().book(H100).asks().getFirst().priceMicros();
     }
 
     @Test

@@ -12,14 +12,11 @@ import java.net.http.WebSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.util.Base64;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import org.calx.gateway.web.TlsFiles;
+import org.calx.testkit.client.SelfSigned;
 import org.calx.testkit.process.Poll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -27,18 +24,16 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Certificates come from the JDK's keytool, and the client trusts one of them at a time. */
 class TlsTest {
-    private static final String PASSWORD = "password";
-
-    private static KeyStore first;
-    private static KeyStore second;
+    private static SelfSigned first;
+    private static SelfSigned second;
 
     @TempDir
     Path folder;
 
     @BeforeAll
     static void createCertificates(@TempDir Path stores) throws Exception {
-        first = selfSigned(stores.resolve("first.p12"), "EC");
-        second = selfSigned(stores.resolve("second.p12"), "RSA");
+        first = SelfSigned.create(stores.resolve("first.p12"), "EC");
+        second = SelfSigned.create(stores.resolve("second.p12"), "RSA");
     }
 
     @Test
@@ -104,62 +99,12 @@ class TlsTest {
                 .join();
     }
 
-    private TlsFiles write(KeyStore certificate, KeyStore key) throws IOException, GeneralSecurityException {
+    private TlsFiles write(SelfSigned certificate, SelfSigned key) throws IOException, GeneralSecurityException {
         return new TlsFiles(
-                pem(
-                        "cert.pem",
-                        "CERTIFICATE",
-                        certificate.getCertificate("calx").getEncoded()),
-                pem(
-                        "key.pem",
-                        "PRIVATE KEY",
-                        key.getKey("calx", PASSWORD.toCharArray()).getEncoded()));
+                certificate.writeCertificate(folder.resolve("cert.pem")), key.writeKey(folder.resolve("key.pem")));
     }
 
-    private Path pem(String name, String label, byte[] bytes) throws IOException {
-        return Files.writeString(
-                folder.resolve(name),
-                "-----BEGIN %s-----\n%s\n-----END %1$s-----\n"
-                        .formatted(label, Base64.getMimeEncoder().encodeToString(bytes)));
-    }
-
-    private static KeyStore selfSigned(Path store, String algorithm) throws Exception {
-        Process keytool = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "keytool")
-                                .toString(),
-                        "-genkeypair",
-                        "-alias",
-                        "calx",
-                        "-keyalg",
-                        algorithm,
-                        "-dname",
-                        "CN=" + algorithm,
-                        "-ext",
-                        "san=ip:127.0.0.1",
-                        "-storepass",
-                        PASSWORD,
-                        "-keystore",
-                        store.toString())
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        assertThat(keytool.waitFor()).isZero();
-        return KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray());
-    }
-
-    private static HttpClient client(KeyStore trusted) {
-        return HttpClient.newBuilder().sslContext(trusting(trusted)).build();
-    }
-
-    private static SSLContext trusting(KeyStore trusted) {
-        try {
-            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(trusted);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
-            return context;
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(e);
-        }
+    private static HttpClient client(SelfSigned certificate) {
+        return HttpClient.newBuilder().sslContext(certificate.trusted()).build();
     }
 }

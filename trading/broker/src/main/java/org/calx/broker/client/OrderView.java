@@ -27,6 +27,27 @@ public record OrderView(
         long commissionMicros,
         String reason,
         long createdNs) {
+    /** The same after a correction has changed the commission. */
+    public OrderView withCommission(long micros) {
+        return new OrderView(
+                orderId,
+                client,
+                clientOrderId,
+                instrument,
+                side,
+                lots,
+                limitPriceMicros,
+                strategy,
+                status,
+                filledLots,
+                workingLots,
+                unknownLots,
+                averagePriceMicros,
+                micros,
+                reason,
+                createdNs);
+    }
+
     /** {@code FILLED} and {@code CANCELLED} are final. */
     public enum Status {
         OPEN,

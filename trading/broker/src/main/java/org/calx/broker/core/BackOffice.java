@@ -123,6 +123,9 @@ final class BackOffice {
         for (Listing listing : market.listings) {
             listing.route.cashMicros += venueValueMicros(listing, priceMicros);
             listing.positionLots = 0;
+            // A correction must not reopen a settled position by itself.
+            listing.route.fills.removeIf(
+                    fill -> state.order(fill.orderId()).view().instrument().equals(market.name()));
         }
     }
 

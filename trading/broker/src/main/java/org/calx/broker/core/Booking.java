@@ -44,9 +44,17 @@ final class Booking {
             route.flag("fill " + fill.executionId(), "came for a closed order, and went to the house");
         }
         costs.onFill(child, lots, price, state.toBase(route.venue.currency(), fee));
-        if (clientLots > 0) {
-            fillParent(child.parent, route.name(), clientLots, price);
-        }
+        long sequence = clientLots > 0 ? fillParent(child.parent, route.name(), clientLots, price) : 0;
+        route.fills.add(new Checkpoint.Fill(
+                child.parent.id,
+                child.order.id(),
+                fill.executionId(),
+                sequence,
+                lots,
+                clientLots,
+                fill.priceMicros(),
+                child.conversion,
+                fee));
     }
 
     /** The value of the broker's lots at a venue's price, in its currency. */
@@ -57,7 +65,8 @@ final class Booking {
                 Setup.ONE_NANOS);
     }
 
-    private void fillParent(Parent parent, String venue, long lots, long venuePriceMicros) {
+    /** @return the sequence of its execution */
+    private long fillParent(Parent parent, String venue, long lots, long venuePriceMicros) {
         Instrument instrument = parent.market.instrument();
         String reference = reference(parent);
         long markup = Amounts.floor(venuePriceMicros, parent.charges.markupPpm(), Amounts.MILLION);
@@ -65,7 +74,7 @@ final class Booking {
         long value = Amounts.value(instrument, lots, price);
         parent.filledLots += lots;
         parent.valueMicros += value;
-        long commission = commissionMicros(parent, parent.filledLots, parent.valueMicros) - parent.commissionMicros;
+        long commission = commissionMicros(parent, parent.netLots(), parent.netValueMicros()) - parent.commissionMicros;
         parent.commissionMicros += commission;
         state.house()
                 .account
@@ -82,16 +91,20 @@ final class Booking {
             parent.end = Parent.Snapshot.of(parent.market, state.nowNs);
         }
         emit(parent, Execution.Type.FILL, venue, lots, price);
+        long sequence = state.sequence;
         if (parent.end != null) {
             retire(parent);
         }
+        return sequence;
     }
 
     /** On an order's total, so that the minimum is charged once and rounding does not add up. */
     long commissionMicros(Parent parent, long lots, long valueMicros) {
-        Setup.Charges charges = parent.charges;
+        return commissionMicros(parent.charges, parent.market.instrument().currency(), lots, valueMicros);
+    }
+
+    long commissionMicros(Setup.Charges charges, String currency, long lots, long valueMicros) {
         String base = state.setup.currency();
-        String currency = parent.market.instrument().currency();
         return Math.max(
                 state.convert(charges.minMicros(), base, currency),
                 state.convert(Math.multiplyExact(charges.perLotMicros(), lots), base, currency)
@@ -124,12 +137,12 @@ final class Booking {
     private void retire(Parent parent) {
         parent.market.open.remove(parent);
         parent.owners.forEach(owner -> owner.open.remove(parent));
-        if (parent.filledLots == 0) {
+        if (parent.netLots() == 0) {
             return;
         }
         Instrument instrument = parent.market.instrument();
-        long[] lots = parent.shares(parent.filledLots);
-        long[] values = Amounts.split(parent.valueMicros, lots);
+        long[] lots = parent.shares(parent.netLots());
+        long[] values = Amounts.split(parent.netValueMicros(), lots);
         long[] commissions = Amounts.split(parent.commissionMicros, lots);
         for (int i = 0; i < lots.length; i++) {
             if (lots[i] == 0) {
@@ -151,7 +164,7 @@ final class Booking {
                             instrument.currency(),
                             parent.side,
                             lots[i],
-                            Amounts.averagePrice(instrument, parent.filledLots, parent.valueMicros),
+                            Amounts.averagePrice(instrument, parent.netLots(), parent.netValueMicros()),
                             values[i],
                             commissions[i]));
         }
@@ -164,6 +177,6 @@ final class Booking {
     private void emit(Parent parent, Execution.Type type, String venue, long lots, long priceMicros) {
         state.feed
                 .executions()
-                .add(new Execution(++state.sequence, state.nowNs, type, parent.view(), venue, lots, priceMicros));
+                .add(new Execution(++state.sequence, state.nowNs, type, parent.view(), venue, lots, priceMicros, 0));
     }
 }

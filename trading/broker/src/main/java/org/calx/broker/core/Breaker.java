@@ -16,7 +16,6 @@ final class Breaker {
     /** Leaves 100 ms of the 300 for the cancels. */
     private static final long CONFIRM_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long MAX_LOTS = 1_000_000_000;
     private static final double MAX_LOT_VALUE_MICROS = 1e15;
 
@@ -28,9 +27,42 @@ final class Breaker {
         this.children = children;
     }
 
-    void onBook(Listing listing, VenueBook book) {
-        listing.bookNs = state.nowNs;
-        countTraffic(listing);
+    void onBook(Listing listing, PriceFeed feed, VenueBook book) {
+        feed.take(state.nowNs, book, state.policy().protection());
+        if (chooseFeed(listing) || feed == listing.feed) {
+            show(listing);
+        }
+    }
+
+    void onGap(Listing listing, PriceFeed feed) {
+        feed.book = null;
+        if (chooseFeed(listing)) {
+            show(listing);
+        } else if (feed == listing.feed) {
+            lock(listing, "gap in the feed");
+        }
+    }
+
+    /** Changes to the other feed if that is healthy, and is the main one or the only healthy one. @return whether it did */
+    private boolean chooseFeed(Listing listing) {
+        Setup.Protection rules = state.policy().protection();
+        PriceFeed before = listing.feed;
+        if (listing.mainFeed.isHealthy(state.nowNs, rules)) {
+            listing.feed = listing.mainFeed;
+        } else if (listing.spareFeed.isHealthy(state.nowNs, rules)
+                && listing.route.status != Route.Status.DISCONNECTED) {
+            listing.feed = listing.spareFeed;
+        }
+        listing.flooded = listing.feed.isFlooded(state.nowNs);
+        if (listing.flooded) {
+            children.cancelAll(listing.live);
+        }
+        return listing.feed != before;
+    }
+
+    private void show(Listing listing) {
+        VenueBook book = listing.feed.book;
+        listing.bookNs = listing.feed.bookNs;
         if (!isOrdered(listing, book.bids(), Side.BUY) || !isOrdered(listing, book.asks(), Side.SELL)) {
             lock(listing, "malformed book");
         } else if (!book.bids().isEmpty()
@@ -73,18 +105,6 @@ final class Breaker {
         double factor = Math.max(1, (double) listing.conversion.numerator() / listing.conversion.denominator());
         return venueMicros > 0
                 && factor * venueMicros * listing.market.instrument().unitsPerLot() <= MAX_LOT_VALUE_MICROS;
-    }
-
-    private void countTraffic(Listing listing) {
-        Setup.Protection rules = state.policy().protection();
-        if (state.nowNs - listing.secondStartNs >= SECOND_NS) {
-            listing.secondStartNs = state.nowNs;
-            listing.booksThisSecond = 0;
-        }
-        if (++listing.booksThisSecond > rules.maxBooksPerSecond() && rules.antiSniping()) {
-            listing.floodedUntilNs = state.nowNs + rules.quietNs();
-            children.cancelAll(listing.live);
-        }
     }
 
     private void judge(Listing listing) {
@@ -145,8 +165,8 @@ final class Breaker {
     }
 
     void onTime(Listing listing) {
-        if (listing.floodedUntilNs != 0 && state.nowNs >= listing.floodedUntilNs) {
-            listing.floodedUntilNs = 0;
+        if (chooseFeed(listing)) {
+            show(listing);
         }
         if (listing.status == Listing.Status.SUSPECT) {
             judge(listing);
@@ -174,6 +194,8 @@ final class Breaker {
 
     /** A lock outlives the connection; any other book is simply gone. */
     void onDisconnected(Listing listing) {
+        listing.mainFeed.book = null;
+        listing.feed = listing.mainFeed;
         listing.show(List.of(), List.of());
         listing.venueMarkMicros = 0;
         listing.status = listing.status == Listing.Status.LOCKED ? listing.status : Listing.Status.NO_BOOK;

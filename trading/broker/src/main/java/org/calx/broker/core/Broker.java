@@ -18,7 +18,8 @@ public final class Broker {
     private final State state = new State();
     private final Costs costs = new Costs(state);
     private final Booking booking = new Booking(state, costs);
-    private final Children children = new Children(state, booking);
+    private final Restatements restatements = new Restatements(state, booking);
+    private final Children children = new Children(state, booking, restatements);
     private final Reconciler reconciler = new Reconciler(state, children);
     private final Breaker breaker = new Breaker(state, children);
     private final Router router = new Router(state, children, booking);
@@ -107,6 +108,7 @@ public final class Broker {
             case Input.Disconnected lost -> disconnect(route, lost.reason());
             case Input.Report report -> work(children.onReport(route, report.report()));
             case Input.Fill fill -> work(children.onFill(route, fill.fill()));
+            case Input.Corrected corrected -> restatements.onCorrection(route, corrected.correction());
             case Input.Break found -> route.flag(found.subject(), found.text());
             case Input.Quote quote -> onQuote(route, quote);
             case Input.Reconciled answer -> {
@@ -114,8 +116,16 @@ public final class Broker {
                 route.listings.values().forEach(listing -> router.work(listing.market));
             }
             case Input.Book book ->
-                onListing(route, book.book().symbol(), listing -> breaker.onBook(listing, book.book()));
-            case Input.Gap gap -> onListing(route, gap.symbol(), listing -> breaker.lock(listing, "gap in the feed"));
+                onListing(
+                        route, book.book().symbol(), listing -> breaker.onBook(listing, listing.mainFeed, book.book()));
+            case Input.Gap gap -> onListing(route, gap.symbol(), listing -> breaker.onGap(listing, listing.mainFeed));
+            case Input.SpareBook book ->
+                onListing(
+                        route,
+                        book.book().symbol(),
+                        listing -> breaker.onBook(listing, listing.spareFeed, book.book()));
+            case Input.SpareGap gap ->
+                onListing(route, gap.symbol(), listing -> breaker.onGap(listing, listing.spareFeed));
             case Input.Trade trade -> onListing(route, trade.symbol(), listing -> onTrade(listing, trade));
             case Input.Mark mark ->
                 onListing(route, mark.symbol(), listing -> {

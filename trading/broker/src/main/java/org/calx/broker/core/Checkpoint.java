@@ -16,6 +16,7 @@ import org.calx.broker.setup.Setup;
  *
  * @param feed the recent executions, confirmations and payments, for consumers that lag
  * @param references the amounts of payments and transfers, so that none is repeated
+ * @param orders the recent orders whose fills a venue may still correct
  */
 public record Checkpoint(
         Setup setup,
@@ -30,7 +31,8 @@ public record Checkpoint(
         List<Client> clients,
         List<Venue> venues,
         List<Segregation> segregation,
-        Feed feed) {
+        Feed feed,
+        List<Order> orders) {
 
     /** A client, or the house. A replaced order is there under each id that it has had. */
     public record Client(
@@ -43,7 +45,44 @@ public record Checkpoint(
             Map<String, OrderView> recentOrders) {}
 
     /** The broker's own books for one venue. Positions are by instrument. */
-    public record Venue(String name, long cashMicros, Map<String, Long> positionLots, Map<String, String> breaks) {}
+    public record Venue(
+            String name,
+            long cashMicros,
+            Map<String, Long> positionLots,
+            Map<String, String> breaks,
+            List<Fill> fills) {}
+
+    /** What it takes to book an order again. @param allocation weights by account; empty if it is not allocated */
+    public record Order(OrderView view, Setup.Charges charges, Map<String, Long> allocation) {}
+
+    /**
+     * A fill as it is booked now. A bust removes it.
+     *
+     * @param sequence of the client's execution; 0 if all of it went to the house
+     * @param clientLots the part of the broker's lots that the client got
+     * @param venueMicros the venue's price
+     * @param conversion at the time of the fill
+     * @param feeMicros in the venue's currency
+     */
+    public record Fill(
+            long orderId,
+            long childId,
+            String executionId,
+            long sequence,
+            long lots,
+            long clientLots,
+            long venueMicros,
+            Conversion conversion,
+            long feeMicros) {
+        long priceMicros() {
+            return conversion.toCommon(venueMicros);
+        }
+
+        Fill at(long newVenueMicros) {
+            return new Fill(
+                    orderId, childId, executionId, sequence, lots, clientLots, newVenueMicros, conversion, feeMicros);
+        }
+    }
 
     /** Each list is in sequence. */
     public record Feed(List<Execution> executions, List<Confirmation> confirmations, List<Payment> payments) {}

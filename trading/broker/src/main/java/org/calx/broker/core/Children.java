@@ -15,8 +15,10 @@ final class Children {
 
     private final State state;
     private final Booking booking;
+    private final Restatements restatements;
 
-    Children(State state, Booking booking) {
+    Children(State state, Booking booking, Restatements restatements) {
+        this.restatements = restatements;
         this.state = state;
         this.booking = booking;
     }
@@ -157,6 +159,7 @@ final class Children {
             route.activity++;
             acknowledge(child, true);
             booking.fill(child, fill);
+            restatements.onFill(route);
             closeIfComplete(child);
         }
         return child;

@@ -50,6 +50,7 @@ final class Configurer {
                 .retainAll(setup.products().stream()
                         .map(product -> product.instrument().name())
                         .toList());
+        forgetFillsOfRemovedVenues(setup);
         state.routes
                 .keySet()
                 .retainAll(setup.venues().stream().map(Setup.Venue::name).toList());
@@ -65,6 +66,17 @@ final class Configurer {
                     .terms = terms;
         });
         convertListings();
+    }
+
+    /** A correction books its order again from all of the order's fills, so it cannot do with some of them. */
+    private void forgetFillsOfRemovedVenues(Setup setup) {
+        Set<Long> orderIds = state.routes.values().stream()
+                .filter(route ->
+                        setup.venues().stream().noneMatch(venue -> venue.name().equals(route.name())))
+                .flatMap(route -> route.fills.stream())
+                .map(Checkpoint.Fill::orderId)
+                .collect(Collectors.toSet());
+        state.routes.values().forEach(route -> route.fills.removeIf(fill -> orderIds.contains(fill.orderId())));
     }
 
     private void apply(Setup.Venue venue) {
@@ -148,6 +160,9 @@ final class Configurer {
                 .map(client -> client.terms)
                 .toList();
         Setup setup = state.setup;
+        List<Checkpoint.Venue> venues = state.routes.values().stream()
+                .map(route -> save(route, recentIds))
+                .toList();
         return new Checkpoint(
                 new Setup(setup.currency(), setup.rateNanos(), setup.products(), setup.venues(), terms, setup.policy()),
                 state.setupVersion,
@@ -161,7 +176,7 @@ final class Configurer {
                 state.clients.values().stream()
                         .map(client -> save(client, recentIds))
                         .toList(),
-                state.routes.values().stream().map(Configurer::save).toList(),
+                venues,
                 state.segregation,
                 new Checkpoint.Feed(
                         state.feed.executions().stream()
@@ -172,7 +187,13 @@ final class Configurer {
                                 .toList(),
                         state.feed.payments().stream()
                                 .filter(item -> item.timestampNs() > sinceNs)
-                                .toList()));
+                                .toList()),
+                venues.stream()
+                        .flatMap(venue -> venue.fills().stream())
+                        .map(Checkpoint.Fill::orderId)
+                        .distinct()
+                        .map(state::order)
+                        .toList());
     }
 
     private static Checkpoint.Client save(Client client, Set<Long> recentIds) {
@@ -189,10 +210,17 @@ final class Configurer {
                 orders);
     }
 
-    private static Checkpoint.Venue save(Route route) {
+    private static Checkpoint.Venue save(Route route, Set<Long> recentIds) {
         Map<String, Long> lots = new TreeMap<>();
         route.listings.values().forEach(listing -> lots.put(listing.market.name(), listing.positionLots));
-        return new Checkpoint.Venue(route.name(), route.cashMicros, lots, route.breaks);
+        return new Checkpoint.Venue(
+                route.name(),
+                route.cashMicros,
+                lots,
+                route.breaks,
+                route.fills.stream()
+                        .filter(fill -> recentIds.contains(fill.orderId()))
+                        .toList());
     }
 
     void restore(Checkpoint saved) {
@@ -216,11 +244,13 @@ final class Configurer {
         state.feed.executions().addAll(saved.feed().executions());
         state.feed.confirmations().addAll(saved.feed().confirmations());
         state.feed.payments().addAll(saved.feed().payments());
+        saved.orders().forEach(order -> state.earlierOrders.put(order.view().orderId(), order));
         saved.markMicros().forEach((name, mark) -> state.market(name).markMicros = mark);
         for (Checkpoint.Venue venue : saved.venues()) {
             Route route = state.route(venue.name());
             route.cashMicros = venue.cashMicros();
             route.breaks.putAll(venue.breaks());
+            route.fills.addAll(venue.fills());
             route.listings
                     .values()
                     .forEach(listing ->

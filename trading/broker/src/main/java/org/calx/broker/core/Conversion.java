@@ -4,7 +4,7 @@ import org.calx.broker.money.Amounts;
 import org.calx.model.Side;
 
 /** Turns a venue's prices into the instrument's unit and currency, and back. */
-record Conversion(long numerator, long denominator) {
+public record Conversion(long numerator, long denominator) {
     long toCommon(long venueMicros) {
         return numerator == denominator ? venueMicros : Amounts.floor(venueMicros, numerator, denominator);
     }

@@ -7,7 +7,7 @@ import org.calx.broker.money.Amounts;
 import org.calx.broker.money.Statement;
 import org.calx.model.Side;
 
-/** Books what a venue did outside the broker's orders: busts, price adjustments and close-outs. No credit is checked. */
+/** Books an operator's entry for what a venue did outside the broker's orders, such as a close-out. No credit is checked. */
 final class Corrections {
     private static final long MAX_VALUE_MICROS = 1_000_000_000 * Amounts.MILLION;
 

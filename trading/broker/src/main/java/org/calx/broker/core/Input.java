@@ -4,6 +4,7 @@ import org.calx.broker.client.OrderRequest;
 import org.calx.broker.setup.Setup;
 import org.calx.broker.venue.ChildReport;
 import org.calx.broker.venue.VenueBook;
+import org.calx.broker.venue.VenueCorrection;
 import org.calx.broker.venue.VenueFill;
 import org.calx.broker.venue.VenueState;
 
@@ -50,7 +51,7 @@ public sealed interface Input {
     record Settle(String instrument, long priceMicros) implements Request {}
 
     /**
-     * A trade that changed the broker's position at a venue without an order, such as the reversal of a busted fill.
+     * A trade that changed the broker's position at a venue without an order, such as a close-out.
      * Repeating the reference repeats nothing.
      *
      * @param lots negative for a sale
@@ -100,6 +101,15 @@ public sealed interface Input {
 
     /** A child's execution. */
     record Fill(String venue, VenueFill fill) implements FromVenue {}
+
+    /** A bust or a price adjustment. */
+    record Corrected(String venue, VenueCorrection correction) implements FromVenue {}
+
+    /** The top of a book on the venue's spare feed. */
+    record SpareBook(String venue, VenueBook book) implements FromVenue {}
+
+    /** The spare feed has lost updates, or its connection. */
+    record SpareGap(String venue, String symbol) implements FromVenue {}
 
     /** Something that the broker cannot book by itself. */
     record Break(String venue, String subject, String text) implements FromVenue {}

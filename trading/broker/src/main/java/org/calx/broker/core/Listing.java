@@ -37,9 +37,12 @@ final class Listing {
     final Route route;
     final Market market;
     final List<Child> live = new ArrayList<>();
+    final PriceFeed mainFeed = new PriceFeed();
+    final PriceFeed spareFeed = new PriceFeed();
     private final Depth[] depths = {new Depth(), new Depth()};
     private final double[] outflowLots = new double[2];
     private long outflowNs;
+    PriceFeed feed = mainFeed;
     Setup.Contract contract;
     Conversion conversion;
     /** Per lot of the broker, in the instrument's currency. */
@@ -58,9 +61,9 @@ final class Listing {
 
     long venueMarkMicros;
     long rejectedUntilNs;
-    long floodedUntilNs;
-    long secondStartNs;
-    long booksThisSecond;
+    /** Whether the feed in use has abnormal traffic. */
+    boolean flooded;
+
     long positionLots;
     /** The position when the venue last reported the broker's funds. */
     long fundedLots;
@@ -75,7 +78,7 @@ final class Listing {
     }
 
     boolean isTrusted() {
-        return (status == Status.OPEN || status == Status.PROBING) && floodedUntilNs == 0;
+        return (status == Status.OPEN || status == Status.PROBING) && !flooded;
     }
 
     /** The orders of one side: bids for {@code BUY}. */

@@ -55,6 +55,10 @@ final class Parent {
     long valueMicros;
 
     long commissionMicros;
+    /** What venues have taken back of the filled lots, and what their corrections have taken off the value. */
+    long bustedLots;
+
+    long correctedMicros;
     Replacement replacement;
     /** Why it is being cancelled, or empty. */
     String cancelReason = "";
@@ -85,6 +89,14 @@ final class Parent {
         return !parameters.allocation().isEmpty();
     }
 
+    long netLots() {
+        return filledLots - bustedLots;
+    }
+
+    long netValueMicros() {
+        return valueMicros - correctedMicros;
+    }
+
     /** Each owner's part of these lots. */
     long[] shares(long totalLots) {
         return isAllocated()
@@ -99,12 +111,12 @@ final class Parent {
     /** The lots that an owner may still be booked. Allocated orders are booked only when they end. */
     long unbookedLots(Client owner) {
         long most = replacement == null ? lots : Math.max(lots, replacement.lots());
-        return isAllocated() ? shares(most)[owners.indexOf(owner)] : most - filledLots;
+        return isAllocated() ? shares(most - bustedLots)[owners.indexOf(owner)] : most - filledLots;
     }
 
     /** An owner's part of the fills that wait for allocation. */
     long unallocatedLots(Client owner) {
-        return isAllocated() ? shares(filledLots)[owners.indexOf(owner)] : 0;
+        return isAllocated() ? shares(netLots())[owners.indexOf(owner)] : 0;
     }
 
     /** The P&amp;L of those lots at the mark, in the instrument's currency. */
@@ -113,8 +125,8 @@ final class Parent {
         if (own == 0) {
             return 0;
         }
-        long marked = Amounts.value(market.instrument(), filledLots, market.markMicros);
-        return Amounts.floor(side.sign() * (marked - valueMicros), own, filledLots);
+        long marked = Amounts.value(market.instrument(), netLots(), market.markMicros);
+        return Amounts.floor(side.sign() * (marked - netValueMicros()), own, netLots());
     }
 
     /** The lots that are at venues, known or not. */

@@ -241,8 +241,8 @@ public final class Reports {
     private ListingView view(Listing listing) {
         return new ListingView(
                 listing.market.name(),
-                listing.floodedUntilNs == 0 ? word(listing.status) : "flooded",
-                listing.reason,
+                listing.flooded ? "flooded" : word(listing.status),
+                listing.reason.isEmpty() && listing.feed == listing.spareFeed ? "on the spare feed" : listing.reason,
                 listing.bookNs == 0 ? 0 : state.nowNs - listing.bookNs,
                 listing.fillRatePpm,
                 listing.positionLots);

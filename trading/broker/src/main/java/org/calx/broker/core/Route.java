@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.calx.broker.setup.Setup;
+import org.calx.broker.venue.VenueCorrection;
 import org.calx.broker.venue.VenuePort;
 import org.calx.broker.venue.VenueState;
 
@@ -25,6 +26,10 @@ final class Route {
 
     final Map<String, Listing> listings = new LinkedHashMap<>();
     final List<Child> live = new ArrayList<>();
+    final List<Checkpoint.Fill> fills = new ArrayList<>();
+    /** Corrections whose fill was not known when they came. */
+    final List<VenueCorrection> earlyCorrections = new ArrayList<>();
+
     final NavigableMap<Long, Query> queries = new TreeMap<>();
     /** Differences from the venue that need a person, by their subject. */
     final Map<String, String> breaks = new TreeMap<>();

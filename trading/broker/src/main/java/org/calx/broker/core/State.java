@@ -26,6 +26,9 @@ final class State implements Prices {
     final Map<String, Long> references = new TreeMap<>();
     final LinkedHashMap<Long, Parent> parents = new LinkedHashMap<>();
     final Map<Long, Child> children = new HashMap<>();
+    /** Orders of earlier journal files, whose fills may still be corrected. */
+    final Map<Long, Checkpoint.Order> earlierOrders = new TreeMap<>();
+
     final List<Segregation> segregation = new ArrayList<>();
     final Checkpoint.Feed feed = new Checkpoint.Feed(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     final List<Action> actions = new ArrayList<>();
@@ -59,6 +62,14 @@ final class State implements Prices {
 
     void call(Route route, Consumer<VenuePort> call) {
         actions.add(new Action(route.name(), call));
+    }
+
+    /** An order that has a fill in {@link Route#fills}. */
+    Checkpoint.Order order(long id) {
+        Parent parent = parents.get(id);
+        return parent == null
+                ? earlierOrders.get(id)
+                : new Checkpoint.Order(parent.view(), parent.charges, parent.parameters.allocation());
     }
 
     Client client(String name) {

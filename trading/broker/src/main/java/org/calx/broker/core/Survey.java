@@ -62,7 +62,7 @@ final class Survey {
             return "not the client's venue";
         } else if (!supports(parent.where(), parent.how(), route)) {
             return "does not support the strategy";
-        } else if (listing.floodedUntilNs != 0) {
+        } else if (listing.flooded) {
             return "abnormal traffic";
         } else if (route.venue.dark() || listing.isTrusted()) {
             return "";

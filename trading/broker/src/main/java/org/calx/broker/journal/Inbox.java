@@ -4,6 +4,7 @@ import java.util.function.Consumer;
 import org.calx.broker.core.Input;
 import org.calx.broker.venue.ChildReport;
 import org.calx.broker.venue.VenueBook;
+import org.calx.broker.venue.VenueCorrection;
 import org.calx.broker.venue.VenueFill;
 import org.calx.broker.venue.VenueListener;
 import org.calx.broker.venue.VenueState;
@@ -48,6 +49,11 @@ public record Inbox(String venue, Consumer<Input> queue) implements VenueListene
     @Override
     public void onFill(VenueFill fill) {
         queue.accept(new Input.Fill(venue, fill));
+    }
+
+    @Override
+    public void onCorrection(VenueCorrection correction) {
+        queue.accept(new Input.Corrected(venue, correction));
     }
 
     @Override

@@ -80,6 +80,30 @@ public final class Account {
                 realised));
     }
 
+    /**
+     * Takes a trade back. While its lots are still held they leave at their own cost, as if it had never happened.
+     * Otherwise the opposite trade is booked, which gives the same equity.
+     */
+    public void reverse(long nowNs, String reference, Instrument instrument, Side side, long lots, long valueMicros) {
+        Position before = positions.getOrDefault(instrument.name(), FLAT);
+        if (side.sign() * before.lots() <= lots || side.sign() * before.costMicros() <= valueMicros) {
+            trade(nowNs, reference, instrument, side.opposite(), lots, valueMicros);
+            return;
+        }
+        positions.put(
+                instrument.name(),
+                new Position(before.lots() - side.sign() * lots, before.costMicros() - side.sign() * valueMicros));
+        add(new Statement.Line(
+                nowNs,
+                Statement.Kind.TRADE,
+                reference,
+                instrument.name(),
+                -side.sign() * lots,
+                Amounts.averagePrice(instrument, lots, valueMicros),
+                instrument.currency(),
+                0));
+    }
+
     private void add(Statement.Line line) {
         cashMicros.merge(line.currency(), line.amountMicros(), Math::addExact);
         lines.add(line);

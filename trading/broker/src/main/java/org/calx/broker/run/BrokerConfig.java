@@ -25,6 +25,7 @@ import org.calx.gateway.rate.Rate;
  *
  * @param secrets by client, with the operator's under {@link #OPERATOR}
  * @param ports by venue; none has connected
+ * @param spareFeeds by venue, for those that have one
  */
 public record BrokerConfig(
         ConfigFile file,
@@ -35,6 +36,7 @@ public record BrokerConfig(
         Setup setup,
         Map<String, String> secrets,
         Map<String, VenuePort> ports,
+        Map<String, VenuePort> spareFeeds,
         List<ClientProtocol> protocols) {
     /** The name with which the broker's staff sign in. */
     public static final String OPERATOR = "operator";
@@ -52,8 +54,27 @@ public record BrokerConfig(
         ConfigFile file = ConfigFile.read(path, union(KEYS, SetupReader.KEYS));
         Path folder = file.beside(file.text("data", "broker-data"));
         Map<String, VenuePort> ports = new TreeMap<>();
-        Setup setup = SetupReader.read(file, name -> ports.computeIfAbsent(name, _ -> port(file, name, folder))
+        Setup setup = SetupReader.read(file, name -> ports.computeIfAbsent(
+                        name,
+                        _ -> port(
+                                file,
+                                SetupReader.path("venues", name),
+                                SetupReader.VENUE_KEYS,
+                                folder.resolve("venues").resolve(name)))
                 .features());
+        Map<String, VenuePort> spareFeeds = new TreeMap<>();
+        for (String name : ports.keySet()) {
+            String section = SetupReader.path("venues", name) + ".spare-feed";
+            if (file.has(section)) {
+                spareFeeds.put(
+                        name,
+                        port(
+                                file,
+                                section,
+                                Set.of("type"),
+                                folder.resolve("spare-feeds").resolve(name)));
+            }
+        }
         Map<String, String> secrets = new TreeMap<>(Map.of(OPERATOR, secret(file, "operator-secret")));
         for (Setup.Client client : setup.clients()) {
             String key = SetupReader.path("clients", client.name()) + ".secret";
@@ -71,6 +92,7 @@ public record BrokerConfig(
                 setup,
                 secrets,
                 ports,
+                spareFeeds,
                 protocols(file));
     }
 
@@ -82,16 +104,15 @@ public record BrokerConfig(
         return secret;
     }
 
-    private static VenuePort port(ConfigFile file, String name, Path folder) {
-        String section = SetupReader.path("venues", name);
+    private static VenuePort port(ConfigFile file, String section, Set<String> keys, Path folder) {
         Map<String, VenueFactory> types = new TreeMap<>();
         ServiceLoader.load(VenueFactory.class).forEach(factory -> types.put(factory.type(), factory));
         VenueFactory factory = types.get(file.text(section + ".type"));
         if (factory == null) {
             throw file.wrong(section + ".type", "must be one of " + String.join(", ", types.keySet()));
         }
-        file.refuseUnknown(section, union(SetupReader.VENUE_KEYS, factory.configKeys()));
-        return factory.create(file, section, folder.resolve("venues").resolve(name));
+        file.refuseUnknown(section, union(keys, factory.configKeys()));
+        return factory.create(file, section, folder);
     }
 
     private static List<ClientProtocol> protocols(ConfigFile file) {

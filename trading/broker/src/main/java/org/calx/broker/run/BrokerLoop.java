@@ -28,6 +28,7 @@ import org.calx.broker.journal.Entry;
 import org.calx.broker.journal.FileJournal;
 import org.calx.broker.journal.Inbox;
 import org.calx.broker.setup.Setup;
+import org.calx.broker.venue.VenuePort;
 
 /**
  * Runs the active broker: it takes inputs in batches, journals them, and only then sends and answers. A caller that
@@ -46,6 +47,7 @@ final class BrokerLoop {
     private final Set<String> connected = new TreeSet<>();
     private final Thread thread = Thread.ofPlatform().name("calx-broker").unstarted(this::run);
     private final ReentrantLock turn = new ReentrantLock();
+    private final List<VenuePort> connections = new ArrayList<>();
     private final BrokerConfig config;
     private final FileJournal journal;
     private final LongSupplier clockNs;
@@ -61,6 +63,8 @@ final class BrokerLoop {
         this.config = config;
         this.journal = journal;
         this.clockNs = clockNs;
+        connections.addAll(config.ports().values());
+        connections.addAll(config.spareFeeds().values());
         engine = new Engine(broker, journal, config.ports());
         engine.apply(clockNs.getAsLong(), new Input.Start(config.setup()));
         engine.commit(true);
@@ -140,6 +144,19 @@ final class BrokerLoop {
         engine.apply(clockNs.getAsLong(), input);
     }
 
+    /** A spare connection is never asked anything, and only its books count. */
+    private void onSpareFeed(Set<String> symbols, Input input) {
+        switch (input) {
+            case Input.Book book -> onVenue(new Input.SpareBook(book.venue(), book.book()));
+            case Input.Gap gap -> onVenue(new Input.SpareGap(gap.venue(), gap.symbol()));
+            case Input.Disconnected lost ->
+                symbols.forEach(symbol -> onVenue(new Input.SpareGap(lost.venue(), symbol)));
+            default -> {
+                // The main connection reports the rest.
+            }
+        }
+    }
+
     private void run() {
         turn.lock();
         try {
@@ -150,6 +167,9 @@ final class BrokerLoop {
                 config.ports()
                         .get(venue.name())
                         .start(symbols, new Inbox(venue.name(), input -> enqueue(() -> onVenue(input))));
+                if (config.spareFeeds().get(venue.name()) instanceof VenuePort spare) {
+                    spare.start(symbols, new Inbox(venue.name(), input -> enqueue(() -> onSpareFeed(symbols, input))));
+                }
             }
             portsStarted = true;
             while (!stopping) {
@@ -173,7 +193,7 @@ final class BrokerLoop {
                 ? new BrokerException(BrokerException.Reason.UNAVAILABLE, "the broker has stopped")
                 : new IllegalStateException("the broker has failed, and the outcome is unknown", failure);
         waiting.forEach(result -> result.completeExceptionally(answer));
-        config.ports().values().forEach(org.agrona.CloseHelper::quietClose);
+        connections.forEach(org.agrona.CloseHelper::quietClose);
         if (failure == null) {
             ended.complete(null);
         } else {
@@ -209,7 +229,7 @@ final class BrokerLoop {
             engine.apply(nowNs, new Input.Start(config.setup()));
             connected.forEach(venue -> engine.apply(nowNs, new Input.Connected(venue)));
         }
-        config.ports().values().forEach(port -> port.poll(nowNs));
+        connections.forEach(port -> port.poll(nowNs));
     }
 
     /** Continues from a checkpoint in a new file, which bounds memory and recovery. @return false if orders are open */

@@ -19,7 +19,7 @@ public final class SetupReader {
 
     /** The keys of every venue, whatever its type. */
     public static final Set<String> VENUE_KEYS =
-            Set.of("type", "currency", "latency", "dark", "taker-fee", "maker-fee", "listings");
+            Set.of("type", "currency", "latency", "dark", "taker-fee", "maker-fee", "listings", "spare-feed");
 
     private static final Set<String> INSTRUMENT_KEYS =
             Set.of("currency", "units-per-lot", "tick", "margin", "hedge-limit", "volume-curve", "substitutes");

@@ -16,11 +16,12 @@ import org.calx.broker.money.Account;
 import org.calx.broker.routing.Strategy;
 import org.calx.broker.setup.Setup;
 import org.calx.broker.venue.ChildOrder;
+import org.calx.broker.venue.VenueCorrection;
 import org.calx.broker.venue.VenueFill;
 import org.calx.model.Side;
 
 /**
- * One seeded run with every strategy under lost, repeated and late messages, disconnects and crashes. Each restart
+ * One seeded run with every strategy under lost, repeated and late messages, disconnects, crashes, busts and price adjustments. Each restart
  * replays the journal and compares its decisions. At the end the venues' own records judge the broker.
  */
 public final class FaultRun {
@@ -175,6 +176,21 @@ public final class FaultRun {
             link.disconnect();
         } else if (draw < 60 && !link.isConnected()) {
             rig.connect(venue);
+        } else if (draw >= 192) {
+            correct(rig.venue(venue.name()));
+        }
+    }
+
+    private void correct(SimulatedVenue venue) {
+        List<VenueFill> fills =
+                venue.history().values().stream().flatMap(List::stream).toList();
+        if (!fills.isEmpty()) {
+            VenueFill fill = fills.get(random.nextInt(random.nextBoolean() ? 0 : fills.size() - 1, fills.size()));
+            venue.correct(
+                    fill,
+                    random.nextBoolean()
+                            ? VenueCorrection.BUSTED
+                            : fill.priceMicros() + random.nextLong(-3, 4) * 10_000);
         }
     }
 
@@ -206,8 +222,11 @@ public final class FaultRun {
                     int sign = order.getKey().side().sign();
                     fills++;
                     lots += fill.lots();
-                    position += sign * fill.lots();
-                    cash -= fill.lots() * (sign * fill.priceMicros() * Samples.H100.unitsPerLot() + FEE_MICROS);
+                    long price = rig.venue(venue.name()).priceMicros(fill);
+                    if (price != VenueCorrection.BUSTED) {
+                        position += sign * fill.lots();
+                        cash -= fill.lots() * (sign * price * Samples.H100.unitsPerLot() + FEE_MICROS);
+                    }
                 }
             }
         }

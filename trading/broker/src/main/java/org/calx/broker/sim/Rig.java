@@ -59,6 +59,15 @@ public final class Rig {
         setup.venues().forEach(this::connect);
     }
 
+    /** Restarts from a checkpoint in a new journal. No order may be open. */
+    public void startFile() {
+        Entry first = new Entry(nowNs, new Input.Resume(broker().checkpoint().orElseThrow()), List.of());
+        journal.clear();
+        new MemoryJournal().append(first);
+        flushed = journal.size();
+        restart(0);
+    }
+
     public void connect(Setup.Venue venue) {
         Set<String> symbols =
                 venue.contracts().stream().map(Setup.Contract::symbol).collect(Collectors.toSet());

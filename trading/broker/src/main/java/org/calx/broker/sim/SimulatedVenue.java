@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 import org.calx.broker.venue.ChildOrder;
 import org.calx.broker.venue.ChildReport;
 import org.calx.broker.venue.VenueBook;
+import org.calx.broker.venue.VenueCorrection;
 import org.calx.broker.venue.VenueFill;
 import org.calx.broker.venue.VenueListener;
 import org.calx.broker.venue.VenuePort;
@@ -29,6 +30,7 @@ public final class SimulatedVenue implements VenuePort {
     private final Map<String, VenueBook> published = new HashMap<>();
     private final Map<String, Long> marks = new TreeMap<>();
     private final Map<Long, Order> orders = new LinkedHashMap<>();
+    private final Map<String, VenueCorrection> corrections = new LinkedHashMap<>();
     private final Set<Feature> features;
     private final Link link;
     private LongConsumer world = _ -> {};
@@ -116,7 +118,22 @@ public final class SimulatedVenue implements VenuePort {
         }
     }
 
-    /** Every order that has arrived, with its fills. */
+    /** Busts a fill or changes its price, unless it has been corrected before. Every reconciliation repeats that. */
+    public void correct(VenueFill fill, long priceMicros) {
+        VenueCorrection correction =
+                new VenueCorrection("of-" + fill.executionId(), fill.childId(), fill.executionId(), priceMicros);
+        if (corrections.putIfAbsent(fill.executionId(), correction) == null) {
+            link.toBroker(to -> to.onCorrection(correction));
+        }
+    }
+
+    /** A fill's price after any correction. */
+    public long priceMicros(VenueFill fill) {
+        VenueCorrection correction = corrections.get(fill.executionId());
+        return correction == null ? fill.priceMicros() : correction.priceMicros();
+    }
+
+    /** Every order that has arrived, with its fills as they were made. */
     public Map<ChildOrder, List<VenueFill>> history() {
         Map<ChildOrder, List<VenueFill>> history = new LinkedHashMap<>();
         orders.values().forEach(order -> history.put(order.terms, List.copyOf(order.fills)));
@@ -233,6 +250,7 @@ public final class SimulatedVenue implements VenuePort {
                     known.stream().map(order -> order.report).toList(),
                     known.stream().flatMap(order -> order.fills.stream()).toList(),
                     account.get());
+            corrections.values().forEach(correction -> link.toBroker(to -> to.onCorrection(correction)));
             link.toBroker(to -> to.onReconciled(requestId, state));
         });
     }

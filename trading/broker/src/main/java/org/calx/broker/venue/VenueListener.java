@@ -23,7 +23,10 @@ public interface VenueListener {
 
     void onFill(VenueFill fill);
 
-    /** The venue has done something that an operator must book, such as a bust. A repeated subject replaces the text. */
+    /** It may repeat, and may come before its fill. A port repeats recent ones after a restart. */
+    void onCorrection(VenueCorrection correction);
+
+    /** The venue has done something that an operator must book. A repeated subject replaces the text. */
     void onBreak(String subject, String text);
 
     /** A maker's answer to {@link VenuePort#requestQuotes}. */

@@ -13,6 +13,7 @@ import java.net.http.WebSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -20,14 +21,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.calx.broker.core.Input;
 import org.calx.broker.core.Reports;
 import org.calx.broker.http.Json;
 import org.calx.broker.journal.JournalReader;
 import org.calx.broker.journal.Replay;
 import org.calx.broker.sim.Rig;
 import org.calx.service.method.ApiJson;
+import org.calx.testkit.client.SelfSigned;
 import org.calx.testkit.process.Poll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,14 +55,16 @@ class RunningBrokerTest {
             venues.a { type = simulated, prices."H100.EU" = 2.50, taker-fee = 1.50, listings."H100.EU" {} }
             venues.b { type = simulated, prices."H100.EU" = 2.50, taker-fee = 3, listings."H100.EU" {} }
             clients.ann { secret = "the secret of ann", credit-line = 1000000, commission-per-lot = 2 }
+            rate-limit = 1000000
             clients.bob { secret = "the secret of bob" }
             """;
 
     @TempDir
     private Path folder;
 
-    private final HttpClient http = HttpClient.newHttpClient();
+    private HttpClient http = HttpClient.newHttpClient();
     private final AtomicLong skippedNs = new AtomicLong();
+    private String scheme = "http";
     private RunningBroker broker;
 
     private Optional<RunningBroker> start(String config, Runnable onStandby) {
@@ -88,8 +97,8 @@ class RunningBrokerTest {
     }
 
     private JsonNode call(String key, String method, String path, String body, int status) {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(
-                        "http://127.0.0.1:" + broker.addresses().get("http").port() + "/api/" + path))
+        HttpRequest request = HttpRequest.newBuilder(URI.create(scheme + "://127.0.0.1:"
+                        + broker.addresses().get(scheme).port() + "/api/" + path))
                 .version(HttpClient.Version.HTTP_1_1)
                 .header("Authorization", "Bearer " + key)
                 .method(method, HttpRequest.BodyPublishers.ofString(body))
@@ -140,6 +149,67 @@ class RunningBrokerTest {
             call(ANN, "POST", "orders", ORDER.replace("a/1", "b").replace("120", lots), 400);
         }
         call(ANN, "DELETE", PATH, "", 409);
+    }
+
+    @Test
+    void aClientAtItsRateLimitCanStillCancelAndHoldsNobodyElseUp() throws IOException {
+        broker.close();
+        Path file = Files.writeString(folder.resolve("broker.conf"), CONFIG + "burst = 2");
+        broker = RunningBroker.start(
+                        BrokerConfig.read(file), Optional.empty(), () -> false, () -> {}, () -> Rig.START_NS)
+                .orElseThrow();
+        String lurk = ORDER.replace("}", ",\"strategy\":\"lurk\",\"limit_price\":2}");
+        call(ANN, "POST", "orders", lurk, 200);
+        call(ANN, "POST", "orders", lurk, 200);
+        assertThat(call(ANN, "POST", "orders", lurk, 429).at("/error/reason").asString())
+                .isEqualTo("rate_limit");
+        call("bob:the secret of bob", "POST", "orders", lurk, 422);
+        call(ANN, "DELETE", PATH, "", 200);
+        Stream.of(200, 200, 429).forEach(status -> call(ANN, "GET", "account", "", status));
+    }
+
+    @Test
+    void concurrentCallersAreAllAnsweredAndTheJournalReplays() throws IOException {
+        try (ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
+            IntStream.range(0, 200)
+                    .forEach(i ->
+                            callers.execute(() -> broker.request(new Input.Pay("bob", "USD", 1_000_000, "wire " + i))
+                                    .join()));
+        }
+        broker.close();
+        Replay.of(JournalReader.files(folder.resolve("broker-data")).getFirst(), _ -> false);
+        start();
+        assertThat(call(OPERATOR, "GET", "account?client=bob", "", 200)
+                        .path("cash")
+                        .asInt())
+                .isEqualTo(200);
+    }
+
+    @Test
+    void aPublicAddressNeedsTlsWhoseCertificateIsRenewedInPlace() throws Exception {
+        broker.close();
+        Path open = Files.writeString(folder.resolve("public.conf"), CONFIG.replace("127.0.0.1", "0.0.0.0"));
+        assertThatThrownBy(() -> BrokerConfig.read(open)).hasMessageContaining("would carry secrets unencrypted");
+        String config = CONFIG + "tls { certificate = cert.pem, key = key.pem }";
+        assertThatThrownBy(() -> start(config, () -> {})).hasMessageContaining("must be readable PEM files");
+        trust(SelfSigned.create(folder.resolve("first.p12"), "EC"));
+        broker = start(config, () -> {}).orElseThrow();
+        scheme = "https";
+        call(ANN, "GET", "account", "", 200);
+        trust(SelfSigned.create(folder.resolve("second.p12"), "EC"));
+        URI socket =
+                URI.create("wss://127.0.0.1:" + broker.addresses().get(scheme).port() + "/ws");
+        Poll.until("the new certificate is served", () -> http.newWebSocketBuilder()
+                .buildAsync(socket, new WebSocket.Listener() {})
+                .handle((_, failure) -> failure == null)
+                .join());
+    }
+
+    private void trust(SelfSigned certificate) throws IOException, GeneralSecurityException {
+        certificate.writeCertificate(folder.resolve("cert.pem"));
+        certificate.writeKey(folder.resolve("key.pem"));
+        http.shutdownNow();
+        http = HttpClient.newBuilder().sslContext(certificate.trusted()).build();
     }
 
     @Test

@@ -10,6 +10,7 @@ public enum Tag {
     CUM_QTY(14, "CumQty"),
     CURRENCY(15, "Currency"),
     EXEC_ID(17, "ExecID"),
+    EXEC_REF_ID(19, "ExecRefID"),
     EXEC_INST(18, "ExecInst"),
     SECURITY_ID_SOURCE(22, "SecurityIDSource"),
     LAST_MKT(30, "LastMkt"),

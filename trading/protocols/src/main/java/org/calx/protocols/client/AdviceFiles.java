@@ -111,8 +111,16 @@ public final class AdviceFiles implements ClientProtocol {
                     .set(Field.QUANTITY, trade.lots())
                     .set(Field.PRICE, Views.decimal(trade.averagePriceMicros()))
                     .set(Field.CURRENCY, trade.currency())
-                    .set(Field.COMMISSION, money("commission", trade.commissionMicros(), trade.currency(), losses))
+                    .set(Field.COMMISSION, commission(trade, losses))
                     .set(Field.TRADE_TIME, Views.instant(trade.timestampNs()).truncatedTo(ChronoUnit.MILLIS)));
+        }
+
+        private static BigDecimal commission(Confirmation trade, List<String> losses) {
+            if (trade.commissionMicros() < 0) {
+                losses.add("the refund of " + Views.decimal(-trade.commissionMicros()) + " commission has no place");
+                return null;
+            }
+            return money("commission", trade.commissionMicros(), trade.currency(), losses);
         }
 
         void advise(Payment payment) {

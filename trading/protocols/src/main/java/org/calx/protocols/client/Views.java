@@ -53,15 +53,18 @@ public final class Views {
         return order.limitPriceMicros() == 0 ? json : json.put("limit_price", decimal(order.limitPriceMicros()));
     }
 
-    /** Only a fill has a venue, lots and a price. */
+    /** Only a fill and its correction have a venue, lots and a price. */
     public static ObjectNode execution(Execution execution) {
         ObjectNode json = object().put("sequence", execution.sequence())
                 .put("timestamp_ns", execution.timestampNs())
                 .put("type", word(execution.type()));
-        if (execution.type() == Execution.Type.FILL) {
+        if (execution.lots() > 0) {
             json.put("venue", execution.venue())
                     .put("lots", execution.lots())
                     .put("price", decimal(execution.priceMicros()));
+        }
+        if (execution.fillSequence() > 0) {
+            json.put("fill_sequence", execution.fillSequence());
         }
         return json.set("order", order(execution.order()));
     }

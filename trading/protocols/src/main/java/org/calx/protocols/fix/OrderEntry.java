@@ -83,7 +83,7 @@ final class OrderEntry implements AutoCloseable {
                 switch (execution.type()) {
                     case CANCELLED -> cancels.remove(order.orderId());
                     case REPLACED -> replaces.remove(order.orderId());
-                    case NEW, FILL -> null;
+                    case NEW, FILL, BUSTED, ADJUSTED -> null;
                 };
         if (request != null) {
             report.set(Tag.CL_ORD_ID, request.text(Tag.CL_ORD_ID))

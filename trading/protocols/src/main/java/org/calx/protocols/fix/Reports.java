@@ -45,13 +45,18 @@ final class Reports {
                     case FILL -> "F";
                     case REPLACED -> "5";
                     case CANCELLED -> "4";
+                    case BUSTED -> "H";
+                    case ADJUSTED -> "G";
                 };
         Outgoing report = of(execution.order(), execType, Long.toString(execution.sequence()))
                 .setTime(Views.instant(execution.timestampNs()));
-        return execution.type() != Execution.Type.FILL
+        return execution.lots() == 0
                 ? report
                 : report.set(Tag.LAST_QTY, execution.lots())
                         .set(Tag.LAST_PX, Views.decimal(execution.priceMicros()))
+                        .setIfAny(
+                                Tag.EXEC_REF_ID,
+                                execution.fillSequence() == 0 ? "" : Long.toString(execution.fillSequence()))
                         .setIfAny(Tag.LAST_MKT, ascii(execution.venue()));
     }
 

@@ -15,14 +15,17 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.broker.venue.VenueCorrection;
 import org.calx.broker.venue.VenueFill;
 
 /**
@@ -36,6 +39,11 @@ final class FillLog implements AutoCloseable {
 
     private static final class Entry {
         private final NavigableMap<Long, Range> ranges = new TreeMap<>();
+        /** The start of the range that each of the venue's execution ids means. */
+        private final Map<String, Long> executions = new HashMap<>();
+
+        private final List<VenueCorrection> corrections = new ArrayList<>();
+        private long uncountedLots;
         private String venueId = "";
         private long closedLots = -1;
     }
@@ -80,6 +88,18 @@ final class FillLog implements AutoCloseable {
                 long[] numbers =
                         Stream.of(line[2].split(" ")).mapToLong(Long::parseLong).toArray();
                 entry.ranges.put(numbers[0], new Range(numbers[0], numbers[1], numbers[2], numbers[3]));
+            }
+            case "execution" -> {
+                String[] parts = line[2].split(" ", 2);
+                entry.executions.put(parts[1], Long.parseLong(parts[0]));
+            }
+            case "corrected" -> {
+                String[] parts = line[2].split(" ", 4);
+                Range range = entry.ranges.get(Long.parseLong(parts[0]));
+                entry.uncountedLots = Long.parseLong(parts[2]);
+                entry.executions.put(parts[3], range.fromLots());
+                entry.corrections.add(new VenueCorrection(
+                        id + " " + parts[3], id, fillOf(id, range).executionId(), Long.parseLong(parts[1])));
             }
             case "named" -> entry.venueId = line[2];
             case "closed" -> {
@@ -156,8 +176,59 @@ final class FillLog implements AutoCloseable {
         return fills(id).stream().mapToLong(VenueFill::lots).sum();
     }
 
+    /** Notes the venue's id of a fill, if that fill is here in one piece. */
+    void name(long id, long totalLots, long lots, String executionId) {
+        Range range = entry(id).ranges.get(totalLots - lots);
+        if (range != null
+                && range.toLots() == totalLots
+                && !entry(id).executions.containsKey(oneLine(executionId))) {
+            add("execution", id, range.fromLots() + " " + oneLine(executionId));
+        }
+    }
+
+    /**
+     * Records the correction of a whole fill.
+     *
+     * @param correctedId the venue's id of the fill, or of its last correction
+     * @param reportedLots the order's total as the venue now counts it
+     * @return empty if no fill of these lots has that id
+     */
+    Optional<VenueCorrection> correct(
+            long id, String ownId, String correctedId, long lots, long priceMicros, long reportedLots) {
+        Long from = entry(id).executions.get(oneLine(correctedId));
+        if (from == null || entry(id).ranges.get(from).toLots() - from != lots) {
+            return Optional.empty();
+        }
+        if (!entry(id).executions.containsKey(oneLine(ownId))) {
+            long before = entry(id).uncountedLots;
+            long uncounted = priceMicros == VenueCorrection.BUSTED
+                    ? Math.clamp(lots(id) - reportedLots, before, before + lots)
+                    : before;
+            add("corrected", id, from + " " + priceMicros + " " + uncounted + " " + oneLine(ownId));
+        }
+        return entry(id).corrections.stream()
+                .filter(each -> each.id().equals(id + " " + oneLine(ownId)))
+                .findFirst();
+    }
+
+    /** The busted lots that the venue has taken out of the order's total. Ranges still count them, so that none is used twice. */
+    long uncountedLots(long id) {
+        return entry(id).uncountedLots;
+    }
+
+    /** Every correction, each order's in sequence. */
+    List<VenueCorrection> corrections() {
+        return orders.values().stream()
+                .flatMap(entry -> entry.corrections.stream())
+                .toList();
+    }
+
+    private static String oneLine(String text) {
+        return text.replaceAll("\\R", "");
+    }
+
     void setVenueId(long id, String venueId) {
-        add("named", id, venueId.replaceAll("\\R", ""));
+        add("named", id, oneLine(venueId));
     }
 
     /** The venue's id of the order, or empty. */
@@ -179,7 +250,9 @@ final class FillLog implements AutoCloseable {
     /** Makes everything durable. A lost closing line only costs a question, so it waits for the next fill. */
     void sync() {
         try {
-            boolean isUrgent = unwritten.indexOf("fill ") >= 0 || unwritten.indexOf("named ") >= 0;
+            boolean isUrgent = unwritten.indexOf("fill ") >= 0
+                    || unwritten.indexOf("named ") >= 0
+                    || unwritten.indexOf("corrected ") >= 0;
             for (ByteBuffer bytes = UTF_8.encode(unwritten.toString()); bytes.hasRemaining(); ) {
                 file.write(bytes);
             }

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -11,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.calx.broker.venue.ChildOrder;
 import org.calx.broker.venue.ChildReport;
+import org.calx.broker.venue.VenueCorrection;
 import org.calx.broker.venue.VenueFill;
 import org.calx.broker.venue.VenueListener;
 import org.calx.broker.venue.VenuePort;
@@ -74,6 +76,8 @@ final class FixVenue implements VenuePort, FixSession.Reader {
         symbols = wanted;
         listener = to;
         log = new FillLog(settings.endpoint().folder());
+        // A crash may have come between this log and the journal.
+        log.corrections().forEach(to::onCorrection);
         session = new FixSession(settings.endpoint(), Tap.NONE, notices, this);
     }
 
@@ -216,14 +220,7 @@ final class FixVenue implements VenuePort, FixSession.Reader {
         boolean isStatus = "I".equals(execType);
         boolean isRejected = message.is(Tag.ORD_STATUS, "8");
         if (id != 0 && Set.of("G", "H").contains(execType)) {
-            listener.onBreak(
-                    "correction " + message.text(Tag.EXEC_ID),
-                    "%s %s lots at %s of child %d, and is not booked"
-                            .formatted(
-                                    "H".equals(execType) ? "busts" : "restates a fill as",
-                                    message.text(Tag.LAST_QTY),
-                                    message.text(Tag.LAST_PX),
-                                    id));
+            onCorrection(id, message);
             return;
         }
         boolean saysNothing = isStatus
@@ -240,8 +237,30 @@ final class FixVenue implements VenuePort, FixSession.Reader {
         }
     }
 
+    private void onCorrection(long id, Fields message) {
+        boolean isBust = message.is(Tag.EXEC_TYPE, "H");
+        Optional<VenueCorrection> correction = log.correct(
+                id,
+                message.text(Tag.EXEC_ID),
+                message.text(Tag.EXEC_REF_ID),
+                message.whole(Tag.LAST_QTY, 0),
+                isBust ? VenueCorrection.BUSTED : message.has(Tag.LAST_PX) ? message.micros(Tag.LAST_PX) : 0,
+                message.whole(Tag.CUM_QTY, log.lots(id)));
+        log.sync();
+        correction.ifPresentOrElse(
+                listener::onCorrection,
+                () -> listener.onBreak(
+                        "correction " + message.text(Tag.EXEC_ID),
+                        "%s %s lots at %s of child %d, and is not booked"
+                                .formatted(
+                                        isBust ? "busts" : "restates a fill as",
+                                        message.text(Tag.LAST_QTY),
+                                        message.text(Tag.LAST_PX),
+                                        id)));
+    }
+
     private ChildReport record(long id, Fields message) {
-        long totalLots = message.whole(Tag.CUM_QTY, 0);
+        long totalLots = message.whole(Tag.CUM_QTY, 0) + log.uncountedLots(id);
         ChildReport.Status status =
                 switch (message.text(Tag.ORD_STATUS)) {
                     case "2", "4", "C" -> ChildReport.Status.DONE;
@@ -261,6 +280,7 @@ final class FixVenue implements VenuePort, FixSession.Reader {
                     lots,
                     message.micros(Tag.LAST_PX),
                     hasFee ? Micros.of(message.decimal(Tag.COMMISSION)) : VenueFill.FEE_UNKNOWN);
+            log.name(id, totalLots, lots, message.text(Tag.EXEC_ID));
         } else if (message.is(Tag.EXEC_TYPE, "I")) {
             fills = log.total(id, totalLots, () -> message.decimal(Tag.AVG_PX));
         }

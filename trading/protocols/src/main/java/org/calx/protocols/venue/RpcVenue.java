@@ -57,6 +57,7 @@ final class RpcVenue implements VenuePort, RpcSocket.Reader {
     private final RpcRows rows;
     private final Notices notices = new Notices();
     private final RpcSocket socket;
+    private final CalxCorrections corrections;
     private final Map<String, VenueBook> books = new TreeMap<>();
     private final Set<String> unsubscribed = new TreeSet<>();
     private Set<String> symbols;
@@ -76,6 +77,7 @@ final class RpcVenue implements VenuePort, RpcSocket.Reader {
         this.throttle = throttle;
         rows = new RpcRows(names);
         socket = new RpcSocket(settings.url(), settings.secret(), Tap.NONE, notices, this);
+        corrections = new CalxCorrections(socket, rows);
     }
 
     @Override
@@ -349,6 +351,7 @@ final class RpcVenue implements VenuePort, RpcSocket.Reader {
         if (isReady && reconciling.isDone()) {
             reconciling = new RpcReconciliation(socket, rows, names, settings.isCalx(), nowNs, connectedNs)
                     .run(orders)
+                    .thenCompose(state -> readCorrections().thenApply(_ -> state))
                     .whenComplete((state, error) -> {
                         if (error == null) {
                             listener.onReconciled(requestId, state);
@@ -360,6 +363,18 @@ final class RpcVenue implements VenuePort, RpcSocket.Reader {
                         }
                     });
         }
+    }
+
+    /** A failure does not stop trading: the next reconciliation asks again, and a missed bust shows in the position. */
+    private CompletableFuture<Void> readCorrections() {
+        return !settings.isCalx()
+                ? CompletableFuture.completedFuture(null)
+                : corrections.read(nowNs, listener::onCorrection).exceptionally(error -> {
+                    notices.add(
+                            "corrections",
+                            "cannot read corrections: " + RpcException.of(error).getMessage());
+                    return null;
+                });
     }
 
     @Override

@@ -5,15 +5,20 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.calx.api.event.ExchangeEvent;
 import org.calx.broker.client.ClientPort;
 import org.calx.broker.client.OrderRequest;
 import org.calx.broker.client.OrderView;
 import org.calx.broker.run.RunningBroker;
+import org.calx.model.ErrorTrade;
 import org.calx.model.Side;
 import org.calx.testkit.gateway.GatewayVenue;
 import org.calx.testkit.process.Poll;
+import org.calx.testkit.venue.SmallVenue;
 
 /** A broker in front of a real gateway, whose best asks are 10 at 2.51 and 11 at 2.52. Its clients are acme and other. */
 public final class BrokerRig implements AutoCloseable {
@@ -27,10 +32,11 @@ public final class BrokerRig implements AutoCloseable {
     /** @param protocols the content of that section */
     public BrokerRig(Path folder, String protocols) throws IOException {
         config = Files.writeString(folder.resolve("broker.conf"), """
-                http = "127.0.0.1:0", operator-secret = a-secret-of-the-operator, sync = false
-                policy { stale-after = 60s }
+                http = "127.0.0.1:0", operator-secret = a-secret-of-the-operator, sync = false, rate-limit = 1000000
+                policy { stale-after = 60s, reconcile-every = 1s }
                 instruments.%1$s { units-per-lot = 730, tick = 0.01, margin = 200 }
                 venues.alpha { type = calx, url = "%2$s", key = %3$s, secret = %4$s, cancel-on-disconnect = false, listings.%1$s {} }
+                venues.alpha.spare-feed { type = calx, url = "%2$s", key = %3$s, secret = %4$s }
                 clients.acme { secret = %5$s, credit-line = 1000000, commission-per-lot = 1.005 }
                 clients.other { secret = %5$s }
                 protocols { %6$s }
@@ -64,6 +70,27 @@ public final class BrokerRig implements AutoCloseable {
         broker.submit("acme", new OrderRequest(id, SYMBOL, Side.BUY, lots, 2_550_000, "", Map.of()))
                 .join();
         Poll.until("the order is filled", () -> broker.status("acme", id).join().status() == OrderView.Status.FILLED);
+    }
+
+    /** The last trade, in which the broker's account has bought from the maker. */
+    public static ErrorTrade lastTrade(SmallVenue venue) {
+        List<ErrorTrade> trades = new ArrayList<>();
+        venue.tell((_, timeNs, _, event) -> {
+            if (event instanceof ExchangeEvent.Trade trade) {
+                trades.add(new ErrorTrade(
+                        trade.tradeId(),
+                        trade.instrumentId(),
+                        trade.priceTicks(),
+                        trade.quantityLots(),
+                        SmallVenue.TRADER_ACCOUNT,
+                        SmallVenue.MAKER_ACCOUNT,
+                        trade.aggressorFeeMicros(),
+                        trade.restingFeeMicros(),
+                        SmallVenue.FIRST_DAY,
+                        timeNs));
+            }
+        });
+        return trades.getLast();
     }
 
     @Override

@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.calx.broker.core.Input;
+import org.calx.broker.journal.JournalReader;
 import org.calx.connect.fix.Frames;
 import org.calx.testkit.process.Poll;
 import org.junit.jupiter.api.Test;
@@ -102,6 +103,27 @@ class ClientProtocolsTest {
                 }
                 assertThat(got).anyMatch(each -> each.contains("|34=3|43=Y|") && each.contains("|31=2.51|"));
             }
+        }
+    }
+
+    @Test
+    void aBustAtTheExchangeReachesTheClientAndItsAccount() throws Exception {
+        try (BrokerRig rig = new BrokerRig(folder, "fix.address = \"127.0.0.1:0\", detect.address = \"127.0.0.1:0\"");
+                FixClient client = new FixClient(rig, 1, BrokerRig.SECRET)) {
+            client.next();
+            client.send("D", "11=a|38=4|44=2.51|" + ORDER);
+            client.next();
+            String fillId = client.next().replaceFirst(".*\\|17=(\\d+)\\|.*", "$1");
+            rig.venue.done(rig.venue.operator.bustTrade(BrokerRig.lastTrade(rig.venue)));
+            assertThat(client.next()).contains("|150=H|", "|19=" + fillId + "|", "|32=4|", "|31=2.51|", "|12=0|");
+            assertThat(rig.broker.read(reports -> reports.accounts()).join())
+                    .allMatch(account ->
+                            account.cashMicros() == 0 && account.positions().isEmpty());
+            rig.broker.close();
+            List<Input> inputs = new ArrayList<>();
+            new JournalReader(JournalReader.files(folder.resolve("broker-data")).getFirst())
+                    .read(entry -> inputs.add(entry.input()));
+            assertThat(inputs).as("the spare feed is connected").anyMatch(Input.SpareBook.class::isInstance);
         }
     }
 

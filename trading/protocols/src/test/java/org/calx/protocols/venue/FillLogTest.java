@@ -12,11 +12,35 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.calx.broker.venue.VenueCorrection;
 import org.calx.broker.venue.VenueFill;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class FillLogTest {
+    @Test
+    void aVenueMayCorrectACorrectionAndTakeABustOutOfItsTotal(@TempDir Path folder) {
+        try (FillLog log = new FillLog(folder)) {
+            log.fill(1, 10, 10, 2_000_000, 0);
+            log.name(1, 10, 10, "E 1");
+            assertThat(log.correct(1, "E 2", "E 1", 6, 2_000_000, 6))
+                    .as("a change of quantity")
+                    .isEmpty();
+            assertThat(log.correct(1, "E 2", "E 0", 10, 2_000_000, 10)).isEmpty();
+            log.correct(1, "E 2", "E 1", 10, 2_100_000, 10);
+            log.correct(1, "E 3", "E 2", 10, VenueCorrection.BUSTED, 0);
+            log.correct(1, "E 3", "E 2", 10, VenueCorrection.BUSTED, 0);
+        }
+        try (FillLog log = new FillLog(folder)) {
+            assertThat(log.corrections())
+                    .extracting(VenueCorrection::priceMicros)
+                    .containsExactly(2_100_000L, VenueCorrection.BUSTED);
+            assertThat(log.fill(1, 4 + log.uncountedLots(1), 4, 2_000_000, 0))
+                    .extracting(VenueFill::lots)
+                    .containsExactly(4L);
+        }
+    }
+
     @Test
     void eachLotCountsOnceWhateverIsLostRepeatedOrLate(@TempDir Path folder) throws IOException {
         long seed = Long.parseLong(System.getenv().getOrDefault("CALX_SEED", "1"));

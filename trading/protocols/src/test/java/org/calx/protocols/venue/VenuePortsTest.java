@@ -22,6 +22,7 @@ import org.calx.broker.venue.ChildReport;
 import org.calx.broker.venue.ChildReport.Status;
 import org.calx.broker.venue.VenueBook;
 import org.calx.broker.venue.VenueBook.Level;
+import org.calx.broker.venue.VenueCorrection;
 import org.calx.broker.venue.VenueFactory;
 import org.calx.broker.venue.VenueFill;
 import org.calx.broker.venue.VenueListener;
@@ -32,8 +33,8 @@ import org.calx.fix.FixSettings;
 import org.calx.gateway.GatewayConfig;
 import org.calx.gateway.GatewayServer;
 import org.calx.gateway.auth.MemoryKeyStore;
-import org.calx.model.ErrorTrade;
 import org.calx.model.Side;
+import org.calx.protocols.client.BrokerRig;
 import org.calx.testkit.process.Poll;
 import org.calx.testkit.venue.SmallVenue;
 import org.junit.jupiter.api.AfterEach;
@@ -52,6 +53,7 @@ class VenuePortsTest implements VenueListener {
     private final Map<String, VenueFill> fills = new LinkedHashMap<>();
     private final Map<Long, VenueState> states = new HashMap<>();
     private final List<String> breaks = new ArrayList<>();
+    private final Map<String, Long> corrections = new HashMap<>();
     private Venue venue;
     private Cable cable;
     private VenuePort port;
@@ -227,32 +229,27 @@ class VenuePortsTest implements VenueListener {
 
     @ParameterizedTest
     @ValueSource(strings = {"calx", "fix44"})
-    void aBustOnARestingOrderDoesNotBlockReconciliation(String type) throws IOException {
+    void correctionsNameTheirFillsAndComeAgainAfterARestart(String type) throws IOException {
         open(type);
         ChildOrder order = buy(9, 15, 2_510_000, ChildOrder.Type.LIMIT);
         until("ten lots are filled", () -> fills.size() == 1);
-        List<ErrorTrade> trades = new ArrayList<>();
-        venue.tell((_, timeNs, _, event) -> {
-            if (event instanceof ExchangeEvent.Trade trade) {
-                trades.add(new ErrorTrade(
-                        trade.tradeId(),
-                        1,
-                        251,
-                        10,
-                        SmallVenue.TRADER_ACCOUNT,
-                        SmallVenue.MAKER_ACCOUNT,
-                        trade.aggressorFeeMicros(),
-                        trade.restingFeeMicros(),
-                        SmallVenue.FIRST_DAY,
-                        timeNs));
-            }
-        });
-        venue.done(venue.operator.bustTrade(trades.getFirst()));
+        venue.done(venue.operator.bustTrade(BrokerRig.lastTrade(venue)));
+        buy(11, 3, 2_520_000, ChildOrder.Type.IMMEDIATE_OR_CANCEL);
+        until("three more are filled", () -> fills.size() == 2);
+        venue.done(venue.operator.adjustTrade(BrokerRig.lastTrade(venue), 250));
         ChildOrder later = buy(10, 1, 2_400_000, ChildOrder.Type.LIMIT);
         until("the gateway is past the bust", () -> has(10, Status.WORKING));
         assertThat(reconcile(order, later).account().positionLots().getOrDefault(SYMBOL, 0L))
-                .isZero();
-        assertThat(breaks).hasSize("calx".equals(type) ? 0 : 1).allMatch(text -> text.startsWith("busts 10 lots"));
+                .isEqualTo(3);
+        List<String> ids = fills.values().stream().map(VenueFill::executionId).toList();
+        Map<String, Long> expected = Map.of(ids.getFirst(), VenueCorrection.BUSTED, ids.getLast(), 2_500_000L);
+        assertThat(corrections).isEqualTo(expected);
+        port.close();
+        corrections.clear();
+        open(type);
+        reconcile(order);
+        assertThat(corrections).isEqualTo(expected);
+        assertThat(breaks).isEmpty();
     }
 
     @ParameterizedTest
@@ -270,6 +267,11 @@ class VenuePortsTest implements VenueListener {
             return !requests.isEmpty();
         });
         assertThat(requests.getFirst().quantityLots()).isEqualTo(40);
+    }
+
+    @Override
+    public void onCorrection(VenueCorrection correction) {
+        corrections.put(correction.executionId(), correction.priceMicros());
     }
 
     @Override
