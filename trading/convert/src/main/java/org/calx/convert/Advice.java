@@ -59,6 +59,10 @@ public final class Advice {
             case REFERENCE -> values.get(Field.MESSAGE_ID);
             case PARTY_A -> values.get(Field.SENDER);
             case DEBTOR -> kind == Kind.PAYMENT ? values.get(Field.SENDER) : null;
+            case DEBTOR_AGENT -> values.get(kind == Kind.PAYMENT_REQUEST ? Field.RECEIVER : Field.SENDER);
+            case CREDITOR_AGENT -> kind == Kind.CUSTOMER_PAYMENT ? values.get(Field.RECEIVER) : null;
+            case RECEIVER -> kind == Kind.PAYMENT_REQUEST ? resolve(Field.DEBTOR_AGENT) : null;
+            case INITIATOR -> values.get(Field.DEBTOR_NAME);
             case PARTY_B -> values.get(Field.RECEIVER);
             case TRADE_DATE ->
                 values.containsKey(Field.TRADE_TIME)

@@ -2,8 +2,10 @@ package org.calx.convert;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,8 +29,8 @@ public final class Converter {
             "json",
             JsonSyntax.INSTANCE);
     /** Leaves that turn a message into the withdrawal or correction of another. Dropping one would reverse the meaning. */
-    private static final Pattern CORRECTION =
-            Pattern.compile("(487|856) [^0].*|20 [12]|.*/RvslInd (true|1)|TradInf/OprTp (CANC|AMND)|3/119 COV");
+    private static final Pattern CORRECTION = Pattern.compile(
+            "(487|856) [^0].*|20 [12]|.*/RvslInd (true|1)|TradInf/OprTp (CANC|AMND)|3/119 COV|72 /(RETN|REJT)/(?s:.*)");
 
     private Converter() {}
 
@@ -60,10 +62,11 @@ public final class Converter {
      */
     public static List<Converted> convert(String text, String format, Map<Field, String> overrides, Instant now) {
         List<Leaf.Message> messages = detect(text).parse(text.strip());
+        Set<String> messageIds = new HashSet<>();
         List<Converted> all = new ArrayList<>();
         for (Leaf.Message message : messages) {
             try {
-                all.add(convert(message, format, overrides, now));
+                all.add(convert(message, format, overrides, now, messageIds));
             } catch (ConversionException e) {
                 throw messages.size() == 1
                         ? e
@@ -77,7 +80,8 @@ public final class Converter {
         return all;
     }
 
-    private static Converted convert(Leaf.Message message, String format, Map<Field, String> overrides, Instant now) {
+    private static Converted convert(
+            Leaf.Message message, String format, Map<Field, String> overrides, Instant now, Set<String> messageIds) {
         Layout layout =
                 LAYOUTS.stream().filter(each -> each.reads(message)).findFirst().orElse(null);
         boolean isMt = message.syntax() == MtSyntax.INSTANCE;
@@ -99,15 +103,20 @@ public final class Converter {
         }
         Findings findings = new Findings();
         message.leaves().stream()
-                .filter(leaf -> !isMt || leaf.path().startsWith("3/"))
+                .filter(leaf -> !isMt || leaf.path().matches("3/.*|72"))
                 .filter(leaf ->
                         CORRECTION.matcher(leaf.path() + " " + leaf.value()).matches())
-                .forEach(leaf ->
-                        findings.errors.add(message.syntax().describe(leaf.path()) + " " + Findings.quote(leaf.value())
-                                + " marks a cancellation, correction or cover payment, which is not converted"));
+                .forEach(
+                        leaf -> findings.errors.add(
+                                message.syntax().describe(leaf.path()) + " " + Findings.quote(leaf.value())
+                                        + " marks a cancellation, correction, return or cover payment, which is not converted"));
         Advice advice = layout.read(message, findings);
         findings.throwErrors("invalid " + message.type());
         overrides.forEach(advice::set);
+        Payments.checkDestination(message, advice, findings);
+        if (!"json".equals(format)) {
+            Payments.separate(advice, messageIds, findings);
+        }
         return write(message.type(), advice, format, now, findings);
     }
 
@@ -136,6 +145,7 @@ public final class Converter {
                 .orElseThrow(() -> new ConversionException(format + " cannot carry a " + advice.kind()));
         if (layout.syntax == IsoSyntax.INSTANCE || layout.syntax == MtSyntax.INSTANCE) {
             Numbers.checkMinorUnits(advice, findings);
+            Payments.checkCustomers(advice, findings);
         }
         String text = layout.write(advice, now, findings);
         return new Converted(from, layout.type, text, List.copyOf(findings.losses));

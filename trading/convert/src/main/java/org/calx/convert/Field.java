@@ -46,10 +46,36 @@ public enum Field {
     QUOTED_CURRENCY(Type.CURRENCY),
     DEBTOR(Type.ID),
     DEBTOR_ACCOUNT(Type.ID),
+    DEBTOR_NAME(Type.LINE),
+    DEBTOR_STREET(Type.LINE),
+    DEBTOR_BUILDING(Type.LINE),
+    DEBTOR_POST_CODE(Type.LINE),
+    DEBTOR_TOWN(Type.LINE),
+    DEBTOR_COUNTRY(Type.COUNTRY),
+    DEBTOR_ADDRESS_1(Type.LINE),
+    DEBTOR_ADDRESS_2(Type.LINE),
+    DEBTOR_ADDRESS_3(Type.LINE),
+    DEBTOR_AGENT(Type.ID),
+    DEBTOR_AGENT_ID(Type.TEXT),
+    INITIATOR(Type.LINE),
     INTERMEDIARY(Type.ID),
     CREDITOR_AGENT(Type.ID),
+    CREDITOR_AGENT_ID(Type.TEXT),
     CREDITOR(Type.ID),
     CREDITOR_ACCOUNT(Type.ID),
+    CREDITOR_NAME(Type.LINE),
+    CREDITOR_STREET(Type.LINE),
+    CREDITOR_BUILDING(Type.LINE),
+    CREDITOR_POST_CODE(Type.LINE),
+    CREDITOR_TOWN(Type.LINE),
+    CREDITOR_COUNTRY(Type.COUNTRY),
+    CREDITOR_ADDRESS_1(Type.LINE),
+    CREDITOR_ADDRESS_2(Type.LINE),
+    CREDITOR_ADDRESS_3(Type.LINE),
+    INSTRUCTED_CURRENCY(Type.CURRENCY),
+    INSTRUCTED_AMOUNT(Type.POSITIVE),
+    CHARGES(Type.CHARGES),
+    REMITTANCE(Type.TEXT),
     TEXT(Type.TEXT);
 
     final Type type;
@@ -75,6 +101,7 @@ public enum Field {
     Field currency() {
         return switch (this) {
             case AMOUNT, COMMISSION -> CURRENCY;
+            case INSTRUCTED_AMOUNT -> INSTRUCTED_CURRENCY;
             case BUY_AMOUNT -> BUY_CURRENCY;
             case SELL_AMOUNT -> SELL_CURRENCY;
             default -> null;

@@ -113,6 +113,65 @@ final class IsoLayouts {
             ? CdtTrfTxInf/RmtInf/Ustrd {text:140}
             """;
 
+    private static final String CUSTOMER = """
+            ? PATH/Nm {ROLE_name:140}
+            ? PATH/PstlAdr/StrtNm {ROLE_street:70}
+            ? PATH/PstlAdr/BldgNb {ROLE_building:16}
+            ? PATH/PstlAdr/PstCd {ROLE_post_code:16}
+            ? PATH/PstlAdr/TwnNm {ROLE_town:35}
+            ? PATH/PstlAdr/Ctry {ROLE_country}
+            ? PATH/PstlAdr/AdrLine {ROLE_address_1:70}
+            ? PATH/PstlAdr/AdrLine {ROLE_address_2:70}
+            ? PATH/PstlAdr/AdrLine {ROLE_address_3:70}
+            ? PATH/Id/OrgId/AnyBIC {ROLE:bic}
+            ? PATHAcct/Id/IBAN {ROLE_account:iban}
+            | PATHAcct/Id/Othr/Id {ROLE_account:34}""";
+
+    private static final String CUSTOMER_PAYMENT = PAYMENT.substring(0, PAYMENT.indexOf("? CdtTrfTxInf/InstgAgt"))
+            + """
+            ? CdtTrfTxInf/InstdAmt@Ccy {instructed_currency} {instructed_amount}
+            ? CdtTrfTxInf/XchgRate {rate:11}
+            + CdtTrfTxInf/ChrgBr {charges}
+            ? CdtTrfTxInf/InstgAgt/FinInstnId/BICFI {sender:bic}
+            | GrpHdr/InstgAgt/FinInstnId/BICFI {sender:bic}
+            ? CdtTrfTxInf/InstdAgt/FinInstnId/BICFI {receiver:bic}
+            | GrpHdr/InstdAgt/FinInstnId/BICFI {receiver:bic}
+            ? CdtTrfTxInf/IntrmyAgt1/FinInstnId/BICFI {intermediary:bic}
+            %s
+            ^ CdtTrfTxInf/DbtrAgt/FinInstnId/BICFI {debtor_agent:bic}
+            ^ CdtTrfTxInf/CdtrAgt/FinInstnId/BICFI {creditor_agent:bic}
+            %s
+            ? CdtTrfTxInf/RmtInf/Ustrd {remittance:140}
+            """.formatted(customer("CdtTrfTxInf/Dbtr", "debtor"), customer("CdtTrfTxInf/Cdtr", "creditor"));
+
+    private static final String PAYMENT_REQUEST =
+            """
+            + GrpHdr/MsgId {message_id:35}
+            ~ GrpHdr/CreDtTm now
+            ~ GrpHdr/NbOfTxs 1
+            ~ GrpHdr/CtrlSum
+            ^ GrpHdr/InitgPty/Nm {initiator:140|NOTPROVIDED}
+            ? GrpHdr/InitgPty/Id/OrgId/AnyBIC {sender:bic}
+            ~ PmtInf/PmtInfId {message_id:35}
+            + PmtInf/PmtMtd TRF
+            ~ PmtInf/NbOfTxs
+            ~ PmtInf/CtrlSum
+            + PmtInf/ReqdExctnDt/Dt {value_date}
+            | PmtInf/ReqdExctnDt {value_date}
+            %s
+            ^ PmtInf/DbtrAgt/FinInstnId/BICFI {debtor_agent:bic}
+            | PmtInf/DbtrAgt/FinInstnId/BIC {debtor_agent:bic}
+            + PmtInf/CdtTrfTxInf/PmtId/EndToEndId {reference:35}
+            + PmtInf/CdtTrfTxInf/Amt/InstdAmt@Ccy {currency} {amount}
+            ? PmtInf/CdtTrfTxInf/ChrgBr {charges}
+            | PmtInf/ChrgBr {charges}
+            ? PmtInf/CdtTrfTxInf/IntrmyAgt1/FinInstnId/BICFI {intermediary:bic}
+            ? PmtInf/CdtTrfTxInf/CdtrAgt/FinInstnId/BICFI {creditor_agent:bic}
+            | PmtInf/CdtTrfTxInf/CdtrAgt/FinInstnId/BIC {creditor_agent:bic}
+            %s
+            ? PmtInf/CdtTrfTxInf/RmtInf/Ustrd {remittance:140}
+            """.formatted(customer("PmtInf/Dbtr", "debtor"), customer("PmtInf/CdtTrfTxInf/Cdtr", "creditor"));
+
     private static final String NOTIFICATION = """
             + GrpHdr/MsgId {message_id:35}
             ~ GrpHdr/CreDtTm now
@@ -145,10 +204,16 @@ final class IsoLayouts {
             layout(Kind.TRADE, "secl.001", "001.05 TradLegNtfctn", TRADE_LEG),
             layout(Kind.CURRENCY_DEAL, "fxtr.014", "001.06 FXTradInstr", CURRENCY_DEAL),
             layout(Kind.PAYMENT, "pacs.009", "001.08 FICdtTrf", PAYMENT),
+            layout(Kind.CUSTOMER_PAYMENT, "pacs.008", "001.08 FIToFICstmrCdtTrf", CUSTOMER_PAYMENT),
+            layout(Kind.PAYMENT_REQUEST, "pain.001", "001.09 CstmrCdtTrfInitn", PAYMENT_REQUEST),
             layout(Kind.CREDIT, "camt.054", "001.09 BkToCstmrDbtCdtNtfctn", NOTIFICATION.formatted("CRDT")),
             layout(Kind.DEBIT, "camt.054", "001.09 BkToCstmrDbtCdtNtfctn", NOTIFICATION.formatted("DBIT")));
 
     private IsoLayouts() {}
+
+    private static String customer(String path, String role) {
+        return CUSTOMER.replace("PATH", path).replace("ROLE", role);
+    }
 
     private static Layout layout(Kind kind, String type, String detail, String table) {
         return new Layout(IsoSyntax.INSTANCE, kind, type, detail, HEADER + table);

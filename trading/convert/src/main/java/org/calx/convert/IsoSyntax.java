@@ -27,8 +27,9 @@ final class IsoSyntax implements Syntax {
     private static final String NAMESPACE = "urn:iso:std:iso:20022:tech:xsd:";
     private static final Pattern TYPE = Pattern.compile(".*:xsd:([a-z]{4}\\.\\d{3})\\.[\\d.]+");
     /** Elements that repeat in a batch. */
-    private static final Set<String> ENTRIES = Set.of("CdtTrfTxInf", "Ntfctn", "Ntry");
+    private static final Set<String> ENTRIES = Set.of("CdtTrfTxInf", "PmtInf", "Ntfctn", "Ntry");
 
+    private static final List<String> CHARGES = List.of("DEBT", "CRED", "SHAR", "SLEV");
     private static final int MAX_DEPTH = 32;
     private static final int MAX_COMMON_LEAVES = 500;
     private static final int MAX_DIGITS = 18;
@@ -194,6 +195,7 @@ final class IsoSyntax implements Syntax {
     public String decode(Slot slot, String text) {
         return switch (slot.field().type) {
             case SIDE -> Map.of("BUYI", "buy", "SELL", "sell").getOrDefault(text, text);
+            case CHARGES -> CHARGES.contains(text) ? Type.CHARGES.words.get(CHARGES.indexOf(text)) : text;
             case DATE -> text.replaceFirst("(?<=^.{10})(Z|[+-]\\d\\d:\\d\\d)$", "");
             default -> text;
         };
@@ -206,6 +208,9 @@ final class IsoSyntax implements Syntax {
             Type.require(!value.startsWith("-"), "is negative");
             int scale = field == Field.RATE ? 10 : field == Field.PRICE ? 13 : field == Field.QUANTITY ? 17 : 5;
             return Numbers.fit(value, slot.max(MAX_DIGITS), scale).toPlainString();
+        }
+        if (field.type == Type.CHARGES) {
+            return CHARGES.get(Type.CHARGES.words.indexOf(value));
         }
         return field.type == Type.SIDE ? "buy".equals(value) ? "BUYI" : "SELL" : value;
     }

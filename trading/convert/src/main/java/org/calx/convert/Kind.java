@@ -7,6 +7,8 @@ public enum Kind {
     TRADE("trade confirmation"),
     CURRENCY_DEAL("currency deal"),
     PAYMENT("payment between institutions"),
+    CUSTOMER_PAYMENT("payment between customers"),
+    PAYMENT_REQUEST("request for a payment"),
     CREDIT("credit advice"),
     DEBIT("debit advice"),
     ORDER("new order"),

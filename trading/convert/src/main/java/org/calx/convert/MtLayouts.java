@@ -70,6 +70,58 @@ final class MtLayouts {
             ? 72 /BNF/{text:195}
             """;
 
+    /** The parts of field 50 or 59, which {@link MtCustomers} splits and joins. */
+    private static final String CUSTOMER = """
+            ? TAG.account {ROLE_account:34}
+            ? TAG.name {ROLE_name:35}
+            | TAG.bic {ROLE:bic}
+            ? TAG.street {ROLE_street:35}
+            ? TAG.building {ROLE_building:16}
+            ? TAG.line {ROLE_address_1:35}
+            ? TAG.line {ROLE_address_2:35}
+            ? TAG.line {ROLE_address_3:35}
+            ? TAG.town {ROLE_town:35}
+            ? TAG.post_code {ROLE_post_code:16}
+            ? TAG.country {ROLE_country}""";
+
+    private static final String CUSTOMERS_AND_BANKS =
+            """
+            %s
+            ? 52A {debtor_agent:bic}
+            < 52A {debtor_agent_id}¶{debtor_agent:bic}
+            ? 56A {intermediary:bic}
+            ? 57A {creditor_agent:bic}
+            < 57A {creditor_agent_id}¶{creditor_agent:bic}
+            %s""".formatted(customer("50", "debtor"), customer("59", "creditor"));
+
+    private static final String CUSTOMER_PAYMENT = """
+            ~ 3/119
+            ? 3/121 {uetr}
+            + 20 {reference:16}
+            + 23B CRED
+            + 32A {value_date:short}{currency}{amount}
+            ? 33B {instructed_currency}{instructed_amount}
+            ? 36 {rate:11}
+            %s
+            ? 70 /ROC/{related_reference:30}¶{remittance:105}
+            | 70 /ROC/{related_reference:30}
+            | 70 {remittance:140}
+            + 71A {charges}
+            """.formatted(CUSTOMERS_AND_BANKS);
+
+    private static final String PAYMENT_REQUEST =
+            """
+            + 20 {message_id:16}
+            ~ 28D 1/1
+            + 30 {value_date:short}
+            + 21 {reference:16}
+            + 32B {currency}{amount}
+            ? 50L {initiator:35}
+            %s
+            ? 70 {remittance:140}
+            + 71A {charges}
+            """.formatted(CUSTOMERS_AND_BANKS.replace("? 50.account", "+ 50.account"));
+
     private static final String ADVICE = """
             ? 3/121 {uetr}
             + 20 {reference:16}
@@ -84,10 +136,17 @@ final class MtLayouts {
             layout(Kind.TRADE, "mt515", CONFIRMATION),
             layout(Kind.CURRENCY_DEAL, "mt300", CURRENCY_DEAL),
             layout(Kind.PAYMENT, "mt202", PAYMENT),
+            layout(Kind.PAYMENT, "mt205", PAYMENT.replace("? 52A", "+ 52A")),
+            layout(Kind.CUSTOMER_PAYMENT, "mt103", CUSTOMER_PAYMENT),
+            layout(Kind.PAYMENT_REQUEST, "mt101", PAYMENT_REQUEST),
             layout(Kind.CREDIT, "mt910", ADVICE.formatted("^ 52A {debtor:bic}\n? 56A {intermediary:bic}")),
             layout(Kind.DEBIT, "mt900", ADVICE.formatted("? 52A {debtor:bic}")));
 
     private MtLayouts() {}
+
+    private static String customer(String tag, String role) {
+        return CUSTOMER.replace("TAG", tag).replace("ROLE", role);
+    }
 
     private static Layout layout(Kind kind, String type, String table) {
         return new Layout(MtSyntax.INSTANCE, kind, type, "", HEADER + table);

@@ -1,5 +1,6 @@
 package org.calx.convert;
 
+import java.text.Normalizer;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -30,7 +31,9 @@ final class MtSyntax implements Syntax {
     private static final Pattern NOT_SWIFT = Pattern.compile("[^a-zA-Z0-9/?:().,'+ -]");
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMddHHmmss,SSS").withZone(ZoneOffset.UTC);
-    private static final int LINE_CHARS = 35;
+    private static final List<String> CHARGES = List.of("OUR", "BEN", "SHA", "SHA");
+    private static final Set<String> TRACKED = Set.of("mt103", "mt202", "mt205");
+    private static final int LINE_CHARS = MtCustomers.LINE_CHARS;
     private static final int AMOUNT_DIGITS = 14;
     private static final int MAX_DEPTH = 8;
     private static final int MAX_CHARS = 20_000;
@@ -57,10 +60,25 @@ final class MtSyntax implements Syntax {
                 if (!rest.matches("[\\s$}\\x01\\x03]*+")) {
                     parsed.leaves().add(new Leaf(STRAY, rest.strip()));
                 }
-                messages.add(parsed);
+                messages.addAll("mt101".equals(parsed.type()) ? transactions(parsed) : List.of(parsed));
             }
         }
         return messages;
+    }
+
+    /** Field 21 starts each transaction of an MT101, and what comes before the first belongs to all. */
+    private List<Leaf.Message> transactions(Leaf.Message batch) {
+        List<Leaf> common = new ArrayList<>();
+        List<List<Leaf>> entries = new ArrayList<>();
+        for (Leaf leaf : batch.leaves()) {
+            if ("21".equals(leaf.path())) {
+                entries.add(new ArrayList<>());
+            }
+            (entries.isEmpty() ? common : entries.getLast()).add(leaf);
+        }
+        return Leaf.split(common, entries).stream()
+                .map(leaves -> new Leaf.Message(this, batch.type(), leaves))
+                .toList();
     }
 
     private Leaf.Message message(Matcher message) {
@@ -92,6 +110,10 @@ final class MtSyntax implements Syntax {
             String tag = field.group(1);
             if (!hasLayout) {
                 leaves.add(new Leaf(tag, field.group(2)));
+                continue;
+            }
+            if (MtCustomers.areIn(type)) {
+                leaves.addAll(MtCustomers.split(type, tag, field.group(2)));
                 continue;
             }
             String value = "72".equals(tag)
@@ -129,7 +151,7 @@ final class MtSyntax implements Syntax {
         Map<String, String> header = new HashMap<>();
         StringBuilder text = new StringBuilder();
         List<String> open = new ArrayList<>();
-        for (Leaf leaf : leaves) {
+        for (Leaf leaf : MtCustomers.areIn(layout.type) ? MtCustomers.join(layout.type, leaves) : leaves) {
             if (leaf.path().matches("sender|receiver|3/.*")) {
                 header.put(leaf.path(), leaf.value());
                 continue;
@@ -143,9 +165,9 @@ final class MtSyntax implements Syntax {
                     .append('\n');
         }
         moveTo(List.of(), open, text);
-        // Every MT202 needs a tracking reference, and the first institution in the chain makes it.
+        // A payment needs a tracking reference, and the first institution in the chain makes it.
         String uetr = header.getOrDefault(
-                "3/121", "mt202".equals(layout.type) ? UUID.randomUUID().toString() : null);
+                "3/121", TRACKED.contains(layout.type) ? UUID.randomUUID().toString() : null);
         return "{1:F01%s0000000000}{2:I%s%sN}%s{4:\n%s-}\n"
                 .formatted(
                         new StringBuilder(header.get("sender")).insert(8, 'A'),
@@ -197,6 +219,7 @@ final class MtSyntax implements Syntax {
                         .replaceFirst("(....)(..)", "$1-$2-");
             case TIME -> text.replace(',', '.').replaceFirst("(....)(..)(..)(..)(..)", "$1-$2-$3T$4:$5:") + "Z";
             case PRICE, UNSIGNED, POSITIVE -> text.replace(',', '.');
+            case CHARGES -> CHARGES.contains(text) ? Type.CHARGES.words.get(CHARGES.indexOf(text)) : text;
             case SIDE -> IsoSyntax.INSTANCE.decode(slot, text);
             default -> text;
         };
@@ -214,11 +237,35 @@ final class MtSyntax implements Syntax {
                 yield digits.contains(".") ? digits.replace('.', ',') : digits + ",";
             }
             case SIDE -> IsoSyntax.INSTANCE.encode(slot, value);
+            case CHARGES -> CHARGES.get(Type.CHARGES.words.indexOf(value));
+            // A line must not look like a field, the end of the message or an account.
+            case LINE -> swift(value).replaceFirst("^[:/-]", ".");
             default -> {
-                String text = NOT_SWIFT.matcher(value).replaceAll(".");
+                String text = swift(value);
+                if (slot.field() == Field.REMITTANCE) {
+                    yield lineSafe(text);
+                }
                 yield slot.field() == Field.TEXT ? text : text.replaceAll("^/|/$|/(?=/)", ".");
             }
         };
+    }
+
+    /** Accents are dropped, and any other character outside SWIFT's set becomes a dot. */
+    private static String swift(String value) {
+        return NOT_SWIFT
+                .matcher(Normalizer.normalize(value, Normalizer.Form.NFD).replaceAll("\\p{M}", ""))
+                .replaceAll(".");
+    }
+
+    /** Text that can be cut into full lines and joined again. */
+    private static String lineSafe(String text) {
+        StringBuilder safe = new StringBuilder(text.replaceAll(" +", " "));
+        for (int at = 0; at < safe.length(); at += LINE_CHARS) {
+            if (safe.charAt(at) == ':' || safe.charAt(at) == '-') {
+                safe.setCharAt(at, '.');
+            }
+        }
+        return safe.toString();
     }
 
     @Override

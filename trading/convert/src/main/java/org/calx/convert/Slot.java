@@ -2,6 +2,7 @@ package org.calx.convert;
 
 import java.math.BigInteger;
 import java.util.Collection;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -16,6 +17,7 @@ record Slot(Field field, String format, String placeholder) {
     static final Pattern SYNTAX = Pattern.compile("\\{(\\w+)(?::(\\w+))?(?:\\|(\\w+))?}");
 
     private static final String BIC = "[A-Z0-9]{4}[A-Z]{2}[A-Z0-9]{2}(?:[A-Z0-9]{3})?";
+    private static final Set<Type> ALTERABLE = Set.of(Type.TEXT, Type.LINE, Type.TIME, Type.CHARGES);
     private static final int SHORT_BIC = 8;
     private static final String HEAD_OFFICE = "X".repeat(3);
     private static final BigInteger IBAN_MODULUS = BigInteger.valueOf(97);
@@ -57,7 +59,7 @@ record Slot(Field field, String format, String placeholder) {
         String kept = read(syntax, text);
         if (!kept.equals(whole)) {
             Type.require(
-                    field.type == Type.TEXT || field.type == Type.TIME || field == Field.PRICE || field == Field.RATE,
+                    ALTERABLE.contains(field.type) || field == Field.PRICE || field == Field.RATE,
                     "would become " + Findings.quote(kept) + ", and must not be altered");
             losses.add(field.key() + " " + Findings.quote(value) + " becomes " + Findings.quote(kept));
         }

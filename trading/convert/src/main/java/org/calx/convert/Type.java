@@ -12,15 +12,20 @@ import java.util.regex.Pattern;
 enum Type {
     /** May be shortened or transliterated, which is reported. */
     TEXT,
+    /** Text that is one line of a name or an address. */
+    LINE,
     /** Names an account, party or instrument, so it is never altered. */
     ID,
     UUID,
     CURRENCY,
+    COUNTRY,
     DATE,
     TIME,
     PRICE,
     UNSIGNED,
     POSITIVE,
+    /** Who bears a payment's charges. */
+    CHARGES("debtor", "creditor", "shared", "service_level"),
     SIDE("buy", "sell"),
     ORDER_TYPE("market", "limit"),
     TIME_IN_FORCE("day", "gtc", "opening", "ioc", "fok");
@@ -49,13 +54,15 @@ enum Type {
         require(!CONTROL.matcher(text).find(), "has a line break, a delimiter or another control character");
         try {
             return switch (this) {
-                case TEXT, ID -> text.strip();
+                case TEXT, LINE, ID -> text.strip();
                 case UUID -> checked(text, UUID_4.matcher(text).matches(), "is not a version 4 UUID in lower case");
                 case CURRENCY -> checked(text, text.matches("[A-Z]{3}"), "is not a currency code");
+                case COUNTRY -> checked(text, text.matches("[A-Z]{2}"), "is not a country code");
                 case DATE -> year(LocalDate.parse(text).toString());
                 case TIME -> year(OffsetDateTime.parse(text).toInstant().toString());
                 case PRICE, UNSIGNED, POSITIVE -> number(text);
-                case SIDE, ORDER_TYPE, TIME_IN_FORCE -> checked(text, words.contains(text), "is not one of " + words);
+                case CHARGES, SIDE, ORDER_TYPE, TIME_IN_FORCE ->
+                    checked(text, words.contains(text), "is not one of " + words);
             };
         } catch (DateTimeException e) {
             throw new ConversionException(this == DATE ? "is not a date" : "is not a time with an offset from UTC", e);

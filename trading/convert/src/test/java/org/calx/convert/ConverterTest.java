@@ -43,6 +43,13 @@ class ConverterTest {
             "payment",
                     "'reference':'P1','uetr':'eb6305c9-1f7f-49de-aed0-16487c27b42d','value_date':'2026-12-03','currency':'EUR','amount':'1234.5',"
                             + "'creditor':'DEUTDEFFXXX','creditor_account':'DE89370400440532013000','text':'Margin for December, returned in full after the final settlement of H100'",
+            "customer_payment",
+                    "'reference':'K1','related_reference':'inv-7','value_date':'2026-12-03','currency':'EUR','amount':'99.5','charges':'shared',"
+                            + "'debtor_name':'Acme AI','debtor_account':'acme','debtor_country':'US','debtor_town':'Austin','creditor':'DEUTDEFFXXX',"
+                            + "'remittance':'Margin for December, returned in full after the final settlement of H100'",
+            "payment_request",
+                    "'reference':'R1','value_date':'2026-12-03','currency':'EUR','amount':'7','charges':'debtor','debtor':'GOLDUS33XXX',"
+                            + "'debtor_account':'acme','creditor_name':'GPU Cloud','creditor_address_1':'1 Main Street'",
             "credit",
                     "'reference':'C1','related_reference':'P1','account':'acme','value_date':'2026-12-03','currency':'JPY','amount':'5000','debtor':'DEUTDEFFXXX'",
             "debit", "'reference':'D1','account':'acme','value_date':'2026-12-03','currency':'USD','amount':'0.01'",
@@ -58,6 +65,11 @@ class ConverterTest {
             "currency_deal fix",
             "payment pacs.009",
             "payment mt202",
+            "payment mt205",
+            "customer_payment pacs.008",
+            "customer_payment mt103",
+            "payment_request pain.001",
+            "payment_request mt101",
             "credit camt.054",
             "credit mt910",
             "debit camt.054",
@@ -90,13 +102,15 @@ class ConverterTest {
         for (String pair : PAIRS) {
             String type = pair.split(" ")[0];
             Converted there = convert(json(type), pair.split(" ")[1]);
+            // pain.001 has no receiver but the debtor's bank.
+            String expected = pair.endsWith("pain.001") ? json(type).replace("receiver", "debtor_agent") : json(type);
             Converted back = convert(there.text(), "json");
             assertThat(there.losses()).as(pair).isEmpty();
             assertThat(back.losses()).as(pair).isEmpty();
             assertThat(JsonMapper.shared().readTree(back.text()).properties())
                     .as(pair)
-                    .containsAll(JsonMapper.shared().readTree(json(type)).properties());
-            PAIRS.stream().filter(other -> other.startsWith(type)).forEach(other -> assertThat(
+                    .containsAll(JsonMapper.shared().readTree(expected).properties());
+            PAIRS.stream().filter(other -> other.startsWith(type + " ")).forEach(other -> assertThat(
                             convert(there.text(), other.split(" ")[1]).losses())
                     .as(pair + " to " + other)
                     .isEmpty());
@@ -107,7 +121,8 @@ class ConverterTest {
     void theXmlIsValidByThePublishedSchemas() throws Exception {
         assumeTrue(Files.isDirectory(DATA), "shared/data/iso20022_schemas is not beside the checkout");
         for (String pair : Stream.concat(PAIRS.stream(), Stream.of("trade secl.001"))
-                .filter(each -> each.contains("."))
+                // The data folder has no schemas for customers' payments.
+                .filter(each -> each.contains(".") && !each.matches(".* (pacs.008|pain.001)"))
                 .toList()) {
             String xml = as(pair.split(" ")[0], pair.split(" ")[1]);
             Path schema =
@@ -228,7 +243,7 @@ class ConverterTest {
         String deal = Files.readString(DATA.resolve("swift_mt_samples/MT300.fin"));
         assertThatThrownBy(() -> convert(deal, "iso20022"))
                 .hasMessageContainingAll("field 36", "not above zero", "field 33B");
-        for (String type : List.of("101", "305", "306", "320", "340", "360", "362")) {
+        for (String type : List.of("305", "306", "320", "340", "360", "362")) {
             String text = Files.readString(DATA.resolve("swift_mt_samples/MT" + type + ".fin"));
             assertThatThrownBy(() -> convert(text, "iso20022"))
                     .hasMessageContaining("'mt" + type + "' is not converted");
