@@ -104,6 +104,9 @@ public final class Party {
         for (int product = 0; product < plan.products(); product++) {
             transcript.maskProduct(masked, product, key(secret, FIRST_PRODUCT_SEED + product), 1);
         }
+        if (plan.namesSellers()) {
+            System.arraycopy(vector, 0, masked, 0, plan.products());
+        }
         ByteBuffer bytes = ByteBuffer.allocate(masked.length * Long.BYTES);
         bytes.asLongBuffer().put(masked);
         return bytes.array();

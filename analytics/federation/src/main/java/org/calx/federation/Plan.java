@@ -24,6 +24,7 @@ import org.calx.table.TimeForm;
  * @param until their last day
  * @param minGroup the fewest providers whose data may be summed
  * @param minSellers the fewest providers of a product whose sums may be unmasked
+ * @param namesSellers whether each provider says openly which products it sells, so that none can count as several
  * @param penalty of the ridge regression
  */
 public record Plan(
@@ -33,6 +34,7 @@ public record Plan(
         LocalDate until,
         int minGroup,
         int minSellers,
+        boolean namesSellers,
         double penalty,
         Optional<Privacy> privacy) {
     static final int MAX_PROVIDERS = 50;
@@ -53,7 +55,17 @@ public record Plan(
     /** @throws org.calx.app.UserError with the line of a mistake */
     public static Plan read(Path file) {
         ConfigFile config = ConfigFile.read(
-                file, Set.of("group", "models", "from", "until", "min-group", "min-sellers", "penalty", "privacy"));
+                file,
+                Set.of(
+                        "group",
+                        "models",
+                        "from",
+                        "until",
+                        "min-group",
+                        "min-sellers",
+                        "name-sellers",
+                        "penalty",
+                        "privacy"));
         SortedMap<String, PublicKey> group = group(config);
         List<String> models = config.texts("models");
         if (models.isEmpty()
@@ -75,6 +87,7 @@ public record Plan(
                 day(config, "until"),
                 minGroup,
                 config.whole("min-sellers", FEWEST, group.size(), FEWEST),
+                config.yes("name-sellers", false),
                 config.number("penalty", 1e-6, 1e6, 1),
                 privacy(config));
     }
@@ -147,7 +160,8 @@ public record Plan(
                 .map(each -> each.getKey() + "=" + each.getValue().hex())
                 .collect(Collectors.joining(","));
         String noise = privacy.map(each -> each.epsilon() + "," + each.delta()).orElse("");
-        List<Object> terms = List.of("calx federation 1", keys, from, until, minGroup, minSellers, penalty, noise);
+        List<Object> terms =
+                List.of("calx federation 1", keys, from, until, minGroup, minSellers, namesSellers, penalty, noise);
         return Crypto.hash(
                 terms.toString().getBytes(StandardCharsets.UTF_8),
                 String.join("\n", models).getBytes(StandardCharsets.UTF_8));

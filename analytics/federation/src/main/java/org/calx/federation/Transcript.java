@@ -144,11 +144,24 @@ public final class Transcript {
                 addPairMasks(total, provider, secret, senders(Step.INPUT));
             }
         }
+        if (plan.namesSellers()) {
+            for (int product = 0; product < plan.products(); product++) {
+                total[product] = namedSellers(product);
+            }
+        }
         int contributors = senders(Step.INPUT).size();
         if (Arrays.stream(total, 0, plan.products()).anyMatch(count -> count < 0 || count > contributors)) {
             throw new RoundFailure("the masks do not cancel; a provider did not follow the protocol");
         }
         released = PriceSums.withSellers(plan.products(), total, plan.minSellers());
+    }
+
+    /** Each provider counts once, whatever its flag says. Under masks, a flag of 2 cannot be told from two flags of 1. */
+    private long namedSellers(int product) {
+        return senders(Step.INPUT).stream()
+                .filter(provider ->
+                        ByteBuffer.wrap(payload(Step.INPUT, provider)).getLong(product * Long.BYTES) != 0)
+                .count();
     }
 
     void addPairMasks(long[] vector, int provider, byte[] maskKey, Collection<Integer> others) {

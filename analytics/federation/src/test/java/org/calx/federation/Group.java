@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.calx.api.client.SigningKey;
 import org.calx.federation.PriceSums.Offer;
@@ -24,7 +25,14 @@ final class Group {
     final List<List<Offer>> offers = new ArrayList<>();
     final Plan plan;
 
+    /** May change a message's payload before it is signed, as a provider with a changed program can. */
+    Consumer<Message> tampering = _ -> {};
+
     Group(int size, Optional<Privacy> privacy) {
+        this(size, privacy, false);
+    }
+
+    Group(int size, Optional<Privacy> privacy, boolean namesSellers) {
         long seed = Long.parseLong(System.getenv().getOrDefault("CALX_SEED", "1"));
         System.out.println("CALX_SEED=" + seed);
         SplittableRandom random = new SplittableRandom(seed);
@@ -39,7 +47,7 @@ final class Group {
                     .toList());
         }
         LocalDate day = LocalDate.of(2026, 3, 1);
-        plan = new Plan(group, List.of("H100", "A100", "B300"), day, day.plusDays(30), 5, 3, 1, privacy);
+        plan = new Plan(group, List.of("H100", "A100", "B300"), day, day.plusDays(30), 5, 3, namesSellers, 1, privacy);
     }
 
     Party party(int provider) {
@@ -59,11 +67,22 @@ final class Group {
                     .filter(at -> !dropouts.containsKey(at) || step.compareTo(dropouts.get(at)) < 0)
                     .mapToObj(parties::get)
                     .toList();
-            List<Message> messages = present.stream().map(Party::send).toList();
+            List<Message> messages =
+                    present.stream().map(party -> tampered(party.send(), seen)).toList();
             seen.add(messages);
             present.forEach(party -> party.receive(messages));
         }
         return seen;
+    }
+
+    private Message tampered(Message message, Transcript seen) {
+        tampering.accept(message);
+        SigningKey key = keys.get(plan.names().indexOf(message.provider()));
+        return new Message(
+                message.step(),
+                message.provider(),
+                message.payload(),
+                key.sign(seen.signed(message.provider(), message.payload())));
     }
 
     /** The ridge fit by QR on the pooled rows themselves, with one extra row for each coefficient's penalty. */

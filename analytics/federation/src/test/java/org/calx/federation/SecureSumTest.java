@@ -68,6 +68,25 @@ class SecureSumTest {
         assertThat(bits).isCloseTo(32 * plain.length, within(192));
     }
 
+    @Test
+    void aProviderCountsAsTwoSellersOnlyWhileSellersAreHidden() {
+        int rare = 2 * Group.RARE;
+        for (boolean namesSellers : List.of(false, true)) {
+            Group group = new Group(6, Optional.empty(), namesSellers);
+            group.tampering = message -> {
+                if (message.step() == Step.INPUT && message.provider().equals("p3")) {
+                    ByteBuffer input = ByteBuffer.wrap(message.payload());
+                    input.putLong(rare * Long.BYTES, input.getLong(rare * Long.BYTES) + 2);
+                }
+            };
+            Transcript seen = group.run(Map.of(5, Step.INPUT));
+            assertThat(seen.released().contains(rare)).isEqualTo(!namesSellers);
+            if (namesSellers) {
+                assertThat(coefficients(seen)).containsExactly(group.pooled(IntStream.range(0, 5)), within(1e-6));
+            }
+        }
+    }
+
     private static byte[] combined(Transcript seen, Step step) {
         Map<Integer, byte[]> shares = new HashMap<>();
         seen.senders(step).forEach(provider -> shares.put(provider, seen.payload(step, provider)));
@@ -157,6 +176,6 @@ class SecureSumTest {
     }
 
     private static Plan from(Plan plan, LocalDate day) {
-        return new Plan(plan.group(), plan.models(), day, day.plusDays(9), 5, 3, 1, Optional.empty());
+        return new Plan(plan.group(), plan.models(), day, day.plusDays(9), 5, 3, false, 1, Optional.empty());
     }
 }
