@@ -44,7 +44,10 @@ final class MakerBench implements Callable<Integer> {
         QuotedChain chain = new QuotedChain(options, mostCommands == null ? 2 * options : mostCommands);
         double[] warming = new double[warmup];
         run(chain, warming, 0, warmup);
-        FixedWork baseline = new FixedWork(Arrays.stream(warming).min().orElseThrow());
+        double fastestMicros = Arrays.stream(warming).min().orElseThrow();
+        FixedWork baseline = new FixedWork(fastestMicros);
+        FixedWork dense = new FixedWork(fastestMicros, true);
+        double[] denseMicros = new double[ticks];
         double[] micros = new double[ticks];
         double[] baselineMicros = new double[ticks];
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -56,6 +59,9 @@ final class MakerBench implements Callable<Integer> {
             for (int i = from; i < to; i++) {
                 baselineMicros[i] = baseline.micros();
             }
+            for (int i = from; i < to; i++) {
+                denseMicros[i] = dense.micros();
+            }
         }
         long bytes = threads.getCurrentThreadAllocatedBytes() - before;
         JsonLine line = new JsonLine()
@@ -64,6 +70,9 @@ final class MakerBench implements Callable<Integer> {
                 .put("unit", "us");
         System.out.println(spread(line, micros)
                 .put("fixedWork", spread(new JsonLine(), baselineMicros))
+                .put("p99OverFixedWork", p99(micros) / p99(baselineMicros))
+                .put("denseWork", spread(new JsonLine(), denseMicros))
+                .put("p99OverDenseWork", p99(micros) / p99(denseMicros))
                 .put("quotedPerTick", (double) quoted / ticks)
                 .put("bytesPerTick", Math.rint((double) bytes / ticks))
                 .put(
@@ -80,9 +89,13 @@ final class MakerBench implements Callable<Integer> {
         Arrays.sort(micros);
         return line.put("median", micros[(int) (0.5 * micros.length)])
                 .put("p90", micros[(int) (0.9 * micros.length)])
-                .put("p99", micros[(int) (0.99 * micros.length)])
+                .put("p99", p99(micros))
                 .put("p999", micros[(int) (0.999 * micros.length)])
                 .put("min", micros[0]);
+    }
+
+    private static double p99(double[] sorted) {
+        return sorted[(int) (0.99 * sorted.length)];
     }
 
     private long run(QuotedChain chain, double[] micros, int from, int to) {
