@@ -6,24 +6,31 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.calx.app.DurationConverter;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.lab.demo.FlowReinforcement;
 import org.calx.maker.FlowExamples;
 import org.calx.maker.flow.Example;
+import org.calx.maker.flow.Factor;
+import org.calx.maker.flow.FlowModel;
 import org.calx.maker.flow.FlowTraining;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code calx maker train}. */
 @Command(
         name = "train",
         description = "Learn from a recording which orders predict volatility, and validate the model forward in time.")
 public final class TrainMakerCommand implements Callable<Integer> {
+    private static final int MAX_STEPS = 1_000;
+
     @Parameters(paramLabel = "RECORDING", description = "A recording with order flow, or a folder of them.")
     private Path place;
 
@@ -40,14 +47,52 @@ public final class TrainMakerCommand implements Callable<Integer> {
             description = "How long after an order the marks are compared (default: 60s).")
     private Duration horizon = Duration.ofSeconds(60);
 
+    @Option(
+            names = "--book-factors",
+            description = "Also select from the factors that read the book, which cancelled orders can change.")
+    private boolean hasBookFactors;
+
+    @Option(
+            names = "--reinforce",
+            paramLabel = "STEPS",
+            description = "Then tune the model on P&L in the simulated exchange, and keep the result if it wins.")
+    private int steps;
+
     @Override
     public Integer call() throws IOException {
         if (!horizon.isPositive() || horizon.toDays() > 366) {
             throw new UserError(ExitCode.USAGE, "--horizon must be above 0 and at most a year");
         }
+        if (steps < 0 || steps > MAX_STEPS) {
+            throw new UserError(ExitCode.USAGE, "--reinforce must be from 0 to " + MAX_STEPS + ", not " + steps);
+        }
+        FlowTraining training = train();
+        FlowModel model = training.model();
+        ObjectNode report = JsonMapper.shared().valueToTree(training.report());
+        // Written first, so that an interrupted reinforcement loses nothing and a wrong --out fails early.
+        write(model, report);
+        if (steps > 0) {
+            FlowReinforcement result =
+                    FlowReinforcement.of(training, steps, line -> System.err.println("calx: " + line));
+            model = result.model();
+            report.putPOJO("reinforcement", result.report());
+            if (result.report().chosen()) {
+                report.put("chosen", "reinforced").put("validated", true).put("sha256", model.sha256());
+            }
+            write("reinforced.json", result.reinforced().json());
+            write(model, report);
+        }
+        System.out.println(report.toPrettyString());
+        System.err.println("calx: wrote " + out.resolve("model.json") + ", which "
+                + (model.validated()
+                        ? "beats the marks and can be armed"
+                        : "does not beat the marks significantly and can run in shadow mode only"));
+        return ExitCode.OK;
+    }
+
+    private FlowTraining train() throws IOException {
         List<Example> examples = new ArrayList<>();
         Path read = place;
-        FlowTraining training;
         try {
             for (Path recording : ReplayMakerCommand.recordings(place)) {
                 read = recording;
@@ -55,23 +100,24 @@ public final class TrainMakerCommand implements Callable<Integer> {
             }
             read = place;
             examples.sort(Comparator.comparingLong(example -> example.order().timeNs));
-            training = FlowTraining.of(examples, horizon.toNanos());
+            return FlowTraining.of(
+                    examples, horizon.toNanos(), hasBookFactors ? EnumSet.allOf(Factor.class) : Factor.executed());
         } catch (IllegalArgumentException e) {
             throw new UserError(ExitCode.USAGE, read + ": " + e.getMessage(), e);
         }
-        String report = JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(training.report());
+    }
+
+    private void write(FlowModel model, ObjectNode report) {
+        write("model.json", model.json());
+        write("report.json", report.toPrettyString() + "\n");
+    }
+
+    private void write(String name, String text) {
         try {
             Files.createDirectories(out);
-            Files.writeString(out.resolve("model.json"), training.model().json());
-            Files.writeString(out.resolve("report.json"), report + "\n");
+            Files.writeString(out.resolve(name), text);
         } catch (IOException e) {
             throw new UserError(ExitCode.USAGE, "--out: cannot write to " + out, e);
         }
-        System.out.println(report);
-        System.err.println("calx: wrote " + out.resolve("model.json") + ", which "
-                + (training.model().validated()
-                        ? "beats the marks and can be armed"
-                        : "does not beat the marks significantly and can run in shadow mode only"));
-        return ExitCode.OK;
     }
 }

@@ -22,10 +22,9 @@ import org.calx.model.Currency;
  * Some business dates of the demo market with informed traders, in virtual time. It lists one product, with about that product's share of the orders.
  *
  * @param dailyProfits the option maker's P&L on each whole date, after fees and hedges, in dollars
- * @param spooferProfit the P&L of a {@link Spoofer}; 0 without one
- * @param spooferLots what it traded
+ * @param spoofer zeros without one
  */
-public record FlowTrial(List<Double> dailyProfits, double spooferProfit, long spooferLots) {
+public record FlowTrial(List<Double> dailyProfits, Spoofed spoofer) {
     /** The length of a business date. */
     public static final long DAY_NS = 20_000_000_000L;
 
@@ -34,30 +33,46 @@ public record FlowTrial(List<Double> dailyProfits, double spooferProfit, long sp
     private static final long START_NS = 1_785_000_000_000_000_000L;
     private static final ReferencePrices PRICES = ReferencePrices.builtIn();
 
+    /**
+     * What a {@link Spoofer} did.
+     *
+     * @param profit after fees, at the marks, in dollars
+     * @param tradedLots as the aggressor
+     * @param filledLots of the orders that it meant to cancel
+     */
+    public record Spoofed(double profit, long tradedLots, long filledLots) {}
+
     /** The maker with its default settings. */
     public static MakerSettings plain() {
         return MakerSettings.usual(List.of(DemoProduct.MAIN_MODEL));
     }
 
-    /** Settings with a model, and a limit on its shift that suits this market's large moves. */
+    /** Settings with a model, validated or not, and a limit on its shift that suits this market's large moves. */
     public static MakerSettings armed(MakerSettings settings, FlowModel model) {
         return Parameters.change(
-                settings, Map.of("flow.mode", "armed", "flow.max-shift", "0.2", FlowSettings.MODEL, model.json()));
+                settings,
+                Map.of(
+                        "flow.mode",
+                        "armed",
+                        "flow.max-shift",
+                        "0.2",
+                        FlowSettings.MODEL,
+                        model.withValidated(true).json()));
     }
 
     /** The same with the model that {@code calx bench maker-flow} has trained, for business dates of this length. */
     static MakerSettings trained(MakerSettings settings, long dayNs) {
         try (InputStream file = FlowTrial.class.getResourceAsStream("flow-model.json")) {
             FlowModel model = FlowModel.ofJson(new String(file.readAllBytes(), StandardCharsets.UTF_8));
-            double halfLifeSeconds = model.halfLifeSeconds() * dayNs / DAY_NS;
-            return armed(settings, model.withFilter(model.deviationPoints(), halfLifeSeconds, model.noisePoints()));
+            return armed(settings, model.slowed((double) dayNs / DAY_NS));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     /** The first date starts in the middle and does not count. */
-    public static FlowTrial run(long seed, int days, MakerSettings settings, DecisionLog log, boolean hasSpoofer) {
+    public static FlowTrial run(long seed, int days, MakerSettings settings, DecisionLog log, Spoofing spoofing) {
+        boolean hasSpoofer = spoofing != Spoofing.ABSENT;
         long[] nowNs = {0};
         List<Double> profits = new ArrayList<>();
         InProcessExchange exchange = new InProcessExchange(() -> START_NS + nowNs[0]);
@@ -77,7 +92,7 @@ public record FlowTrial(List<Double> dailyProfits, double spooferProfit, long sp
                         },
                         log,
                         List.of(DemoProduct.compute(1, PRICES.compute(DemoProduct.MAIN_MODEL))));
-                Spoofer spoofer = hasSpoofer ? new Spoofer(connector) : null) {
+                Spoofer spoofer = hasSpoofer ? new Spoofer(connector, spoofing) : null) {
             while (profits.size() <= days) {
                 nowNs[0] += STEP_NS;
                 market.doWork(nowNs[0]);
@@ -87,21 +102,11 @@ public record FlowTrial(List<Double> dailyProfits, double spooferProfit, long sp
             }
             return new FlowTrial(
                     List.copyOf(profits.subList(1, profits.size())),
-                    hasSpoofer ? spoofer.profit() : 0,
-                    hasSpoofer ? spoofer.tradedLots() : 0);
+                    hasSpoofer ? spoofer.result() : new Spoofed(0, 0, 0));
         }
     }
 
     public double mean() {
         return dailyProfits.stream().mapToDouble(Double::doubleValue).average().orElse(0);
-    }
-
-    /** The mean over the standard deviation between dates. */
-    public double perRisk() {
-        double mean = mean();
-        double squares = dailyProfits.stream()
-                .mapToDouble(each -> (each - mean) * (each - mean))
-                .sum();
-        return mean / Math.sqrt(squares / (dailyProfits.size() - 1));
     }
 }

@@ -11,8 +11,8 @@ import org.calx.view.InstrumentView;
 import org.calx.view.VenueMirror;
 
 /**
- * A simulated participant that tests the maker's order-flow model. It shows large orders on one side of some options,
- * cancels them, and trades the options on the other side. Then it does the opposite.
+ * A simulated participant that tests the maker's order-flow model. It shows large orders on one side of some options and
+ * their futures, trades the options on the other side, and cancels. Then it does the opposite.
  */
 final class Spoofer implements AutoCloseable {
     private static final long PHASE_NS = 1_500_000_000;
@@ -23,18 +23,24 @@ final class Spoofer implements AutoCloseable {
     private final VenueMirror venue = new VenueMirror(Detail.ORDERS);
     private final ExchangeClient client;
     private final OrderDesk desk;
+    private final Spoofing spoofing;
     private List<InstrumentView> options = List.of();
     private Side shown = Side.BUY;
     private long nextNs;
     private long tradedLots;
+    private long filledLots;
 
-    Spoofer(Connector connector) {
+    Spoofer(Connector connector, Spoofing spoofing) {
+        this.spoofing = spoofing;
         int accountId = DemoRoster.VISITOR.accountId();
         client = connector.connect(DemoRoster.VISITOR.senderId(), null);
         client.addReader(venue);
         client.addReader((_, _, _, event) -> {
             if (event instanceof ExchangeEvent.Trade trade && trade.aggressorAccountId() == accountId) {
                 tradedLots += trade.quantityLots();
+            }
+            if (event instanceof ExchangeEvent.Trade trade && trade.restingAccountId() == accountId) {
+                filledLots += trade.quantityLots();
             }
         });
         desk = new OrderDesk(client, accountId, venue, new DemoStatistics());
@@ -51,14 +57,14 @@ final class Spoofer implements AutoCloseable {
         if (options.isEmpty()) {
             show();
         } else {
-            client.massCancel(DemoRoster.VISITOR.accountId(), 0);
             options.forEach(option -> desk.takeAtMarket(option, shown.opposite(), TRADED_LOTS, desk.terms()));
+            client.massCancel(DemoRoster.VISITOR.accountId(), 0);
             options = List.of();
             shown = shown.opposite();
         }
     }
 
-    /** Joins the best price of the options nearest the money, and also sends orders that cannot fill. */
+    /** Picks the options nearest the money. */
     private void show() {
         options = venue.listings().live().stream()
                 .filter(each -> each.isOpen() && each.spec.isOption() && each.book.best(shown) != null)
@@ -66,21 +72,25 @@ final class Spoofer implements AutoCloseable {
                         each.spec.option().strikeMicros() - each.underlying().markMicros())))
                 .limit(OPTIONS)
                 .toList();
-        for (InstrumentView option : options) {
-            long ticks = option.book.best(shown).getKey();
-            desk.quote(option, shown, ticks, SHOWN_LOTS);
-            desk.take(option, shown, ticks, SHOWN_LOTS);
+        if (spoofing != Spoofing.NOWHERE) {
+            options.forEach(this::show);
+            options.stream().map(InstrumentView::underlying).distinct().forEach(this::show);
         }
     }
 
-    long tradedLots() {
-        return tradedLots;
+    /** Rests an order, and sends another that cannot fill. */
+    private void show(InstrumentView instrument) {
+        if (instrument.book.best(shown) != null) {
+            long ticks = instrument.book.best(shown).getKey() - (spoofing == Spoofing.AT_BEST ? 0 : shown.sign());
+            desk.quote(instrument, shown, ticks, SHOWN_LOTS);
+            desk.take(instrument, shown, ticks, SHOWN_LOTS);
+        }
     }
 
-    /** In dollars, at the marks. */
-    double profit() {
+    FlowTrial.Spoofed result() {
         long equityMicros = venue.accounts().get(DemoRoster.VISITOR.accountId()).equityMicros(Currency.USD);
-        return (double) (equityMicros - DemoRoster.VISITOR.usdMicros()) / Currency.MICROS;
+        return new FlowTrial.Spoofed(
+                (double) (equityMicros - DemoRoster.VISITOR.usdMicros()) / Currency.MICROS, tradedLots, filledLots);
     }
 
     @Override

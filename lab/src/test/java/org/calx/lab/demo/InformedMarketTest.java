@@ -19,7 +19,7 @@ class InformedMarketTest {
         Path file = folder.resolve("day.txt");
         MakerSettings settings = FlowTrial.trained(FlowTrial.plain(), FlowTrial.DAY_NS);
         try (Recording recording = Recording.create(file, settings)) {
-            FlowTrial.run(1, 3, settings, recording, false);
+            FlowTrial.run(1, 3, settings, recording, Spoofing.ABSENT);
         }
         List<String> lines = Files.readAllLines(file);
         assertThat(lines.getFirst()).contains(settings.tactics().flow().model().sha256());

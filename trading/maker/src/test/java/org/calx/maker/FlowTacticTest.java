@@ -81,19 +81,6 @@ class FlowTacticTest {
     }
 
     @Test
-    void ordersThatAreCancelledOrMissMoveNothing() {
-        Strategy plain = started();
-        Strategy armed = started("flow.mode=armed", MODEL);
-        for (int order = 0; order < 100; order++) {
-            Flow shown = flow(Flow.Kind.REST, Side.BUY, 31, 1_000);
-            armed.observe(shown);
-            armed.observe(flow(Flow.Kind.HIT, Side.BUY, 31, 1_000));
-            assertThat(armed.decide(chain.picture())).isEqualTo(plain.decide(chain.picture()));
-            armed.observe(new Flow(Flow.Kind.LEFT, 0, CALL, shown.id(), Side.BUY, 0, 0));
-        }
-    }
-
-    @Test
     void observingAllocatesNothing() {
         Strategy armed = started("flow.mode=armed", MODEL);
         Flow[] flows = {

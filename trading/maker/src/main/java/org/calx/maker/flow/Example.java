@@ -6,8 +6,8 @@ package org.calx.maker.flow;
  * @param laterPoints how far the marks' volatility at the option's moneyness and tenor had moved one horizon later
  */
 public record Example(FlowOrder order, double laterPoints) {
-    /** Positive where volatility went the order's way. */
+    /** Positive where volatility went the order's way from the maker's own value, which includes any shift that was armed. */
     double label() {
-        return order.sign * laterPoints;
+        return order.sign * (laterPoints - order.observedPoints) + order.get(Factor.EDGE);
     }
 }

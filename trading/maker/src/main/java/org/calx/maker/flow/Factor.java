@@ -1,5 +1,8 @@
 package org.calx.maker.flow;
 
+import java.util.EnumSet;
+import java.util.Set;
+
 /** What a model knows about an order that has traded an option. Signed factors are positive where they agree with the order. */
 public enum Factor {
     /** The log of the traded lots. */
@@ -27,5 +30,10 @@ public enum Factor {
     /** Recent net lots bought in the product's futures. */
     FUTURE_TRADES,
     /** The future's move since the maker's last cycle, in ticks. */
-    FUTURE_MOVE
+    FUTURE_MOVE;
+
+    /** Those that describe executed orders. The others read the book, so an order that is later cancelled can change them for free. */
+    public static Set<Factor> executed() {
+        return EnumSet.complementOf(EnumSet.of(DEPTH, FUTURE_ORDERS, FUTURE_MOVE));
+    }
 }

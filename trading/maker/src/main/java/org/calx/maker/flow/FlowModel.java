@@ -72,7 +72,18 @@ public record FlowModel(
 
     public FlowModel withFilter(double newDeviationPoints, double newHalfLifeSeconds, double newNoisePoints) {
         return new FlowModel(
-                zeroPoints, rangePoints, newDeviationPoints, newHalfLifeSeconds, newNoisePoints, validated, trees);
+                zeroPoints,
+                rangePoints,
+                Math.clamp(newDeviationPoints, MIN, MAX),
+                Math.clamp(newHalfLifeSeconds, MIN, MAX),
+                Math.clamp(newNoisePoints, MIN, MAX),
+                validated,
+                trees);
+    }
+
+    /** The same model for a market in which everything takes {@code factor} times as long. */
+    public FlowModel slowed(double factor) {
+        return withFilter(deviationPoints, halfLifeSeconds * factor, noisePoints);
     }
 
     public FlowModel withValidated(boolean isValidated) {

@@ -1,5 +1,8 @@
 package org.calx.maker.flow;
 
+import java.util.EnumSet;
+import java.util.Set;
+
 /**
  * Boosted trees of depth 3 in flat arrays. They estimate how far volatility will move an order's way, in points.
  *
@@ -34,6 +37,17 @@ public record OrderTrees(double base, int[] factors, float[] thresholds, float[]
         if (!isValid) {
             throw new IllegalArgumentException("the trees are malformed, or more than " + MAX_TREES);
         }
+    }
+
+    /** The factors that some tree splits on. */
+    public Set<Factor> used() {
+        Set<Factor> used = EnumSet.noneOf(Factor.class);
+        for (int split = 0; split < factors.length; split++) {
+            if (thresholds[split] != Float.MAX_VALUE) {
+                used.add(Factor.values()[factors[split]]);
+            }
+        }
+        return used;
     }
 
     public double estimate(FlowOrder order) {

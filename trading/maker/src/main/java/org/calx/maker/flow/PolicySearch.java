@@ -13,6 +13,9 @@ public final class PolicySearch {
     private static final double EXPLORATION = 0.5;
     private static final double STEP = 0.5;
 
+    /** A long search in a noisy market drifts, and must stay a valid model. */
+    private static final double MAX_LOG_FACTOR = 4;
+
     /** Runs one episode. */
     @FunctionalInterface
     public interface Market {
@@ -22,7 +25,7 @@ public final class PolicySearch {
 
     private PolicySearch() {}
 
-    /** Runs two episodes for each step. */
+    /** Runs two episodes for each step. The result is not validated. */
     public static FlowModel improve(FlowModel start, Market market, int steps, long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         double[] policy = new double[DIMENSIONS];
@@ -42,13 +45,19 @@ public final class PolicySearch {
     private static FlowModel model(FlowModel start, double[] policy, double[] change, int sign) {
         double[] at = new double[DIMENSIONS];
         Arrays.setAll(at, each -> policy[each] + sign * change[each]);
-        return new FlowModel(
+        FlowModel weights = new FlowModel(
                 start.zeroPoints() + at[0] * start.rangePoints() / 4,
-                start.rangePoints() * StrictMath.exp(at[1]),
-                start.deviationPoints() * StrictMath.exp(at[2]),
-                start.halfLifeSeconds() * StrictMath.exp(at[3]),
-                start.noisePoints(),
-                start.validated(),
+                start.rangePoints() * factor(at[1]),
+                1,
+                1,
+                1,
+                false,
                 start.trees());
+        return weights.withFilter(
+                start.deviationPoints() * factor(at[2]), start.halfLifeSeconds() * factor(at[3]), start.noisePoints());
+    }
+
+    private static double factor(double log) {
+        return StrictMath.exp(Math.clamp(log, -MAX_LOG_FACTOR, MAX_LOG_FACTOR));
     }
 }

@@ -32,6 +32,9 @@ public final class SurfaceFilter {
 
     /** Lets time pass. @param newMarkPoints the product's at-the-money volatility by the marks */
     public void advance(long timeNs, double newMarkPoints) {
+        if (timeNs <= nowNs && newMarkPoints == markPoints) {
+            return;
+        }
         double seconds = Math.max(0, timeNs - nowNs) / 1e9;
         double news =
                 Double.isNaN(markPoints) ? 0 : (newMarkPoints - markPoints) / (NEWS_SHARE * model.deviationPoints());
@@ -58,9 +61,13 @@ public final class SurfaceFilter {
      * @return how far the volatility of its option moved, in points
      */
     public double add(FlowOrder order) {
+        return add(order, model.weight(order));
+    }
+
+    double add(FlowOrder order, double weight) {
         advance(order.timeNs, order.markPoints);
         double surprise = order.observedPoints - points(order.moneyness, order.tenor);
-        lastWeight = surprise * order.sign > 0 ? model.weight(order) : 0;
+        lastWeight = surprise * order.sign > 0 ? weight : 0;
         double variance = model.noisePoints() * model.noisePoints() + surprise * surprise;
         return update(order.moneyness, order.tenor, surprise, variance, lastWeight);
     }

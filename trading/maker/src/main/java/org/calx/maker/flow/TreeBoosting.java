@@ -6,7 +6,7 @@ import static org.calx.maker.flow.OrderTrees.SPLITS;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Set;
 
 /** Fits {@link OrderTrees} by least-squares gradient boosting on quantile bins (Friedman, 2001). */
 public final class TreeBoosting {
@@ -19,19 +19,23 @@ public final class TreeBoosting {
     /** A split must reduce the squared error by this many variances. Labels are mostly noise, and the best of many splits always fits some. */
     private static final double MIN_GAIN = 12;
 
+    private final int[] allowed;
     private final float[][] bounds = new float[FACTORS][BINS - 1];
     private final byte[][] bins;
     private final double[] residuals;
     private final int[] nodes;
+    private final int[] scratch;
     private final int[] factors = new int[TREES * SPLITS];
     private final float[] thresholds = new float[TREES * SPLITS];
     private final float[] leaves = new float[TREES * LEAVES];
 
-    private TreeBoosting(List<Example> examples) {
+    private TreeBoosting(List<Example> examples, Set<Factor> candidates) {
+        allowed = candidates.stream().mapToInt(Factor::ordinal).sorted().toArray();
         residuals = examples.stream().mapToDouble(Example::label).toArray();
         nodes = new int[residuals.length];
+        scratch = new int[residuals.length];
         bins = new byte[FACTORS][residuals.length];
-        for (int factor = 0; factor < FACTORS; factor++) {
+        for (int factor : allowed) {
             float[] values = new float[residuals.length];
             for (int row = 0; row < values.length; row++) {
                 values[row] = examples.get(row).order().factors[factor];
@@ -48,8 +52,8 @@ public final class TreeBoosting {
     }
 
     /** @param examples at least one */
-    public static OrderTrees fit(List<Example> examples) {
-        TreeBoosting boosting = new TreeBoosting(examples);
+    public static OrderTrees fit(List<Example> examples, Set<Factor> candidates) {
+        TreeBoosting boosting = new TreeBoosting(examples, candidates);
         double base = Arrays.stream(boosting.residuals).average().orElseThrow();
         Arrays.setAll(boosting.residuals, row -> boosting.residuals[row] - base);
         for (int tree = 0; tree < TREES; tree++) {
@@ -76,17 +80,27 @@ public final class TreeBoosting {
         Arrays.setAll(residuals, row -> residuals[row] - leaves[tree * LEAVES + nodes[row] - SPLITS]);
     }
 
+    private int[] rowsOf(int node) {
+        int count = 0;
+        for (int row = 0; row < nodes.length; row++) {
+            scratch[count] = row;
+            count += nodes[row] == node ? 1 : 0;
+        }
+        return Arrays.copyOf(scratch, count);
+    }
+
     /** Where no split gains enough, all rows go left. */
     private void split(int tree, int node, double minGain) {
-        int[] rows = IntStream.range(0, nodes.length)
-                .filter(row -> nodes[row] == node)
-                .toArray();
-        double total = Arrays.stream(rows).mapToDouble(row -> residuals[row]).sum();
+        int[] rows = rowsOf(node);
+        double total = 0;
+        for (int row : rows) {
+            total += residuals[row];
+        }
         double minRows = Math.max(MIN_LEAF_ROWS, MIN_LEAF_SHARE * nodes.length);
         double best = total * total / Math.max(1, rows.length) + minGain;
         int bestFactor = 0;
         int bestBin = BINS;
-        for (int factor = 0; factor < FACTORS; factor++) {
+        for (int factor : allowed) {
             double[] sums = new double[BINS];
             int[] counts = new int[BINS];
             for (int row : rows) {
