@@ -76,12 +76,15 @@ final class Spoofer implements AutoCloseable {
             options.forEach(this::show);
             options.stream().map(InstrumentView::underlying).distinct().forEach(this::show);
         }
+        if (spoofing == Spoofing.FLASHED) {
+            client.massCancel(DemoRoster.VISITOR.accountId(), 0);
+        }
     }
 
     /** Rests an order, and sends another that cannot fill. */
     private void show(InstrumentView instrument) {
         if (instrument.book.best(shown) != null) {
-            long ticks = instrument.book.best(shown).getKey() - (spoofing == Spoofing.AT_BEST ? 0 : shown.sign());
+            long ticks = instrument.book.best(shown).getKey() - (spoofing == Spoofing.BEHIND_BEST ? shown.sign() : 0);
             desk.quote(instrument, shown, ticks, SHOWN_LOTS);
             desk.take(instrument, shown, ticks, SHOWN_LOTS);
         }

@@ -6,7 +6,9 @@ public enum Spoofing {
     ABSENT,
     /** The control: it makes the same trades and places nothing. */
     NOWHERE,
-    /** A tick behind the best price, where they rarely fill. */
+    /** At the best price, and cancelled before anybody can fill them. */
+    FLASHED,
+    /** A tick behind the best price, where only a sweep fills them. */
     BEHIND_BEST,
     /** At the best price, where some fill, so the program also makes a market. */
     AT_BEST

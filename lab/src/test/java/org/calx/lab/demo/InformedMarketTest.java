@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.calx.maker.DecisionLog;
 import org.calx.maker.FlowExamples;
 import org.calx.maker.MakerSettings;
 import org.calx.maker.Recording;
@@ -14,6 +15,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class InformedMarketTest {
+    @Test
+    void ordersThatAreCancelledUnfilledEarnExactlyNothingFromAnArmedMaker() {
+        MakerSettings armed = FlowTrial.trained(FlowTrial.plain(), FlowTrial.DAY_NS);
+        FlowTrial control = FlowTrial.run(1, 1, armed, DecisionLog.NONE, Spoofing.NOWHERE);
+        assertThat(control.spoofer().tradedLots()).isPositive();
+        assertThat(FlowTrial.run(1, 1, armed, DecisionLog.NONE, Spoofing.FLASHED))
+                .isEqualTo(control);
+    }
+
     @Test
     void anArmedMakerReplaysFromItsRecordingAloneAndOnlyWithItsFlow(@TempDir Path folder) throws IOException {
         Path file = folder.resolve("day.txt");
