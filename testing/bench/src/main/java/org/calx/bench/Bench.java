@@ -11,6 +11,7 @@ import picocli.CommandLine.Command;
         subcommands = {
             MatchingBench.class,
             CoreBench.class,
+            InstructionsBench.class,
             BuildsBench.class,
             RoundtripBench.class,
             FailoverBench.class,

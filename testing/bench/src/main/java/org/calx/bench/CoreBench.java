@@ -58,6 +58,9 @@ final class CoreBench implements Callable<Integer> {
     @Option(names = "--case", description = "Print only this case. May be repeated.")
     private List<String> wanted = List.of();
 
+    @Option(names = "--percent-margin", description = "Margin by a percentage, like the peer, instead of 16 scenarios.")
+    private boolean isPercentMargin;
+
     @Option(names = "--no-peer", description = "Run without exchange-core.")
     private boolean isAlone;
 
@@ -111,7 +114,7 @@ final class CoreBench implements Callable<Integer> {
     }
 
     private void run(Case measuredCase, Conditions conditions) throws IOException {
-        CoreVenue venue = new CoreVenue();
+        CoreVenue venue = isPercentMargin ? CoreVenue.withPercentMargin() : new CoreVenue();
         CoreWorkload workload = CoreWorkload.of(seed, commands, CoreVenue.TABLE_SIZE, measuredCase.aggressivePercent);
         try (CorePeer peer = isAlone ? CorePeer.none("--no-peer") : CorePeer.of(workload, peerHome, peerJava)) {
             Measured measured = measure(venue, workload, peer);
@@ -148,7 +151,7 @@ final class CoreBench implements Callable<Integer> {
     }
 
     /** {@link CoreBuild} calls this by its name, in every build. */
-    private static long run(CoreVenue venue, CoreWorkload workload) {
+    static long run(CoreVenue venue, CoreWorkload workload) {
         long given = 0;
         for (int i = 0; i < workload.size(); i++) {
             given += venue.give(workload, i);
@@ -176,6 +179,7 @@ final class CoreBench implements Callable<Integer> {
         JsonLine line = new JsonLine()
                 .put("bench", "core")
                 .put("case", measuredCase.label())
+                .put("margin", isPercentMargin ? "percent" : "portfolio")
                 .put("unit", "ns/command")
                 .put("ours", ours(measured));
         peer.tell(line, MatchingSummary.median(measured.nsPerCommand));

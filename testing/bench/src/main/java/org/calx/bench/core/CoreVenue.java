@@ -1,20 +1,24 @@
 package org.calx.bench.core;
 
+import java.util.List;
 import org.calx.core.contract.NumericBounds;
 import org.calx.core.engine.CommandHeader;
 import org.calx.core.engine.Exchange;
 import org.calx.core.trading.OrderEntry;
 import org.calx.model.Currency;
 import org.calx.model.InstrumentSpec;
+import org.calx.model.MarginPolicy;
 import org.calx.model.MarketPhase;
 import org.calx.model.MarketSpec;
 import org.calx.model.OperatorCommand;
 import org.calx.model.OrderType;
+import org.calx.model.PolicyKind;
 import org.calx.model.ProductClass;
 import org.calx.model.ProductParameters;
 import org.calx.model.ProductSpec;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.SenderRole;
+import org.calx.model.ShortOptionMethod;
 import org.calx.model.Side;
 import org.calx.model.TimeInForce;
 import org.calx.model.VenueLimits;
@@ -76,6 +80,22 @@ public final class CoreVenue {
                             Math.min(DEPOSIT_MICROS, NumericBounds.MAX_CASH_MICROS / limits.maxAccounts())));
         }
         setPhase(MarketPhase.OPEN);
+    }
+
+    /** Opens the venue with a margin of 10 % of each lot's value instead of scenarios. */
+    public static CoreVenue withPercentMargin() {
+        CoreVenue venue = new CoreVenue();
+        venue.operate(new OperatorCommand.SetMarginPolicy(new MarginPolicy(
+                PRODUCT,
+                PolicyKind.PERCENT,
+                0,
+                ShortOptionMethod.SUM,
+                MarginPolicy.SPAN_SCENARIOS,
+                1_000,
+                false,
+                15_000,
+                List.of())));
+        return venue;
     }
 
     /** Sets how far from the mark orders may be, how large, and how large positions. */

@@ -1,0 +1,2 @@
+/** Counts machine instructions by single-stepping, for machines without hardware counters. */
+package org.calx.bench.steps;
