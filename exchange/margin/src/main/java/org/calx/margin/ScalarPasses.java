@@ -45,6 +45,24 @@ final class ScalarPasses implements ScenarioPasses {
     }
 
     @Override
+    public long addOrderAndWorst(long[] totals, long[] losses, int offset, int sign, long lossAtOnce, long lots) {
+        long flip = sign >> 1;
+        long atOnce = lossAtOnce - flip;
+        long worst = addFourAndWorst(totals, 0, losses, offset, flip, atOnce, lots);
+        worst = Math.max(worst, addFourAndWorst(totals, 4, losses, offset + 4, flip, atOnce, lots));
+        worst = Math.max(worst, addFourAndWorst(totals, 8, losses, offset + 8, flip, atOnce, lots));
+        return Math.max(worst, addFourAndWorst(totals, 12, losses, offset + 12, flip, atOnce, lots));
+    }
+
+    private static long addFourAndWorst(
+            long[] totals, int at, long[] losses, int offset, long flip, long atOnce, long lots) {
+        long worst = totals[at] += lots * Math.max(0, (losses[offset] ^ flip) + atOnce);
+        worst = Math.max(worst, totals[at + 1] += lots * Math.max(0, (losses[offset + 1] ^ flip) + atOnce));
+        worst = Math.max(worst, totals[at + 2] += lots * Math.max(0, (losses[offset + 2] ^ flip) + atOnce));
+        return Math.max(worst, totals[at + 3] += lots * Math.max(0, (losses[offset + 3] ^ flip) + atOnce));
+    }
+
+    @Override
     public long worst(long[] positions, int at, long[] orders, int ordersAt) {
         return Math.max(
                 Math.max(

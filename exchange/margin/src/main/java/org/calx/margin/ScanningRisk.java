@@ -22,6 +22,9 @@ public final class ScanningRisk {
     /** The row in which no price moves. */
     public static final int AT_ONCE = ScenarioArray.SCENARIOS;
 
+    /** The position losses to pass with a vector that has positions and orders together. Never written. */
+    static final long[] NO_LOSSES = new long[ROWS];
+
     private static final ScenarioPasses PASSES = ScenarioPasses.fastest();
 
     private ScanningRisk() {}
@@ -64,6 +67,17 @@ public final class ScanningRisk {
             long[] orders, int at, long[] losses, int offset, int sign, long lossAtOnce, long lots) {
         PASSES.addOrder(orders, at, losses, offset, sign, lossAtOnce, lots);
         orders[at + AT_ONCE] += lots * orZero(lossAtOnce);
+    }
+
+    /**
+     * {@link #addOrder} and {@link #worstLoss} in one pass.
+     *
+     * @param totals one vector of position losses and order losses together
+     */
+    public static long addOrderAndWorstLoss(
+            long[] totals, long[] losses, int offset, int sign, long lossAtOnce, long lots) {
+        long atOnce = totals[AT_ONCE] += lots * Math.max(0, lossAtOnce);
+        return Math.max(Math.max(0, atOnce), PASSES.addOrderAndWorst(totals, losses, offset, sign, lossAtOnce, lots));
     }
 
     /**

@@ -21,6 +21,16 @@ public interface ScenarioPasses {
     /** Adds {@code lots} times what each scenario and the loss at once take from an order together, if it is a loss. */
     void addOrder(long[] orders, int at, long[] losses, int offset, int sign, long lossAtOnce, long lots);
 
+    /**
+     * {@link #addOrder} and {@link #worst} in one pass, of a single vector for positions and orders.
+     *
+     * @return its largest loss with the order, which may be a gain
+     */
+    default long addOrderAndWorst(long[] totals, long[] losses, int offset, int sign, long lossAtOnce, long lots) {
+        addOrder(totals, 0, losses, offset, sign, lossAtOnce, lots);
+        return worst(ScanningRisk.NO_LOSSES, 0, totals, 0);
+    }
+
     /** The largest sum of a position loss and an order loss, which may be a gain. */
     long worst(long[] positions, int at, long[] orders, int ordersAt);
 

@@ -45,11 +45,10 @@ final class InstructionsBench implements Callable<Integer> {
         SingleSteps steps = new SingleSteps();
         CoreVenue venue = isPercentMargin ? CoreVenue.withPercentMargin() : new CoreVenue();
         for (int seed = -warmups; seed < 0; seed++) {
-            CoreBench.run(venue, workload(seed, WARMUP_COMMANDS));
+            work(venue, seed, WARMUP_COMMANDS).run();
         }
-        CoreWorkload workload = workload(1, commands);
         long before = venue.events().commands();
-        Map<String, Long> stacks = steps.count(() -> CoreBench.run(venue, workload));
+        Map<String, Long> stacks = steps.count(work(venue, 1, commands));
         venue.audit();
         if (stacksFile != null) {
             Files.write(
@@ -62,8 +61,9 @@ final class InstructionsBench implements Callable<Integer> {
         return 0;
     }
 
-    private CoreWorkload workload(long seed, int size) {
-        return CoreWorkload.of(seed, size, CoreVenue.TABLE_SIZE, aggressivePercent);
+    private Runnable work(CoreVenue venue, long seed, int size) {
+        CoreWorkload workload = CoreWorkload.of(seed, size, CoreVenue.TABLE_SIZE, aggressivePercent);
+        return () -> CoreBench.run(venue, workload);
     }
 
     private JsonLine line(Map<String, Long> stacks, long counted) {

@@ -186,7 +186,11 @@ public final class Backlog {
         for (int at = table.rows().firstPosition(row); at != Positions.NONE; at = positions.nextOfMargin(at)) {
             Instrument instrument = instruments.row(positions.instrumentId(at));
             long lots = positions.lots(at);
-            table.sumPosition(row, rates.losses(), instruments.riskArrays().offset(instrument.id(), rating), lots);
+            table.addPosition(
+                    table.rows().get(row),
+                    rates.losses(),
+                    instruments.riskArrays().offset(instrument.id(), rating),
+                    lots);
             if (instrument.isSpecial()) {
                 table.policies().addPosition(at, lots);
             }

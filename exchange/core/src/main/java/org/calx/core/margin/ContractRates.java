@@ -34,6 +34,13 @@ public final class ContractRates {
         return instruments.riskArrays().offset(instrumentId, rating(accountId));
     }
 
+    /** The most that a lot of a future counts for, by its array or its percentage. @param sign +1 if it is long, −1 if short */
+    long worstLotMicros(int accountId, Instrument instrument, int sign) {
+        return instrument.product().isPercent()
+                ? Math.abs(instruments.riskArrays().others().percentMicros(instrument.id(), rating(accountId)))
+                : instruments.riskArrays().worstMicros(arrayOffset(accountId, instrument.id()), sign);
+    }
+
     Rating rating(int accountId) {
         return accounts.risk(accountId).rating();
     }

@@ -22,7 +22,7 @@ final class Contributions {
         this.rates = rates;
     }
 
-    /** Adds an order's contribution to the scanning vectors of its row, or takes it away with negative lots. */
+    /** Adds an order's contribution to the scanning vector of its row, or takes it away with negative lots. */
     void addOrder(int row, Side side, long priceTicks, long lots) {
         addOrder(table.rows().of(row), row, instruments.row(positions.instrumentId(row)), side, priceTicks, lots);
     }
@@ -30,10 +30,15 @@ final class Contributions {
     /** The same where margin row and instrument are at hand. */
     void addOrder(MarginRow margin, int row, Instrument instrument, Side side, long priceTicks, long lots) {
         long lossAtOnce = ContractRates.lossAtOnceMicros(instrument, side.sign(), priceTicks);
-        int offset = rates.arrayOffset(margin.accountId, instrument.id());
+        if (margin.isPercent) {
+            table.policies().percents().addOrder(margin, row, instrument.id(), side.sign(), lossAtOnce, lots);
+            table.addAtOnce(margin, lossAtOnce, lots);
+            return;
+        }
         if (instrument.isSpecial()) {
             table.policies().addOrder(row, side.sign(), lossAtOnce, lots);
         }
+        int offset = rates.arrayOffset(margin.accountId, instrument.id());
         table.addOrder(margin, rates.losses(), offset, side.sign(), lossAtOnce, lots);
     }
 
@@ -71,7 +76,7 @@ final class Contributions {
                 lots);
     }
 
-    /** Adds signed lots to the vector of position losses of their row. */
+    /** Adds signed lots to the scanning vector of their row. */
     void addPosition(int row, long lots) {
         addPosition(table.rows().of(row), row, instruments.row(positions.instrumentId(row)), lots);
     }
@@ -79,7 +84,9 @@ final class Contributions {
     /** The same where margin row and instrument are at hand. */
     void addPosition(MarginRow margin, int row, Instrument instrument, long lots) {
         table.addPosition(margin, rates.losses(), rates.arrayOffset(margin.accountId, instrument.id()), lots);
-        if (instrument.isSpecial()) {
+        if (margin.isPercent) {
+            table.policies().percents().recount(margin, row, instrument.id());
+        } else if (instrument.isSpecial()) {
             table.policies().addPosition(row, lots);
         }
     }

@@ -10,7 +10,7 @@ import org.calx.margin.ScanningRisk;
 import org.calx.model.Currency;
 
 /**
- * What each account needs in each product, kept up to date with every order and fill: two vectors of scanning risk, the reaches
+ * What each account needs in each product, kept up to date with every order and fill: a vector of scanning risk, the reaches
  * of the flat calendar bound, the deltas of {@link SpreadBoxes}. A row is made at the account's first order in the product and
  * kept.
  */
@@ -20,10 +20,11 @@ final class MarginTable {
 
     static final int INITIAL_ROWS = 256;
 
+    /** The kernels take position losses and order losses apart; a row has both in one vector, and passes this as the other. */
+    private static final long[] NO_LOSSES = new long[ScanningRisk.ROWS];
+
     private final Positions positions;
     private final MarginRows rows;
-    private long[] positionLosses = new long[INITIAL_ROWS * ScanningRisk.ROWS];
-    private long[] orderLosses = new long[INITIAL_ROWS * ScanningRisk.ROWS];
     private final SpreadBoxes boxes = new SpreadBoxes(INITIAL_ROWS);
     private final Reaches reaches;
     private final PriceRisks risks;
@@ -56,9 +57,7 @@ final class MarginTable {
             return row;
         }
         row = rows.add(accountId, productId);
-        if (row * ScanningRisk.ROWS == orderLosses.length) {
-            grow(2 * row);
-        }
+        boxes.makeRoomFor(row);
         keep(rows.get(row));
         return row;
     }
@@ -66,6 +65,7 @@ final class MarginTable {
     /** Begins or ends to keep what the row's product has beyond scanning and flat charges. */
     private void keep(MarginRow row) {
         row.isBoxed = row.product.isBoxed();
+        row.isPercent = row.product.isPercent();
         if (row.isBoxed) {
             boxes.keep(row.number);
         }
@@ -83,12 +83,12 @@ final class MarginTable {
 
     /** The credit on consumed delta that is the row's, which has no order more than it has. */
     long creditMicros(int row, long consumed, long units, long capMicros) {
-        return risks.find(row, positionLosses) ? risks.creditMicros(row, consumed, units, capMicros) : 0;
+        return risks.find(row) ? risks.creditMicros(row, consumed, units, capMicros) : 0;
     }
 
     /** The same with one more order in a future. */
     long creditWithMicros(int row, int offset, int sign, long lots, long consumed, long units, long capMicros) {
-        return risks.creditWithMicros(row, positionLosses, offset, sign, lots, consumed, units, capMicros);
+        return risks.creditWithMicros(row, offset, sign, lots, consumed, units, capMicros);
     }
 
     /** What spreads with other products take off the row, of {@link Credits}. */
@@ -105,6 +105,7 @@ final class MarginTable {
         keep(rows.get(row));
         rows.get(row).credit = 0;
         rows.get(row).stale = true;
+        rows.get(row).isPercentSummed = false;
         for (int at = rows.firstPosition(row);
                 rows.get(row).isBoxed && at != Positions.NONE;
                 at = positions.nextOfMargin(at)) {
@@ -114,27 +115,26 @@ final class MarginTable {
         }
     }
 
-    /** Makes both vectors zero. */
+    /** Makes the vector zero. */
     void clearLosses(int row) {
-        Arrays.fill(positionLosses, row * ScanningRisk.ROWS, (row + 1) * ScanningRisk.ROWS, 0);
-        Arrays.fill(orderLosses, row * ScanningRisk.ROWS, (row + 1) * ScanningRisk.ROWS, 0);
+        Arrays.fill(rows.get(row).losses, 0);
         risks.clearLosses(row);
         policies.clear(row);
         invalidate(row);
     }
 
-    /** Adds signed lots to the vector of position losses. */
+    /** Adds signed lots to the row's vector. */
     void addPosition(MarginRow row, long[] losses, int offset, long lots) {
-        sumPosition(row.number, losses, offset, lots);
+        if (row.isBoxed) {
+            risks.addPosition(row.number, losses, offset, lots);
+        }
+        if (!row.isPercent) {
+            ScanningRisk.addPosition(row.losses, 0, losses, offset, lots);
+        }
         invalidate(row);
     }
 
-    /** The same after {@link #clearLosses}, before anything is asked of the row. */
-    void sumPosition(int row, long[] losses, int offset, long lots) {
-        ScanningRisk.addPosition(positionLosses, row * ScanningRisk.ROWS, losses, offset, lots);
-    }
-
-    /** Adds an order to the vector of order losses, or takes it away with negative lots; the reach must have been changed. */
+    /** Adds an order to the row's vector, or takes it away with negative lots; the reach must have been changed. */
     void addOrder(MarginRow row, long[] losses, int offset, int sign, long lossAtOnce, long lots) {
         if (row.isBoxed) {
             risks.addOrder(row.number, losses, offset, sign, lots);
@@ -143,13 +143,19 @@ final class MarginTable {
             takeOverPreview(row);
         } else {
             row.stale = true;
-            ScanningRisk.addOrder(orderLosses, row.number * ScanningRisk.ROWS, losses, offset, sign, lossAtOnce, lots);
+            row.worstLoss = ScanningRisk.addOrderAndWorstLoss(row.losses, losses, offset, sign, lossAtOnce, lots);
         }
         preview.forget();
     }
 
+    /** The same in a row by a percentage, which has no scenarios. */
+    void addAtOnce(MarginRow row, long lossAtOnce, long lots) {
+        row.losses[ScanningRisk.AT_ONCE] += lots * Math.max(0, lossAtOnce);
+        invalidate(row);
+    }
+
     private void takeOverPreview(MarginRow row) {
-        System.arraycopy(preview.orderLosses, 0, orderLosses, row.number * ScanningRisk.ROWS, ScanningRisk.ROWS);
+        System.arraycopy(preview.losses, 0, row.losses, 0, ScanningRisk.ROWS);
         row.worstLoss = preview.worstLossMicros;
         row.requirement = preview.requirementMicros;
         row.stale = preview.requirementMicros == OrderPreview.UNKNOWN && !row.isBoxed;
@@ -159,29 +165,21 @@ final class MarginTable {
 
     /** Takes out what two orders add too much of which one cancels the other, or with a sign of −1 puts it back. */
     void addPair(int row, long[] losses, int offset, long[] pair, int sign) {
-        ScanningRisk.addPair(orderLosses, row * ScanningRisk.ROWS, losses, offset, pair, sign);
+        ScanningRisk.addPair(rows.get(row).losses, 0, losses, offset, pair, sign);
         invalidate(row);
     }
 
     /** Takes out what the two legs of orders in spreads add too much, or puts it back with negative lots. */
     void addSpread(int row, long[] losses, int[] offsets, int sign, long firstAtOnce, long secondAtOnce, long lots) {
         ScanningRisk.addSpread(
-                orderLosses,
-                row * ScanningRisk.ROWS,
-                losses,
-                offsets[0],
-                offsets[1],
-                sign,
-                firstAtOnce,
-                secondAtOnce,
-                lots);
+                rows.get(row).losses, 0, losses, offsets[0], offsets[1], sign, firstAtOnce, secondAtOnce, lots);
         invalidate(row);
     }
 
     /** Takes out what the orders of a quote group add beyond its cap, or with a sign of −1 puts it back. */
     void takeOut(int row, QuoteSum sum, int sign) {
         for (int s = 0; s < ScanningRisk.ROWS; s++) {
-            orderLosses[row * ScanningRisk.ROWS + s] -= sign * sum.excessMicros(s);
+            rows.get(row).losses[s] -= sign * sum.excessMicros(s);
         }
         policies.options().takeOut(row, sign * sum.moreThanAtOnceMicros());
         invalidate(row);
@@ -205,10 +203,12 @@ final class MarginTable {
 
     /** Something that the row's requirement depends on has changed. */
     void invalidate(int row) {
+        rows.get(row).isPercentSummed = false;
         invalidate(rows.get(row));
     }
 
     private void invalidate(MarginRow row) {
+        row.worstLoss = MarginRow.UNKNOWN;
         row.stale = true;
         if (row.isBoxed) {
             risks.invalidate(row.number);
@@ -254,7 +254,7 @@ final class MarginTable {
         if (policies.isIn(row.productId)) {
             return policies.requirementMicros(number, charges, more - creditMicros, concentrationMicros(row));
         }
-        long charged = Math.addExact(row.worstLoss, more);
+        long charged = Math.addExact(worstLoss(row), more);
         return Math.addExact(Math.max(charged - creditMicros, atOnceMicros(number)), concentrationMicros(row));
     }
 
@@ -266,15 +266,23 @@ final class MarginTable {
         }
         update(row);
         long required = row.isBoxed ? requirementMicros(number, 0) : row.requirement;
-        return row.worstLoss > 0 || required > 0;
+        return worstLoss(row) > 0 || required > 0;
     }
 
     private void update(MarginRow row) {
         if (row.stale) {
-            row.worstLoss = ScanningRisk.worstLoss(positionLosses, orderLosses, row.number * ScanningRisk.ROWS);
-            row.requirement = Math.addExact(row.worstLoss, calendarMicros(row) + concentrationMicros(row));
+            long required = row.isPercent ? policies.percents().requirementMicros(row) : worstLoss(row);
+            long calendar = row.isPercent ? 0 : calendarMicros(row);
+            row.requirement = Math.addExact(required, calendar + concentrationMicros(row));
             row.stale = false;
         }
+    }
+
+    private static long worstLoss(MarginRow row) {
+        if (row.worstLoss == MarginRow.UNKNOWN) {
+            row.worstLoss = ScanningRisk.worstLoss(NO_LOSSES, row.losses, 0);
+        }
+        return row.worstLoss;
     }
 
     private long calendarMicros(MarginRow row) {
@@ -288,18 +296,17 @@ final class MarginTable {
 
     /** What the row's orders may lose at once. */
     long atOnceMicros(int row) {
-        return orderLosses[row * ScanningRisk.ROWS + ScanningRisk.AT_ONCE];
+        return rows.get(row).losses[ScanningRisk.AT_ONCE];
     }
 
     /** The row's worst loss over the scenarios alone. */
     long worstScenarioMicros(int row) {
-        int at = row * ScanningRisk.ROWS;
-        return ScanningRisk.worstScenario(positionLosses, at, orderLosses, at);
+        return ScanningRisk.worstScenario(NO_LOSSES, 0, rows.get(row).losses, 0);
     }
 
     /** The same with the order of {@link #scanningWithMicros}, which must have been asked just before. */
-    long worstScenarioWithMicros(int row) {
-        return ScanningRisk.worstScenario(positionLosses, row * ScanningRisk.ROWS, preview.orderLosses, 0);
+    long worstScenarioWithMicros() {
+        return ScanningRisk.worstScenario(NO_LOSSES, 0, preview.losses, 0);
     }
 
     /**
@@ -308,15 +315,7 @@ final class MarginTable {
      */
     long scanningWithMicros(int row, long[] losses, int offset, int sign, long lossAtOnce, long lots) {
         long scanning = ScanningRisk.worstLossWith(
-                positionLosses,
-                orderLosses,
-                row * ScanningRisk.ROWS,
-                losses,
-                offset,
-                sign,
-                lossAtOnce,
-                lots,
-                preview.orderLosses);
+                NO_LOSSES, rows.get(row).losses, 0, losses, offset, sign, lossAtOnce, lots, preview.losses);
         preview.set(row, offset, sign, lossAtOnce, lots, scanning);
         boxes.forgetWith();
         risks.forgetWith();
@@ -330,13 +329,13 @@ final class MarginTable {
 
     /** What the orders may lose at once with the order of {@link #scanningWithMicros}, which must have been asked just before. */
     long atOnceWithMicros() {
-        return preview.orderLosses[ScanningRisk.AT_ONCE];
+        return preview.losses[ScanningRisk.AT_ONCE];
     }
 
     /** The row of scanning risk that is worst in it. */
     int worstRowWith(int row, long[] losses, int offset, int sign, long lossAtOnce, long lots) {
         long worst = scanningWithMicros(row, losses, offset, sign, lossAtOnce, lots);
-        return ScanningRisk.rowOf(worst, positionLosses, row * ScanningRisk.ROWS, preview.orderLosses);
+        return ScanningRisk.rowOf(worst, NO_LOSSES, 0, preview.losses);
     }
 
     /** The flat calendar charge and the concentration add-on with an order in the month of this row of {@link Positions}. */
@@ -376,12 +375,6 @@ final class MarginTable {
 
     /** What the row loses in a row of scanning risk. */
     long lossMicros(int row, int scenario) {
-        return positionLosses[row * ScanningRisk.ROWS + scenario] + orderLosses[row * ScanningRisk.ROWS + scenario];
-    }
-
-    private void grow(int capacity) {
-        boxes.grow(capacity);
-        positionLosses = Arrays.copyOf(positionLosses, capacity * ScanningRisk.ROWS);
-        orderLosses = Arrays.copyOf(orderLosses, capacity * ScanningRisk.ROWS);
+        return rows.get(row).losses[scenario];
     }
 }

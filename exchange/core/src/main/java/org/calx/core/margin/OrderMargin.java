@@ -38,7 +38,7 @@ public final class OrderMargin {
         int offset = rates.arrayOffset(accountId, instrumentId);
         int sign = side.sign();
         long lossAtOnce = rates.lossAtOnceMicros(instrumentId, sign, priceTicks);
-        scenario = 1 + table.worstRowWith(row, losses, offset, sign, lossAtOnce, lots);
+        scenario = scenario(instrumentId, table.worstRowWith(row, losses, offset, sign, lossAtOnce, lots));
         scanningMicros = table.scanningWithMicros(row, losses, offset, sign, lossAtOnce, lots);
         chargesMicros =
                 requirements.productWithMicros(accountId, instrumentId, side, priceTicks, lots) - scanningMicros;
@@ -52,10 +52,15 @@ public final class OrderMargin {
         for (int s = 1; s < ScanningRisk.ROWS; s++) {
             worst = table.lossMicros(row, s) > table.lossMicros(row, worst) ? s : worst;
         }
-        scenario = 1 + worst;
+        scenario = scenario(instrumentId, worst);
         scanningMicros = table.lossMicros(row, worst);
         chargesMicros = table.requirementMicros(row) - scanningMicros;
         return this;
+    }
+
+    /** By a percentage all rows of scanning risk are equal, and the first is named. */
+    private int scenario(int instrumentId, int worstRow) {
+        return instruments.row(instrumentId).product().isPercent() ? 1 : 1 + worstRow;
     }
 
     /**

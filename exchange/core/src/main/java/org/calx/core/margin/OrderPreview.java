@@ -6,8 +6,8 @@ import org.calx.margin.ScanningRisk;
 final class OrderPreview {
     static final long UNKNOWN = Long.MIN_VALUE;
 
-    /** The row's order losses with the order. */
-    final long[] orderLosses = new long[ScanningRisk.ROWS];
+    /** The row's vector with the order. */
+    final long[] losses = new long[ScanningRisk.ROWS];
 
     /** The row's worst loss with the order. */
     long worstLossMicros;

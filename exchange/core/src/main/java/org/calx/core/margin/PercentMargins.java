@@ -4,24 +4,30 @@ import java.util.Arrays;
 import org.calx.core.position.Positions;
 import org.calx.core.reference.Accounts;
 import org.calx.core.reference.Instruments;
+import org.calx.core.reference.Product;
 import org.calx.margin.OrderPair;
+import org.calx.model.MarginPolicy;
 
 /**
  * Margin by a percentage: for each row of {@link Positions} the most that its orders could lose if it ends long, if it ends short,
  * and by their fills alone. {@code org.calx.margin.PercentMargin} says why three sums are exact over all fills.
  */
 final class PercentMargins {
+    private static final int STRIDE = 5;
+    private static final int ORDERS_LONG = 0;
+    private static final int ORDERS_SHORT = 1;
+    private static final int ORDERS_AT_ONCE = 2;
+
+    // What the position last counted for in its margin row's sums.
+    private static final int COUNTED_LONG = 3;
+    private static final int COUNTED_SHORT = 4;
+
     private final Instruments instruments;
     private final Accounts accounts;
     private final Positions positions;
     private final MarginTable table;
-    private long[] ordersLong = {0};
-    private long[] ordersShort = {0};
-    private long[] ordersAtOnce = {0};
 
-    private long longs;
-    private long shorts;
-    private long beside;
+    private long[] fields = new long[STRIDE];
 
     PercentMargins(Instruments instruments, Accounts accounts, Positions positions, MarginTable table) {
         this.instruments = instruments;
@@ -31,32 +37,36 @@ final class PercentMargins {
     }
 
     void clear(int position) {
-        if (position < ordersLong.length) {
-            ordersLong[position] = 0;
-            ordersShort[position] = 0;
-            ordersAtOnce[position] = 0;
+        if (position * STRIDE < fields.length) {
+            Arrays.fill(fields, position * STRIDE, (position + 1) * STRIDE, 0);
         }
+    }
+
+    /** Where a position's fields begin; makes room for them. */
+    private int offset(int position) {
+        if (position * STRIDE >= fields.length) {
+            fields = Arrays.copyOf(fields, 2 * position * STRIDE);
+        }
+        return position * STRIDE;
     }
 
     /** Adds an order to its row of {@link Positions}, or takes it away with negative lots. */
-    void addOrder(int position, int accountId, int instrumentId, int sign, long lossAtOnce, long lots) {
-        if (position >= ordersLong.length) {
-            int capacity = Math.max(2 * position, 16);
-            ordersLong = Arrays.copyOf(ordersLong, capacity);
-            ordersShort = Arrays.copyOf(ordersShort, capacity);
-            ordersAtOnce = Arrays.copyOf(ordersAtOnce, capacity);
-        }
-        long margin = sign * marginMicros(accountId, instrumentId);
-        ordersLong[position] += lots * Math.max(0, lossAtOnce + margin);
-        ordersShort[position] += lots * Math.max(0, lossAtOnce - margin);
-        ordersAtOnce[position] += lots * Math.max(0, lossAtOnce);
+    void addOrder(MarginRow row, int position, int instrumentId, int sign, long lossAtOnce, long lots) {
+        int at = offset(position);
+        long margin = marginMicros(row.accountId, instrumentId);
+        fields[at + ORDERS_LONG] += lots * Math.max(0, lossAtOnce + sign * margin);
+        fields[at + ORDERS_SHORT] += lots * Math.max(0, lossAtOnce - sign * margin);
+        fields[at + ORDERS_AT_ONCE] += lots * Math.max(0, lossAtOnce);
+        recount(row, at, instrumentId, Math.multiplyExact(positions.lots(position), margin));
     }
 
+    /** The margin row must be summed up again afterwards. */
     void addPair(int position, int accountId, int instrumentId, long[] pair, int sign) {
+        int at = offset(position);
         long margin = marginMicros(accountId, instrumentId);
-        ordersLong[position] -= sign * OrderPair.excessMicros(margin, pair[0], pair[1], pair[2], pair[3]);
-        ordersShort[position] -= sign * OrderPair.excessMicros(-margin, pair[0], pair[1], pair[2], pair[3]);
-        ordersAtOnce[position] -= sign * OrderPair.excessMicros(0, pair[0], pair[1], pair[2], pair[3]);
+        fields[at + ORDERS_LONG] -= sign * OrderPair.excessMicros(margin, pair[0], pair[1], pair[2], pair[3]);
+        fields[at + ORDERS_SHORT] -= sign * OrderPair.excessMicros(-margin, pair[0], pair[1], pair[2], pair[3]);
+        fields[at + ORDERS_AT_ONCE] -= sign * OrderPair.excessMicros(0, pair[0], pair[1], pair[2], pair[3]);
     }
 
     private long marginMicros(int accountId, int instrumentId) {
@@ -66,54 +76,78 @@ final class PercentMargins {
                 .percentMicros(instrumentId, accounts.risk(accountId).rating());
     }
 
-    /** What a margin row requires. */
-    long requirementMicros(int row, boolean largerSide) {
-        begin();
-        for (int at = table.rows().firstPosition(row); at != Positions.NONE; at = positions.nextOfMargin(at)) {
-            addMonth(at, positions.accountId(at), positions.instrumentId(at), 0, 0, 0, largerSide);
-        }
-        return sum();
+    /** Brings a margin row's sums up to date with one of its positions. */
+    void recount(MarginRow row, int position, int instrumentId) {
+        long margin = marginMicros(row.accountId, instrumentId);
+        recount(row, offset(position), instrumentId, Math.multiplyExact(positions.lots(position), margin));
     }
 
-    /** What it would require with one more order. @param row which may be {@link MarginTable#NONE} */
-    long requirementWithMicros(
-            int row, int accountId, int instrumentId, int sign, long lossAtOnce, long lots, boolean largerSide) {
-        begin();
-        boolean added = false;
-        for (int at = table.rows().firstPosition(row); at != Positions.NONE; at = positions.nextOfMargin(at)) {
-            boolean here = positions.instrumentId(at) == instrumentId;
-            addMonth(at, accountId, positions.instrumentId(at), sign, lossAtOnce, here ? lots : 0, largerSide);
-            added |= here;
-        }
-        if (!added) {
-            addMonth(Positions.NONE, accountId, instrumentId, sign, lossAtOnce, lots, largerSide);
-        }
-        return sum();
-    }
-
-    private void begin() {
-        longs = 0;
-        shorts = 0;
-        beside = 0;
-    }
-
-    private long sum() {
-        return Math.addExact(Math.max(longs, shorts), beside);
-    }
-
-    private void addMonth(
-            int at, int accountId, int instrumentId, int sign, long lossAtOnce, long lots, boolean largerSide) {
-        long margin = marginMicros(accountId, instrumentId);
-        int orders = at < ordersLong.length ? at : Positions.NONE;
-        long held = Math.multiplyExact(positions.lots(at), margin);
-        long atOnce = ordersAtOnce[orders] + lots * Math.max(0, lossAtOnce);
-        long asLong = held + ordersLong[orders] + lots * Math.max(0, lossAtOnce + sign * margin);
-        long asShort = ordersShort[orders] - held + lots * Math.max(0, lossAtOnce - sign * margin);
-        if (!largerSide || instruments.isExcluded(instrumentId)) {
-            beside = Math.addExact(beside, Math.max(atOnce, Math.max(asLong, asShort)));
+    /** @param heldMicros the margin of the position's lots, with their sign */
+    private void recount(MarginRow row, int at, int instrumentId, long heldMicros) {
+        long asLong = Math.max(fields[at + ORDERS_AT_ONCE], fields[at + ORDERS_LONG] + heldMicros);
+        long asShort = Math.max(fields[at + ORDERS_AT_ONCE], fields[at + ORDERS_SHORT] - heldMicros);
+        long wasLong = fields[at + COUNTED_LONG];
+        long wasShort = fields[at + COUNTED_SHORT];
+        fields[at + COUNTED_LONG] = asLong;
+        fields[at + COUNTED_SHORT] = asShort;
+        if (isBeside(row.product, instrumentId)) {
+            long more = Math.max(asLong, asShort) - Math.max(wasLong, wasShort);
+            row.percentBeside = Math.addExact(row.percentBeside, more);
         } else {
-            longs = Math.addExact(longs, Math.max(atOnce, asLong));
-            shorts = Math.addExact(shorts, Math.max(atOnce, asShort));
+            row.percentLongs = Math.addExact(row.percentLongs, asLong - wasLong);
+            row.percentShorts = Math.addExact(row.percentShorts, asShort - wasShort);
         }
+    }
+
+    /** Whether a month is required by itself, beside the larger side of the others. */
+    private static boolean isBeside(Product product, int instrumentId) {
+        MarginPolicy policy = product.charges().policy();
+        return !policy.largerSide() || policy.isExcluded(instrumentId);
+    }
+
+    /** What a margin row requires. */
+    long requirementMicros(MarginRow row) {
+        if (!row.isPercentSummed) {
+            sum(row);
+        }
+        return Math.addExact(Math.max(row.percentLongs, row.percentShorts), row.percentBeside);
+    }
+
+    private void sum(MarginRow row) {
+        row.percentLongs = 0;
+        row.percentShorts = 0;
+        row.percentBeside = 0;
+        for (int position = row.firstPosition;
+                position != Positions.NONE;
+                position = positions.nextOfMargin(position)) {
+            int at = offset(position);
+            fields[at + COUNTED_LONG] = 0;
+            fields[at + COUNTED_SHORT] = 0;
+            recount(row, position, positions.instrumentId(position));
+        }
+        row.isPercentSummed = true;
+    }
+
+    /** What it would require with one more order. @param number of the row, which may be {@link MarginTable#NONE} */
+    long requirementWithMicros(int number, int accountId, int instrumentId, int sign, long lossAtOnce, long lots) {
+        MarginRow row = table.rows().get(number);
+        long required = requirementMicros(row);
+        int position = positions.find(accountId, instrumentId);
+        int at = offset(position);
+        long margin = marginMicros(accountId, instrumentId);
+        long held = Math.multiplyExact(positions.lots(position), margin);
+        long atOnce = fields[at + ORDERS_AT_ONCE] + lots * Math.max(0, lossAtOnce);
+        long asLong =
+                Math.max(atOnce, fields[at + ORDERS_LONG] + held + lots * Math.max(0, lossAtOnce + sign * margin));
+        long asShort =
+                Math.max(atOnce, fields[at + ORDERS_SHORT] - held + lots * Math.max(0, lossAtOnce - sign * margin));
+        long wasLong = fields[at + COUNTED_LONG];
+        long wasShort = fields[at + COUNTED_SHORT];
+        if (isBeside(instruments.row(instrumentId).product(), instrumentId)) {
+            return Math.addExact(required, Math.max(asLong, asShort) - Math.max(wasLong, wasShort));
+        }
+        long longs = Math.addExact(row.percentLongs, asLong - wasLong);
+        long shorts = Math.addExact(row.percentShorts, asShort - wasShort);
+        return Math.addExact(Math.max(longs, shorts), row.percentBeside);
     }
 }

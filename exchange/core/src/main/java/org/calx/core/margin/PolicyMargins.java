@@ -32,6 +32,10 @@ final class PolicyMargins {
         return options;
     }
 
+    PercentMargins percents() {
+        return percents;
+    }
+
     /** Whether the product's rows are computed here. */
     boolean isIn(int productId) {
         return products.spreads().isSpecial(productId);
@@ -67,7 +71,7 @@ final class PolicyMargins {
         }
     }
 
-    /** Adds an order in a special instrument, or takes it away with negative lots. */
+    /** Adds an order in an option or by a grid, or takes it away with negative lots. */
     void addOrder(int position, int sign, long lossAtOnce, long lots) {
         int row = positions.marginRow(position);
         int instrumentId = positions.instrumentId(position);
@@ -75,10 +79,8 @@ final class PolicyMargins {
         if (instruments.isPremiumStyle(instrumentId)) {
             options.addOrder(row, instrumentId, sign, lossAtOnce, lots);
         }
-        switch (kind(table.rows().productId(row))) {
-            case GRID -> grids.addOrder(row, accountId, instrumentId, sign, lossAtOnce, lots);
-            case PERCENT -> percents.addOrder(position, accountId, instrumentId, sign, lossAtOnce, lots);
-            case SPAN -> {}
+        if (kind(table.rows().productId(row)) == PolicyKind.GRID) {
+            grids.addOrder(row, accountId, instrumentId, sign, lossAtOnce, lots);
         }
     }
 
@@ -105,7 +107,7 @@ final class PolicyMargins {
                         row, table.worstScenarioMicros(row), charges, chargesMicros, concentrationMicros);
             case GRID -> options.requirementMicros(row, grids.worstMicros(row), charges, 0, concentrationMicros);
             case PERCENT ->
-                Math.addExact(percents.requirementMicros(row, charges.policy().largerSide()), concentrationMicros);
+                Math.addExact(percents.requirementMicros(table.rows().get(row)), concentrationMicros);
         };
     }
 
@@ -121,15 +123,13 @@ final class PolicyMargins {
             long chargesMicros,
             long concentrationMicros) {
         if (charges.policy().kind() == PolicyKind.PERCENT) {
-            boolean largerSide = charges.policy().largerSide();
-            long percent =
-                    percents.requirementWithMicros(row, accountId, instrumentId, sign, lossAtOnce, lots, largerSide);
+            long percent = percents.requirementWithMicros(row, accountId, instrumentId, sign, lossAtOnce, lots);
             return Math.addExact(percent, concentrationMicros);
         }
         boolean grid = charges.policy().kind() == PolicyKind.GRID;
         long worst = grid
                 ? grids.worstWithMicros(row, accountId, instrumentId, sign, lossAtOnce, lots)
-                : table.worstScenarioWithMicros(row);
+                : table.worstScenarioWithMicros();
         int position = positions.find(accountId, instrumentId);
         return options.requirementWithMicros(
                 row,

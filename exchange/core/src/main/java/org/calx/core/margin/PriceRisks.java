@@ -22,6 +22,7 @@ final class PriceRisks {
     private final PriceRisk risk = new PriceRisk();
 
     private boolean[] kept = {false};
+    private long[] positionLosses = new long[WIDTH];
     private long[] sellLosses = new long[WIDTH];
     private long[] netLows = {0};
     private boolean[] stale = {false};
@@ -62,6 +63,7 @@ final class PriceRisks {
         clearLosses(row);
         netLows[row] = 0;
         for (int at = firstPosition; at != Positions.NONE; at = positions.nextOfMargin(at)) {
+            addPosition(row, instruments.riskArrays().losses(), offset(at), positions.lots(at));
             addSells(row, at);
             if (!instruments.isPremiumStyle(positions.instrumentId(at))) {
                 noteReach(at, 0);
@@ -80,8 +82,16 @@ final class PriceRisks {
     /** Makes what depends on tables zero. */
     void clearLosses(int row) {
         if (isKept(row)) {
+            Arrays.fill(positionLosses, row * WIDTH, (row + 1) * WIDTH, 0);
             Arrays.fill(sellLosses, row * WIDTH, (row + 1) * WIDTH, 0);
             stale[row] = true;
+        }
+    }
+
+    /** Adds the loss of signed lots. */
+    void addPosition(int row, long[] losses, int offset, long lots) {
+        if (isKept(row)) {
+            ScanningRisk.addPosition(positionLosses, row * WIDTH, losses, offset, lots);
         }
     }
 
@@ -139,10 +149,10 @@ final class PriceRisks {
     }
 
     /** Finds the row's least risk. @return whether it is above 0 */
-    boolean find(int row, long[] positionLosses) {
+    boolean find(int row) {
         if (stale[row]) {
             forgetWith();
-            begin(row, positionLosses);
+            begin(row);
             set(row, risk.find());
         }
         return numerators[row] > 0;
@@ -154,19 +164,11 @@ final class PriceRisks {
     }
 
     /** The credit that it would give with one more order in a future. @param row which may be {@link MarginTable#NONE} */
-    long creditWithMicros(
-            int row,
-            long[] positionLosses,
-            int offset,
-            int sign,
-            long lots,
-            long consumed,
-            long units,
-            long capMicros) {
+    long creditWithMicros(int row, int offset, int sign, long lots, long consumed, long units, long capMicros) {
         if (row == MarginTable.NONE) {
             risk.begin(instruments.riskArrays().losses());
         } else {
-            begin(row, positionLosses);
+            begin(row);
         }
         risk.add(offset, sign > 0 ? 0 : -lots, sign > 0 ? lots : 0);
         withRow = row;
@@ -174,14 +176,9 @@ final class PriceRisks {
         return withFound ? PriceRisk.creditMicros(risk.numerator(), risk.denominator(), consumed, units, capMicros) : 0;
     }
 
-    private void begin(int row, long[] positionLosses) {
+    private void begin(int row) {
         risk.begin(
-                instruments.riskArrays().losses(),
-                positionLosses,
-                row * ScanningRisk.ROWS,
-                sellLosses,
-                row * WIDTH,
-                netLows[row]);
+                instruments.riskArrays().losses(), positionLosses, row * WIDTH, sellLosses, row * WIDTH, netLows[row]);
         for (int at = firstWorking[row]; at != Positions.NONE; at = nextWorking[at]) {
             risk.addWidth(offset(at), positions.high(at) - positions.low(at));
         }
@@ -224,6 +221,7 @@ final class PriceRisks {
         if (row >= kept.length) {
             int capacity = Math.max(2 * kept.length, row + 1);
             kept = Arrays.copyOf(kept, capacity);
+            positionLosses = Arrays.copyOf(positionLosses, capacity * WIDTH);
             sellLosses = Arrays.copyOf(sellLosses, capacity * WIDTH);
             netLows = Arrays.copyOf(netLows, capacity);
             stale = Arrays.copyOf(stale, capacity);

@@ -97,9 +97,8 @@ final class Requirements {
         if (product.isBoxed() || product.chargesReach()) {
             return false;
         }
-        int offset = rates.arrayOffset(accountId, instrument.id());
         long atOnce = ContractRates.lossAtOnceMicros(instrument, side.sign(), priceTicks);
-        long worst = Math.max(0, atOnce + instruments.riskArrays().worstMicros(offset, side.sign()));
+        long worst = Math.max(0, atOnce + rates.worstLotMicros(accountId, instrument, side.sign()));
         return lots * (worst + product.charges().calendarMicros()) <= micros;
     }
 
@@ -109,8 +108,17 @@ final class Requirements {
         int row = table.rows().find(accountId, productId);
         int position = positions.find(accountId, instrumentId);
         ProductCharges charges = products.charges(productId);
+        Product product = products.row(productId);
+        if (product.isPercent() && !product.isBoxed()) {
+            long atOnce = rates.lossAtOnceMicros(instrumentId, side.sign(), priceTicks);
+            return Math.addExact(
+                    table.policies()
+                            .percents()
+                            .requirementWithMicros(row, accountId, instrumentId, side.sign(), atOnce, lots),
+                    table.concentrationWithMicros(row, position, charges, side.sign(), lots));
+        }
         long scanning = scanningWithMicros(row, accountId, instrumentId, side, priceTicks, lots);
-        if (!products.spreads().isBoxed(productId)) {
+        if (!product.isBoxed()) {
             long with = Math.addExact(scanning, table.chargesWithMicros(row, position, charges, side.sign(), lots));
             table.noteRequirementWith(with);
             return with;

@@ -28,9 +28,12 @@ final class SpreadBoxes {
         stale = new boolean[rows];
     }
 
-    /** Makes room for so many rows. */
-    void grow(int rows) {
-        stale = Arrays.copyOf(stale, rows);
+    /** Makes room for the next new row. */
+    void makeRoomFor(int row) {
+        if (row < stale.length) {
+            return;
+        }
+        stale = Arrays.copyOf(stale, 2 * row);
         if (deltas.length != 0) {
             makeRoom();
         }

@@ -17,6 +17,7 @@ public final class Product {
     long highestFeeMicrosPerLot;
     long maxOrderValueMicros = GuardTable.NO_LIMIT;
     boolean boxed;
+    boolean percent;
     boolean chargesReach;
 
     Product() {}
@@ -49,6 +50,11 @@ public final class Product {
     /** {@link SpreadTables#isBoxed}. */
     public boolean isBoxed() {
         return boxed;
+    }
+
+    /** Whether its margin is a percentage of each lot's value. */
+    public boolean isPercent() {
+        return percent;
     }
 
     /** {@link ProductCharges#chargesReach} of its charges. */

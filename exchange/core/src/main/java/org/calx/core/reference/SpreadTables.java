@@ -58,7 +58,9 @@ public final class SpreadTables {
         MarginPolicy policy = products.policy(productId);
         special[productId] = options[productId] || policy != null && policy.kind() != PolicyKind.SPAN;
         credited[productId] = credits.place(productId) >= 0;
-        products.row(productId).boxed = charges[productId] != null || credited[productId] || special[productId];
+        Product product = products.row(productId);
+        product.percent = policy != null && policy.kind() == PolicyKind.PERCENT;
+        product.boxed = charges[productId] != null || credited[productId] || special[productId] && !product.percent;
     }
 
     /** Whether the product's margin is more than scanning and charges: it has options, or is not scanned. */
@@ -77,7 +79,7 @@ public final class SpreadTables {
     }
 
     /**
-     * Whether the product's margin is more than scanning and flat charges: it has charges by tiers, stands in a spread or is special,
+     * Whether the product's margin is more than scanning and flat charges: it has charges by tiers, stands in a spread, has options or a grid,
      * so that low and high deltas must be kept.
      */
     public boolean isBoxed(int productId) {
