@@ -13,6 +13,8 @@ public final class LadderOrderBook implements OrderBook {
     private final Orders orders;
     private final int instrumentId;
     private final Queues queues;
+    private final LadderSide bids;
+    private final LadderSide asks;
     private final LadderSide[] sides;
 
     /** An empty book of this instrument whose orders live in the pool given. */
@@ -20,7 +22,9 @@ public final class LadderOrderBook implements OrderBook {
         this.orders = orders;
         this.instrumentId = instrumentId;
         queues = orders.queues();
-        sides = new LadderSide[] {new LadderSide(orders), new LadderSide(orders)};
+        bids = new LadderSide(orders);
+        asks = new LadderSide(orders);
+        sides = new LadderSide[] {bids, asks};
     }
 
     @Override
@@ -138,6 +142,16 @@ public final class LadderOrderBook implements OrderBook {
     @Override
     public long bestTicks(int side) {
         return side(side).bestKey() ^ flip(side);
+    }
+
+    @Override
+    public long bestBidTicks() {
+        return bids.bestKey() ^ flip(BookSide.BID);
+    }
+
+    @Override
+    public long bestAskTicks() {
+        return asks.bestKey();
     }
 
     @Override

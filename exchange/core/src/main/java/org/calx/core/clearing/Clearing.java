@@ -370,7 +370,7 @@ public final class Clearing {
     }
 
     /** What accounts must hold, in its parts. */
-    Margins margins() {
+    public Margins margins() {
         return margins;
     }
 

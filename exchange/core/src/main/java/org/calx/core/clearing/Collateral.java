@@ -6,6 +6,7 @@ import org.calx.core.ledger.HouseAccount;
 import org.calx.core.ledger.Ledger;
 import org.calx.core.margin.Margins;
 import org.calx.core.reference.Accounts;
+import org.calx.core.reference.Instrument;
 import org.calx.core.reference.Names;
 import org.calx.core.reference.Products;
 import org.calx.core.snapshot.SnapshotReader;
@@ -56,6 +57,11 @@ public final class Collateral {
     /** What an account's collateral counts for, after haircuts and caps. */
     public long countedMicros(int accountId, Currency currency) {
         return register.countedMicros(accountId, currency);
+    }
+
+    /** The same with an order in the instrument, for whose product some collateral may not count. */
+    public long countedMicros(int accountId, Instrument instrument) {
+        return register.countedMicros(accountId, instrument.currency(), instrument.productId());
     }
 
     /** Does it, or says why not and changes nothing. */

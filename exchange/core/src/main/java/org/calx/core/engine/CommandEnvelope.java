@@ -36,12 +36,13 @@ final class CommandEnvelope {
             return false;
         }
         CommandWindow window = sender.window();
-        int remembered = window.find(epoch, sequence);
+        boolean isNewest = window.isNewest(epoch, sequence);
+        int remembered = isNewest ? CommandWindow.NONE : window.find(epoch, sequence);
         if (remembered != CommandWindow.NONE) {
             tell(window.reason(remembered), window.reference(remembered), true);
             return false;
         }
-        RejectReason reason = window.check(epoch, sequence);
+        RejectReason reason = isNewest ? RejectReason.NONE : window.check(epoch, sequence);
         if (reason == RejectReason.NONE) {
             reason = OperatorKeys.verify(senders, sender, header);
         }

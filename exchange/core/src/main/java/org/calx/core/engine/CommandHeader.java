@@ -29,8 +29,8 @@ public final class CommandHeader {
         this.epoch = epoch;
         this.sequence = sequence;
         this.timestampNs = timestampNs;
-        signed(null, null);
-        return this;
+        // Storing a reference costs the collector's barrier.
+        return signedBytes == null && signature == null ? this : signed(null, null);
     }
 
     /** Sets what the sender has signed, and the signature. */

@@ -31,6 +31,11 @@ final class CommandWindow {
         rows = new long[capacity << STRIDE_BITS];
     }
 
+    /** Whether a command comes after all others of the epoch: it is not remembered, and {@link #check} lets it pass. */
+    boolean isNewest(int commandEpoch, long sequence) {
+        return commandEpoch == epoch && sequence > highestSequence;
+    }
+
     /** Where the command is remembered, or {@link #NONE}. */
     int find(int commandEpoch, long sequence) {
         int at = (int) sequence & mask;

@@ -1,7 +1,7 @@
 package org.calx.core.engine;
 
 import org.calx.core.book.BookSide;
-import org.calx.core.book.OrderBook;
+import org.calx.core.book.LadderOrderBook;
 import org.calx.core.book.Orders;
 import org.calx.core.clearing.Clearing;
 import org.calx.core.ledger.HouseAccount;
@@ -43,15 +43,27 @@ final class Invariants {
         if (touched.instruments() == 0) {
             return;
         }
-        for (int i = 0; i < touched.instruments(); i++) {
-            checkBook(touched.instrumentId(i));
-        }
-        for (int i = 0; i < touched.accounts(); i++) {
-            if (table.count(touched.accountId(i)) <= MAX_RECOUNTED_ORDERS) {
-                checkReserve(touched.accountId(i), touched.instrumentIdOfAccount(i));
-            }
+        checkBook(touched.instrumentId(0));
+        checkAccount(0);
+        if (touched.accounts() > 1) {
+            checkOthers();
         }
         touched.clear();
+    }
+
+    private void checkOthers() {
+        for (int i = 1; i < touched.instruments(); i++) {
+            checkBook(touched.instrumentId(i));
+        }
+        for (int i = 1; i < touched.accounts(); i++) {
+            checkAccount(i);
+        }
+    }
+
+    private void checkAccount(int index) {
+        if (table.count(touched.accountId(index)) <= MAX_RECOUNTED_ORDERS) {
+            checkReserve(touched.accountId(index), touched.instrumentIdOfAccount(index));
+        }
     }
 
     /** Checks everything. @return how many invariants were checked */
@@ -76,7 +88,7 @@ final class Invariants {
     }
 
     private void checkBook(int id) {
-        OrderBook book = table.book(id);
+        LadderOrderBook book = table.book(id);
         if (book.isCrossed() && !mayCross(id)) {
             throw new InvariantViolation("book of instrument " + id + " is crossed: bid " + book.bestBidTicks()
                     + ", ask " + book.bestAskTicks());

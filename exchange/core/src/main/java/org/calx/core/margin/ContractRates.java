@@ -4,6 +4,7 @@ import org.calx.core.reference.Accounts;
 import org.calx.core.reference.Instrument;
 import org.calx.core.reference.Instruments;
 import org.calx.core.reference.Products;
+import org.calx.core.reference.RiskArrays;
 import org.calx.core.reference.Spreads;
 import org.calx.margin.ProductCharges;
 import org.calx.margin.ScanningRisk;
@@ -35,10 +36,11 @@ public final class ContractRates {
     }
 
     /** The most that a lot of a future counts for, by its array or its percentage. @param sign +1 if it is long, −1 if short */
-    long worstLotMicros(int accountId, Instrument instrument, int sign) {
+    long worstLotMicros(Rating rating, Instrument instrument, int sign) {
+        RiskArrays arrays = instruments.riskArrays();
         return instrument.product().isPercent()
-                ? Math.abs(instruments.riskArrays().others().percentMicros(instrument.id(), rating(accountId)))
-                : instruments.riskArrays().worstMicros(arrayOffset(accountId, instrument.id()), sign);
+                ? Math.abs(arrays.others().percentMicros(instrument.id(), rating))
+                : arrays.worstMicros(arrays.offset(instrument.id(), rating), sign);
     }
 
     Rating rating(int accountId) {

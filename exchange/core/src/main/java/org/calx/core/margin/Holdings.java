@@ -72,7 +72,8 @@ public final class Holdings {
         long oldLow = positions.low(row);
         long oldHigh = positions.high(row);
         positions.addOpenLots(row, side, lots);
-        changeReach(margin, row, instrument, oldLow, oldHigh);
+        long sellLots = lots * side.ordinal();
+        changeReach(margin, row, instrument, oldLow, oldHigh, oldLow - sellLots, oldHigh + lots - sellLots);
         contributions.addOrder(margin, row, instrument, side, priceTicks, lots);
     }
 
@@ -84,7 +85,7 @@ public final class Holdings {
         long oldLow = positions.low(row);
         long oldHigh = positions.high(row);
         positions.add(row, lots, valueMicros);
-        changeReach(margin, row, instrument, oldLow, oldHigh);
+        changeReach(margin, row, instrument, oldLow, oldHigh, oldLow + lots, oldHigh + lots);
         contributions.addPosition(margin, row, instrument, lots);
         addUnrealised(margin, instrument, lots, valueMicros);
     }
@@ -104,18 +105,21 @@ public final class Holdings {
         long signedLots = side.sign() * lots;
         positions.addOpenLots(row, side, -lots);
         positions.add(row, signedLots, side.sign() * valueMicros);
-        changeReach(margin, row, instrument, oldLow, oldHigh);
-        contributions.addOrder(margin, row, instrument, side, limitTicks, -lots);
+        long sellLots = lots * side.ordinal();
+        changeReach(margin, row, instrument, oldLow, oldHigh, oldLow + lots - sellLots, oldHigh - sellLots);
+        // The order last, because its pass finds the worst loss.
         contributions.addPosition(margin, row, instrument, signedLots);
+        contributions.addOrder(margin, row, instrument, side, limitTicks, -lots);
         addUnrealised(margin, instrument, signedLots, side.sign() * valueMicros);
     }
 
-    /** Takes over new ends of a row, which had these before it changed. */
-    private void changeReach(MarginRow margin, int row, Instrument instrument, long oldLow, long oldHigh) {
+    /** Takes over new ends of a row. */
+    private void changeReach(
+            MarginRow margin, int row, Instrument instrument, long oldLow, long oldHigh, long newLow, long newHigh) {
         if (instrument.isPremiumStyle()) {
             table.policies().options().changeReach(row, oldLow, oldHigh);
         } else {
-            table.moveReach(margin, instrument.bucket(), oldLow, oldHigh, positions.low(row), positions.high(row));
+            table.moveReach(margin, instrument.bucket(), oldLow, oldHigh, newLow, newHigh);
             table.noteLow(margin, row, oldLow);
         }
     }

@@ -9,6 +9,7 @@ import org.calx.core.reference.Instruments;
 import org.calx.core.reference.Products;
 import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
+import org.calx.model.AccountRisk;
 import org.calx.model.Currency;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.Side;
@@ -17,6 +18,7 @@ import org.calx.model.VenueLimits;
 /** What accounts must hold. An account whose margin is stale is revalued before anything is answered about it. */
 public final class Margins {
     private final ExchangeEvents events;
+    private final Accounts accounts;
     private final StaleAccounts stale;
     private final MarginTable table;
     private final AccountTotals totals;
@@ -48,6 +50,7 @@ public final class Margins {
             ExchangeEvents events,
             int step) {
         this.events = events;
+        this.accounts = accounts;
         stale = new StaleAccounts(limits.maxAccounts());
         table = new MarginTable(limits.maxAccounts(), positions, products, instruments, accounts);
         totals = new AccountTotals(limits.maxAccounts());
@@ -143,8 +146,14 @@ public final class Margins {
     /** Whether one more order surely raises it by no more than this; no says nothing. Needs no look at the account's positions. */
     public boolean isAddedAtMost(
             long micros, int accountId, Instrument instrument, Side side, long priceTicks, long lots) {
+        return isAddedAtMost(micros, accounts.risk(accountId), instrument, side, priceTicks, lots);
+    }
+
+    /** The same where the account's rating is at hand. */
+    public boolean isAddedAtMost(
+            long micros, AccountRisk risk, Instrument instrument, Side side, long priceTicks, long lots) {
         table.forgetPreview();
-        return requirements.isAddedAtMost(micros, accountId, instrument, side, priceTicks, lots);
+        return requirements.isAddedAtMost(micros, risk.rating(), instrument, side, priceTicks, lots);
     }
 
     /** What the product's margin with one more order is made of; holds until the next call. */

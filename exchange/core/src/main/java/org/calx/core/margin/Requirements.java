@@ -9,6 +9,7 @@ import org.calx.margin.CreditSpreads;
 import org.calx.margin.ProductCharges;
 import org.calx.margin.SpreadBox;
 import org.calx.model.Currency;
+import org.calx.model.Rating;
 import org.calx.model.Side;
 
 /** What an account whose margin is not stale must hold, and would have to with one more order. */
@@ -92,13 +93,13 @@ final class Requirements {
      * Whether one more order surely raises the requirement by no more than this, which needs no look at what the account has: every lot may
      * add its own worst loss and one calendar spread. Where more than that is charged, or less, the answer is no.
      */
-    boolean isAddedAtMost(long micros, int accountId, Instrument instrument, Side side, long priceTicks, long lots) {
+    boolean isAddedAtMost(long micros, Rating rating, Instrument instrument, Side side, long priceTicks, long lots) {
         Product product = instrument.product();
         if (product.isBoxed() || product.chargesReach()) {
             return false;
         }
         long atOnce = ContractRates.lossAtOnceMicros(instrument, side.sign(), priceTicks);
-        long worst = Math.max(0, atOnce + rates.worstLotMicros(accountId, instrument, side.sign()));
+        long worst = Math.max(0, atOnce + rates.worstLotMicros(rating, instrument, side.sign()));
         return lots * (worst + product.charges().calendarMicros()) <= micros;
     }
 

@@ -242,12 +242,13 @@ public final class Positions {
 
     /** Adds lots of orders on a side, or takes them away if negative. */
     public void addOpenLots(int row, Side side, long orderLots) {
-        long open = openLots(row, side) + orderLots;
+        int at = 2 * row + side.ordinal();
+        long open = openLots[at] + orderLots;
         if (open < 0) {
             throw new IllegalStateException("open lots below zero: account " + accountIds[row] + ", instrument "
                     + instrumentIds[row] + ", " + side + " " + open);
         }
-        openLots[2 * row + side.ordinal()] = open;
+        openLots[at] = open;
     }
 
     /** The least position that fills could make of the row. */

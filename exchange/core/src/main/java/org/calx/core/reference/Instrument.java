@@ -60,6 +60,11 @@ public final class Instrument {
         return product;
     }
 
+    /** The id of its product. */
+    public int productId() {
+        return productId;
+    }
+
     /** The market that it follows. */
     public int marketId() {
         return marketId;

@@ -50,12 +50,12 @@ final class AccountLimits {
     }
 
     /** Whether the account may open nothing now: then it counts whether an order does. */
-    boolean isOpeningFrozen(AccountRisk risk, Instrument instrument) {
-        return hasLostTooMuch(risk.accountId(), instrument) || isDrawnDown(risk, instrument.id());
+    boolean isOpeningFrozen(AccountRisk risk, Instrument instrument, long floatingMicros, long equityMicros) {
+        // The limit is never below zero, and whether an account has lost at all is a branch that cannot be foreseen.
+        return -floatingMicros > frozenLossMicros(instrument, equityMicros) || isDrawnDown(risk, instrument.id());
     }
 
     private boolean hasLostTooMuch(int accountId, Instrument instrument) {
-        // The limit is never below zero, and whether an account has lost at all is a branch that cannot be foreseen.
         return -clearing.floatingMicros(accountId, instrument.currency()) > frozenLossMicros(accountId, instrument);
     }
 
@@ -70,17 +70,17 @@ final class AccountLimits {
      * @param opens whether the order raises the requirement and could leave a larger position on its side
      */
     RejectReason check(int accountId, int instrumentId, Side side, long lots, boolean opens) {
-        return check(accountId, instrumentId, side, lots, lots, opens);
+        return check(accounts.risk(accountId), instrumentId, side, lots, lots, opens);
     }
 
     /** The same of an order that is reserved already. */
     RejectReason checkReserved(int accountId, int instrumentId, Side side, long lots, boolean opens) {
-        return check(accountId, instrumentId, side, lots, 0, opens);
+        return check(accounts.risk(accountId), instrumentId, side, lots, 0, opens);
     }
 
-    private RejectReason check(
-            int accountId, int instrumentId, Side side, long lots, long unreservedLots, boolean opens) {
-        AccountRisk risk = accounts.risk(accountId);
+    /** The same where the account's limits are at hand. */
+    RejectReason check(AccountRisk risk, int instrumentId, Side side, long lots, long unreservedLots, boolean opens) {
+        int accountId = risk.accountId();
         if (risk.maxOrderLots() != 0 && lots > risk.maxOrderLots()) {
             return RejectReason.ACCOUNT_ORDER_LIMIT;
         }
@@ -123,10 +123,12 @@ final class AccountLimits {
 
     /** The floating loss at which opening is frozen; without a limit the largest number. */
     private long frozenLossMicros(int accountId, Instrument instrument) {
+        return frozenLossMicros(instrument, clearing.equityMicros(accountId, instrument.currency()));
+    }
+
+    private static long frozenLossMicros(Instrument instrument, long equityMicros) {
         int bps = instrument.product().rules().frozenLossBps();
-        return bps == 0
-                ? Long.MAX_VALUE
-                : share(Math.max(0, clearing.equityMicros(accountId, instrument.currency())), bps);
+        return bps == 0 ? Long.MAX_VALUE : share(Math.max(0, equityMicros), bps);
     }
 
     /** The equity below which opening is frozen. */

@@ -2,6 +2,7 @@ package org.calx.core.risk;
 
 import org.calx.core.clearing.Clearing;
 import org.calx.core.clearing.Transfers.Leg;
+import org.calx.core.margin.Margins;
 import org.calx.core.reference.Accounts;
 import org.calx.core.reference.GuardTable;
 import org.calx.core.reference.Instrument;
@@ -26,6 +27,7 @@ public final class PreTradeRisk {
     private final Instruments instruments;
     private final Accounts accounts;
     private final Clearing clearing;
+    private final Margins margins;
     private final PriceBand band;
     private final AccountLimits limits;
     private final SpreadRisk spreads;
@@ -37,6 +39,7 @@ public final class PreTradeRisk {
         this.instruments = instruments;
         this.accounts = accounts;
         this.clearing = clearing;
+        margins = clearing.margins();
         band = new PriceBand(instruments);
         limits = new AccountLimits(markets, instruments, accounts, clearing);
         spreads = new SpreadRisk(products, instruments, clearing, limits);
@@ -138,12 +141,14 @@ public final class PreTradeRisk {
             return RejectReason.NO_RISK_ARRAY;
         }
         Currency currency = instrument.currency();
-        long free = clearing.coverMicros(accountId, currency, instrumentId)
-                - clearing.requirementMicros(accountId, currency);
+        long floating = margins.unrealisedMicros(accountId, currency);
+        long equity = Math.addExact(clearing.balanceMicros(accountId, currency), floating);
+        long collateral = clearing.collateral().countedMicros(accountId, instrument);
+        long free = Math.addExact(equity, collateral) - margins.requirementMicros(accountId, currency);
         // Most accounts have much more than any order could ask for.
-        if (!limits.isOpeningFrozen(risk, instrument)
-                && clearing.isAddedAtMost(free, accountId, instrumentId, side, priceTicks, lots)) {
-            return limits.check(accountId, instrumentId, side, lots, false);
+        if (!limits.isOpeningFrozen(risk, instrument, floating, equity)
+                && margins.isAddedAtMost(free, risk, instrument, side, priceTicks, lots)) {
+            return limits.check(risk, instrumentId, side, lots, lots, false);
         }
         long added = clearing.addedRequirementMicros(accountId, instrumentId, side, priceTicks, lots);
         if (added > Math.max(0, free)) {

@@ -68,12 +68,9 @@ public final class Amendments {
         if (!OrderChecks.isPrice(givenTicks)) {
             return RejectReason.INVALID_PARAMETER;
         }
-        if (!accounts.exists(accountId)) {
-            return RejectReason.UNKNOWN_ACCOUNT;
-        }
         int slot = table.find(accountId, orderId);
         if (slot == Orders.NONE) {
-            return RejectReason.UNKNOWN_ORDER;
+            return accounts.exists(accountId) ? RejectReason.UNKNOWN_ORDER : RejectReason.UNKNOWN_ACCOUNT;
         }
         touched.add(accountId, orders.instrumentId(slot));
         long priceTicks = bookPrices.amendedTicks(slot, givenTicks);

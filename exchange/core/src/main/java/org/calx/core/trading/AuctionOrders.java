@@ -127,7 +127,9 @@ public final class AuctionOrders extends RareAttribute {
 
     /** Whether orders are to come into books, or to leave those that have traded. */
     boolean isDue() {
-        mayBeDue = mayBeDue && terms.areAny() && next() != Orders.NONE;
+        if (mayBeDue) {
+            mayBeDue = terms.areAny() && next() != Orders.NONE;
+        }
         return mayBeDue;
     }
 

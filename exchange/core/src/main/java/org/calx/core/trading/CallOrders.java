@@ -7,6 +7,7 @@ import java.util.TreeSet;
  */
 final class CallOrders {
     private final TreeSet<Long>[] ofInstrument;
+    private int count;
 
     @SuppressWarnings("unchecked")
     CallOrders(int maxInstruments) {
@@ -14,20 +15,20 @@ final class CallOrders {
     }
 
     boolean areIn(int instrumentId) {
-        return ofInstrument[instrumentId] != null && !ofInstrument[instrumentId].isEmpty();
+        return count != 0 && ofInstrument[instrumentId] != null && !ofInstrument[instrumentId].isEmpty();
     }
 
     void add(int instrumentId, long orderId) {
         if (ofInstrument[instrumentId] == null) {
             ofInstrument[instrumentId] = new TreeSet<>();
         }
-        ofInstrument[instrumentId].add(orderId);
+        count += ofInstrument[instrumentId].add(orderId) ? 1 : 0;
     }
 
     /** Forgets an order, if it is one of them. */
     void remove(int instrumentId, long orderId) {
-        if (ofInstrument[instrumentId] != null) {
-            ofInstrument[instrumentId].remove(orderId);
+        if (ofInstrument[instrumentId] != null && ofInstrument[instrumentId].remove(orderId)) {
+            count--;
         }
     }
 

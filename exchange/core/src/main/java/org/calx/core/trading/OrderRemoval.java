@@ -11,6 +11,7 @@ import org.calx.core.reference.Accounts;
 import org.calx.core.reference.Instruments;
 import org.calx.model.CancelReason;
 import org.calx.model.RejectReason;
+import org.calx.model.Side;
 import org.calx.model.TimeInForce;
 
 /** How orders end, or get smaller, other than by being filled: their margin is released, their end is told, their slot is free. */
@@ -46,9 +47,10 @@ public final class OrderRemoval {
         int accountId = orders.accountId(slot);
         int instrumentId = orders.instrumentId(slot);
         long priceTicks = orders.priceTicks(slot);
-        clearing.release(accountId, instrumentId, table.sideOf(slot), priceTicks, remainingLots);
-        events.orderCancelled(
-                orders.orderId(slot), accountId, instrumentId, table.sideOf(slot), priceTicks, remainingLots, reason);
+        Side side = table.sideOf(slot);
+        long orderId = orders.orderId(slot);
+        clearing.release(accountId, instrumentId, side, priceTicks, remainingLots);
+        events.orderCancelled(orderId, accountId, instrumentId, side, priceTicks, remainingLots, reason);
         table.remove(slot);
     }
 
@@ -135,12 +137,9 @@ public final class OrderRemoval {
 
     /** Cancels an order at its owner's request. */
     public RejectReason cancel(int accountId, long orderId) {
-        if (!accounts.exists(accountId)) {
-            return RejectReason.UNKNOWN_ACCOUNT;
-        }
         int slot = table.find(accountId, orderId);
         if (slot == Orders.NONE) {
-            return RejectReason.UNKNOWN_ORDER;
+            return accounts.exists(accountId) ? RejectReason.UNKNOWN_ORDER : RejectReason.UNKNOWN_ACCOUNT;
         }
         cancel(slot, CancelReason.REQUESTED);
         return RejectReason.NONE;

@@ -37,8 +37,10 @@ final class SpreadUncrossing {
 
     /** Whether orders in spreads are to trade. Must not depend on when it was looked at, as a snapshot does not tell it. */
     boolean isDue() {
-        isDue = (isDue || limits.hasReopened()) && isAnyCrossed();
-        limits.forgetReopened();
+        if (isDue || limits.hasReopened()) {
+            isDue = isAnyCrossed();
+            limits.forgetReopened();
+        }
         return isDue;
     }
 

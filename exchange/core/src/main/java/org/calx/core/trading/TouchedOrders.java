@@ -13,10 +13,11 @@ public final class TouchedOrders {
 
     private final boolean[] isTouched;
     private int firstInstrumentId;
-    private int lastInstrumentId;
     private int instruments;
 
-    /** The account, and in the low half the instrument. */
+    private int firstAccountId;
+
+    /** After the first: the account, and in the low half the instrument. */
     private final long[] rows = new long[MAX_ACCOUNTS];
 
     private int accounts;
@@ -28,22 +29,23 @@ public final class TouchedOrders {
 
     /** An account's orders in an instrument are about to change. */
     public void add(int accountId, int instrumentId) {
-        if (instrumentId != lastInstrumentId) {
-            addInstrument(instrumentId);
-        }
-        if (accounts < MAX_ACCOUNTS) {
-            rows[accounts++] = (long) accountId << 32 | instrumentId;
+        if (accounts == 0) {
+            firstAccountId = accountId;
+            firstInstrumentId = instrumentId;
+            instruments = 1;
+            accounts = 1;
+        } else if (accountId != firstAccountId || instrumentId != firstInstrumentId) {
+            addOther(accountId, instrumentId);
         }
     }
 
-    private void addInstrument(int instrumentId) {
-        lastInstrumentId = instrumentId;
-        if (instruments == 0) {
-            firstInstrumentId = instrumentId;
-            instruments = 1;
-        } else if (instrumentId != firstInstrumentId && !isTouched[instrumentId]) {
+    private void addOther(int accountId, int instrumentId) {
+        if (instrumentId != firstInstrumentId && !isTouched[instrumentId]) {
             isTouched[instrumentId] = true;
             otherInstrumentIds[instruments++ - 1] = instrumentId;
+        }
+        if (accounts < MAX_ACCOUNTS) {
+            rows[accounts++] = (long) accountId << 32 | instrumentId;
         }
     }
 
@@ -64,12 +66,12 @@ public final class TouchedOrders {
 
     /** One of them, from 0 on. */
     public int accountId(int index) {
-        return (int) (rows[index] >> 32);
+        return index == 0 ? firstAccountId : (int) (rows[index] >> 32);
     }
 
     /** The instrument that this account's orders changed in. */
     public int instrumentIdOfAccount(int index) {
-        return (int) rows[index];
+        return index == 0 ? firstInstrumentId : (int) rows[index];
     }
 
     /** Makes ready for the next command. */
@@ -78,7 +80,6 @@ public final class TouchedOrders {
             isTouched[instrumentId(i)] = false;
         }
         instruments = 0;
-        lastInstrumentId = 0;
         accounts = 0;
     }
 }

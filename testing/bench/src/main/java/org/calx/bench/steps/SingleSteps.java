@@ -46,6 +46,8 @@ public final class SingleSteps {
 
     /** Runs the work. @return the instructions executed in each stack of methods, as {@link StepStacks#count} gives them */
     public Map<String, Long> count(Runnable work) throws IOException {
+        // The first call links the method, which must not be counted.
+        stop();
         start(trace.clear());
         work.run();
         if (trace.limit(stop()).limit() == trace.capacity()) {
