@@ -25,6 +25,18 @@ class CoreBenchTest {
     }
 
     @Test
+    void percentMarginMakesTheSameTrades() {
+        CoreVenue scanned = new CoreVenue();
+        CoreVenue percent = CoreVenue.withPercentMargin();
+        CoreWorkload workload = CoreWorkload.of(1, 5_000, CoreVenue.TABLE_SIZE, 20);
+        assertThat(CoreBench.run(percent, workload)).isEqualTo(CoreBench.run(scanned, workload));
+        assertThat(percent.events().trades())
+                .isPositive()
+                .isEqualTo(scanned.events().trades());
+        assertThat(percent.audit()).isPositive();
+    }
+
+    @Test
     void theSameSeedGivesTheSameEvents() {
         assertThat(eventsAfter(7)).isEqualTo(eventsAfter(7));
         assertThat(eventsAfter(7)).isNotEqualTo(eventsAfter(8));
