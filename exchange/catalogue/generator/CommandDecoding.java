@@ -35,6 +35,7 @@ final class CommandDecoding {
         parts.forEach(part -> source.line(Names.small(part) + " = new " + part + "CommandDecoder(exchange, command);"));
         source.line("}");
         versions(source, commands);
+        names(source, commands);
         source.line("")
                 .doc(
                         "Carries out the command. Returns false, and does nothing, if it is malformed or none.",
@@ -51,6 +52,13 @@ final class CommandDecoding {
 
     private static String template(Source source, Message command) {
         return source.codec(command.name() + "Decoder") + ".TEMPLATE_ID";
+    }
+
+    private static void names(Source source, List<Message> commands) {
+        source.line("").doc("The command's name in the catalogue.", List.of());
+        source.line("static String name(CommandFrame frame) {").line("return switch (frame.templateId()) {");
+        commands.forEach(command -> source.line("case " + template(source, command) + " -> \"" + command.name() + "\";"));
+        source.line("default -> \"Unknown\";").line("};").line("}");
     }
 
     private static void versions(Source source, List<Message> commands) {

@@ -1,5 +1,6 @@
 package org.calx.app;
 
+import org.calx.app.venue.SiteCommand;
 import java.util.List;
 import org.calx.app.bridge.BridgeCommand;
 import org.calx.app.broker.BrokerCommand;
@@ -69,6 +70,7 @@ public final class Main implements Runnable {
             VenueStatusCommand.class,
             BackupCommand.class,
             RestoreCommand.class,
+            SiteCommand.class,
             RunCommand.class,
             DigestCommand.class,
             ExportCommand.class,

@@ -1,5 +1,7 @@
 package org.calx.app;
 
+import org.calx.venue.site.FenceRequest;
+import org.calx.cluster.Fence;
 import io.micrometer.core.instrument.Tags;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -32,14 +34,20 @@ public final class MemberProcess {
      */
     public static int run(Path file, Function<ClusterNodeConfig, ClusterNode> start) {
         NodeSettings settings = NodeSettings.read(file);
+        Path data = settings.node().directory();
+        if (Fence.in(data).isPresent()) {
+            throw new UserError(ExitCode.CONFLICT, "the node in " + data + " is fenced: another site has taken over");
+        }
         CompletableFuture<Throwable> end = new CompletableFuture<>();
         Ending ending = Ending.on(() -> end.complete(null));
         try (ClusterNode node = start.apply(settings.node().withOnFailure(end::complete));
+                var _ = Fence.watch(node, data, () -> end.complete(new IllegalStateException("it is fenced")));
                 Metrics metrics = withCapacities(metrics(node), node);
                 OpsServer ops =
                         OpsServer.start(settings.ops(), () -> node.status().ready(), () -> status(node))) {
             ops.json("/state", () -> state(node)).page("/metrics", OpsServer.METRICS, metrics::scrape);
             KeepingOrders.add(ops, node);
+            ops.order("/fence", arguments -> FenceRequest.apply(arguments, file.toAbsolutePath().getParent(), data));
             System.out.println("member " + settings.node().memberId() + " of "
                     + settings.node().members().size() + " runs, ops http://" + settings.ops());
             Throwable failure = end.join();

@@ -1,5 +1,6 @@
 package org.calx.app.venue;
 
+import org.calx.venue.SiteStart;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -38,9 +39,26 @@ public final class UpCommand implements Callable<Integer> {
             description = "Start no gateway, so that only operators reach the venue, as after a restore.")
     private boolean noGateway;
 
+    @Option(
+            names = "--alone",
+            description = "Start although the other site does not answer. Be sure that it has not been promoted.")
+    private boolean alone;
+
     @Override
     public Integer call() {
         VenueFolder folder = VenueFolder.of(path);
+        SiteStart site = new SiteStart(folder, Main.class.getName(), UpCommand::notice);
+        Ending ending = Ending.on(site::stop);
+        boolean isPrimary;
+        try {
+            isPrimary = site.awaitPrimary(alone);
+        } finally {
+            ending.close();
+        }
+        return isPrimary ? run(folder) : ExitCode.OK;
+    }
+
+    private int run(VenueFolder folder) {
         VenueDefinition definition = VenueFile.read(folder);
         RunningVenue venue = new RunningVenue(folder, definition, Main.class.getName(), UpCommand::notice);
         Ending ending = Ending.on(venue::stop);

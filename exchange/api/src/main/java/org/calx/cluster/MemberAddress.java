@@ -21,6 +21,10 @@ public record MemberAddress(String host, int basePort) {
         return endpoint(0);
     }
 
+    String consensus() {
+        return endpoint(1);
+    }
+
     String archive() {
         return endpoint(4);
     }

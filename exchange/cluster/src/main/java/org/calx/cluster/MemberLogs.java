@@ -20,7 +20,7 @@ final class MemberLogs implements Pruning.OtherLogs {
 
     @Override
     public long leastPosition() {
-        long least = Long.MAX_VALUE;
+        long least = StandbyPosition.read(config.directory());
         for (int id = 0; id < config.members().size(); id++) {
             if (id != config.memberId()) {
                 least = Math.min(least, position(id));

@@ -58,7 +58,7 @@ final class Pruning {
         try {
             long theirs = others.leastPosition();
             if (theirs < position) {
-                kept.add("the log: another node has it up to position " + theirs + " only");
+                kept.add("the log: another node or a standby site has it up to position " + theirs + " only");
                 position = theirs;
             }
         } catch (RuntimeException e) {

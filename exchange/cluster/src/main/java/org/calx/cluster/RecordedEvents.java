@@ -13,6 +13,7 @@ import io.aeron.cluster.service.Cluster;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.status.CountersReader;
 import org.calx.api.client.EventRecording;
 import org.calx.api.client.EventStream;
@@ -38,7 +39,9 @@ final class RecordedEvents implements EventOutput {
     private final long maxBackPressureNs;
     private final boolean isSingle;
 
-    private Cluster cluster;
+    private Aeron aeron;
+    private AeronArchive.Context archiveContext;
+    private IdleStrategy idleStrategy;
     private ExclusivePublication publication;
     private CountersReader counters;
     private int recordingCounterId = Aeron.NULL_VALUE;
@@ -59,8 +62,15 @@ final class RecordedEvents implements EventOutput {
 
     @Override
     public void open(Cluster owner) {
-        cluster = owner;
-        counters = owner.aeron().countersReader();
+        open(owner.aeron(), owner.context().archiveContext(), owner.idleStrategy());
+    }
+
+    /** The same outside a cluster, for a standby site. */
+    void open(Aeron client, AeronArchive.Context localArchive, IdleStrategy waiting) {
+        aeron = client;
+        archiveContext = localArchive;
+        idleStrategy = waiting;
+        counters = client.countersReader();
         try (AeronArchive archive = connect()) {
             EventRecording recording = EventRecording.find(archive);
             if (recording == null) {
@@ -76,7 +86,7 @@ final class RecordedEvents implements EventOutput {
     }
 
     private AeronArchive connect() {
-        return AeronArchive.connect(cluster.context().archiveContext().clone());
+        return AeronArchive.connect(archiveContext.clone());
     }
 
     @Override
@@ -95,6 +105,11 @@ final class RecordedEvents implements EventOutput {
             offerPatiently(buffer, length);
         }
         recorded.recorded(batchLastSequence);
+    }
+
+    /** Number of the last event that is recorded. */
+    long last() {
+        return recorded.last();
     }
 
     @Override
@@ -142,7 +157,7 @@ final class RecordedEvents implements EventOutput {
     }
 
     private void begin(AeronArchive archive) {
-        publication = cluster.aeron()
+        publication = aeron
                 .addExclusivePublication(
                         channel().termLength(termLength).mtu(MTU_LENGTH).build() + UNTETHERED_LIMIT,
                         EventStream.STREAM_ID);
@@ -195,7 +210,7 @@ final class RecordedEvents implements EventOutput {
         if (end != recording.stopPosition()) {
             truncate(archive, recording, end);
         }
-        publication = cluster.aeron()
+        publication = aeron
                 .addExclusivePublication(
                         channel()
                                         .mtu(MTU_LENGTH)
@@ -250,6 +265,6 @@ final class RecordedEvents implements EventOutput {
     }
 
     private void idle() {
-        cluster.idleStrategy().idle();
+        idleStrategy.idle();
     }
 }

@@ -124,6 +124,27 @@ public final class StoppedNode implements AutoCloseable {
         return List.copyOf(digests);
     }
 
+    /**
+     * Passes on each command that the log has after an event, with its events.
+     *
+     * @throws IllegalArgumentException if the log is pruned beyond the event
+     */
+    public void commandsAfter(long event, Consumer<LoggedCommand> commands) {
+        CommandTrace trace = new CommandTrace(commands);
+        Replica replica = Replica.before(event, archive, log(), trace);
+        Recording.of(archive, log().recordingId()).read(archive, replica.position(), (buffer, offset, length, header) -> {
+            trace.begin(replica.lastEvent() >= event ? Replica.commandIn(buffer, offset, length) : null);
+            replica.onMessage(buffer, offset, length, header);
+            trace.end();
+        });
+    }
+
+    /** The last event in its recording. A node records an event only once a majority has its command. */
+    public long lastRecordedEvent() {
+        EventRecording recording = EventRecording.find(archive);
+        return recording == null ? 0 : recording.end(archive, Thread::onSpinWait).lastSequence();
+    }
+
     /** What a backup copies. */
     public NodeExtent extent() {
         return NodeExtent.of(archive, log(), 0, () -> Long.MAX_VALUE);

@@ -42,7 +42,9 @@ public record Deployment(List<MemberAddress> nodes, HostPort http, IdleMode idle
         INDEX,
         MAKER,
         /** Any {@link RegisteredService}, which knows its own ports. */
-        SERVICE
+        SERVICE,
+        /** The link to another {@link Sites site}, which has its own ports too. */
+        SITE
     }
 
     private static final String FILE = "deployment";

@@ -115,6 +115,7 @@ public final class ProcessFiles {
         venue.index().ifPresent(this::index);
         venue.maker().filter(maker -> isApplied(ruleLine(maker))).ifPresent(this::maker);
         appliedServices().forEach(this::service);
+        Sites.read(folder).ifPresent(this::siteLink);
         List<VenueProcess> before = VenueProcess.all(folder);
         VenueProcess.save(folder, processes);
         return Stream.concat(before.stream(), processes.stream())
@@ -222,6 +223,15 @@ public final class ProcessFiles {
         HostPort admin = service.admin(deployment);
         String text = client(service.sender(), Admin.SERVICE, 0, admin) + service.configText(deployment);
         add(service.sender().name(), Admin.SERVICE, 0, admin, text, List.of("service", service.name(), "--config"));
+    }
+
+    private void siteLink(Sites sites) {
+        SiteState state = SiteState.of(folder, sites);
+        VenueFolder.write(folder.run().resolve(SiteState.FENCE_TOKEN), SiteState.fenceToken(folder, state.name(), state.epoch()));
+        // The link reads the stores' places and the nodes at its start.
+        String revision = UUID.nameUUIDFromBytes((sites + " " + venue.services()).getBytes(StandardCharsets.UTF_8))
+                .toString();
+        processes.add(sites.process(folder, "serve", revision));
     }
 
     private String client(VenueSender sender, Admin kind, int node) {

@@ -4,18 +4,12 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.calx.api.client.SigningKey;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
@@ -44,7 +38,6 @@ public record RegisteredService(
     private static final int MAX_PORT = 65_534;
     private static final int FIRST_SPARE_PORT = 11;
     private static final int MAX_ON_SPARE_PORTS = 4;
-    private static final String HMAC = "HmacSHA256";
 
     /** The enabled ones of these providers. @throws UserError naming the key that is wrong */
     static List<RegisteredService> read(ConfigFile file, List<ServiceProvider> providers) {
@@ -143,13 +136,6 @@ public record RegisteredService(
 
     /** The secret that it shares with the gateways. It derives from the master key, so every machine gets the same. */
     String token(VenueFolder folder) {
-        try {
-            Mac mac = Mac.getInstance(HMAC);
-            mac.init(new SecretKeySpec(Files.readAllBytes(folder.masterKey()), HMAC));
-            byte[] token = mac.doFinal(("service token " + name).getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(token);
-        } catch (IOException | GeneralSecurityException e) {
-            throw new UserError(ExitCode.FAILED, folder.masterKey() + " cannot be used: " + e.getMessage(), e);
-        }
+        return folder.secret("service token " + name);
     }
 }

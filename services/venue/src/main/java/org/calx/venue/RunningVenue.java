@@ -1,5 +1,7 @@
 package org.calx.venue;
 
+import org.calx.cluster.Fence;
+import java.util.Optional;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -101,7 +103,12 @@ public final class RunningVenue implements AutoCloseable {
 
     /** Starts the nodes and waits until they take commands. @return false if stopped before */
     public boolean startNodes() {
-        return start(process -> process.kind() == Deployment.Admin.NODE);
+        return start(RunningVenue::servesLog);
+    }
+
+    /** Other machines of a site start their nodes only once its link answers. */
+    private static boolean servesLog(VenueProcess process) {
+        return process.kind() == Deployment.Admin.NODE || process.kind() == Deployment.Admin.SITE;
     }
 
     /** Starts all processes and waits until they are ready. @return false if stopped before */
@@ -203,7 +210,12 @@ public final class RunningVenue implements AutoCloseable {
     }
 
     private List<VenueProcess> processes() {
+        Optional<Fence> fence = SiteState.fence(folder);
+        if (fence.isPresent() && fence.get().stage() == Fence.Stage.STOP) {
+            throw SiteState.fenced(folder);
+        }
         return VenueProcess.all(folder).stream()
+                .filter(process -> fence.isEmpty() || servesLog(process))
                 .filter(process -> localNodes.contains(process.node()))
                 .filter(selection)
                 .toList();

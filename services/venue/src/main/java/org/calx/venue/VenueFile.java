@@ -36,6 +36,8 @@ public final class VenueFile {
             "products",
             "margin",
             "day-end",
+            "sites",
+            "pinned",
             "services");
     private static final Set<String> GATEWAY_KEYS =
             Set.of("notice", "notice-zh", "attributions", "web-sockets", "history", "maker-pages");
@@ -47,7 +49,7 @@ public final class VenueFile {
     private final ConfigFile file;
 
     private VenueFile(VenueFolder folder) {
-        file = ConfigFile.read(folder.config(), KEYS);
+        file = Sites.localise(folder, ConfigFile.read(folder.config(), KEYS));
     }
 
     /** Reads the whole file. @throws org.calx.app.UserError with file, line and key of the first mistake */

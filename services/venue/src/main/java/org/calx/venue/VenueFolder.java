@@ -1,5 +1,11 @@
 package org.calx.venue;
 
+import java.security.GeneralSecurityException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.HexFormat;
+import javax.crypto.spec.SecretKeySpec;
+import javax.crypto.Mac;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -19,6 +25,7 @@ public record VenueFolder(Path path) {
     public static final String CONFIG = "venue.conf";
 
     private static final int MAX_NODES = 5;
+    private static final String HMAC = "HmacSHA256";
 
     public VenueFolder {
         try {
@@ -77,6 +84,27 @@ public record VenueFolder(Path path) {
         return keys().resolve("master.key");
     }
 
+    /** A secret for one purpose. It derives from the master key, so every machine gets the same. */
+    public String secret(String purpose) {
+        try {
+            Mac mac = Mac.getInstance(HMAC);
+            mac.init(new SecretKeySpec(Files.readAllBytes(masterKey()), HMAC));
+            return HexFormat.of().formatHex(mac.doFinal(purpose.getBytes(StandardCharsets.UTF_8)));
+        } catch (IOException | GeneralSecurityException e) {
+            throw new UserError(ExitCode.FAILED, masterKey() + " cannot be used: " + e.getMessage(), e);
+        }
+    }
+
+    /** The working files of a {@link Sites site}: at a standby, its copies of the stores. */
+    public Path site() {
+        return path.resolve("site");
+    }
+
+    /** The data of every node that has any here. */
+    public List<Path> allNodeData() {
+        return IntStream.range(0, MAX_NODES).mapToObj(this::nodeData).filter(Files::isDirectory).toList();
+    }
+
     /** GPU price files that the index reads. */
     public Path prices() {
         return path.resolve("prices");
@@ -99,10 +127,7 @@ public record VenueFolder(Path path) {
 
     /** The data of the first node that has any here. */
     public Path firstNodeData() {
-        return IntStream.range(0, MAX_NODES)
-                .mapToObj(this::nodeData)
-                .filter(Files::isDirectory)
-                .findFirst()
+        return allNodeData().stream().findFirst()
                 .orElse(nodeData(0));
     }
 

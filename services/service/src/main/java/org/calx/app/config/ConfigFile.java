@@ -1,5 +1,6 @@
 package org.calx.app.config;
 
+import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
@@ -104,6 +105,16 @@ public final class ConfigFile {
                 ? config.root().keySet()
                 : required(place, "keys with values in braces", () -> config.getObject(place)
                         .keySet());
+    }
+
+    /** The same file, in which the keys of the object at this place replace those at the top. */
+    public ConfigFile overlaid(String place) {
+        return new ConfigFile(file, config.getConfig(place).withFallback(config));
+    }
+
+    /** The same file with one key set. */
+    public ConfigFile with(String key, Object value) {
+        return new ConfigFile(file, config.withValue(key, ConfigValueFactory.fromAnyRef(value)));
     }
 
     /** Whether there is a list. */

@@ -1,5 +1,7 @@
 package org.calx.service.store;
 
+import java.io.DataOutput;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -9,13 +11,13 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 
 /** One committed state of a store. Copies are SQLite files, whichever engine the store has: both take the same migrations. */
 public final class Snapshot implements AutoCloseable {
     private static final int ROWS_AT_ONCE = 2_000;
-    private static final String MIGRATIONS = "calx_migration";
 
     private final Connection connection;
     private final Transaction reading;
@@ -31,12 +33,12 @@ public final class Snapshot implements AutoCloseable {
         reading = new Transaction(connection);
         reading.script(begin);
         // Both engines choose the state at the first read.
-        tables();
+        Tables.all(reading);
     }
 
     /** Whether a service has ever written to the store. */
     public boolean isUsed() {
-        return tables().contains("calx_cursor") && lastEvent() > 0;
+        return Tables.all(reading).contains("calx_cursor") && lastEvent() > 0;
     }
 
     /** The latest event that the store knows of. */
@@ -63,29 +65,33 @@ public final class Snapshot implements AutoCloseable {
         }
     }
 
+    /** Its place in the store's {@link ChangeLog}; empty if changes are not noted. */
+    public Optional<ChangeLog.Position> position() {
+        return ChangeLog.isInstalled(reading) ? Optional.of(ChangeLog.position(reading)) : Optional.empty();
+    }
+
+    /** Whether {@link #writeChanges} can bring a copy from that position to this state. */
+    public boolean hasChangesSince(ChangeLog.Position since) {
+        return ChangeLog.reaches(reading, since);
+    }
+
+    /** Writes the rows that have changed since a position, for {@link RowChanges#apply}. */
+    public void writeChanges(ChangeLog.Position since, DataOutput out) throws IOException {
+        RowChanges.write(connection, reading, since, out);
+    }
+
     /** Replaces all rows of a store that has the same migrations, in one transaction. */
     public void copyTo(Store target) {
         target.transact(transaction -> {
-            String count = "SELECT COUNT(*) FROM " + MIGRATIONS;
+            String count = "SELECT COUNT(*) FROM " + Tables.MIGRATIONS;
             if (reading.number(count) != transaction.number(count)) {
                 throw new StoreException("the store was last opened by another release; use that one", null);
             }
-            List<String> tables =
-                    tables().stream().filter(table -> !MIGRATIONS.equals(table)).toList();
+            List<String> tables = Tables.of(reading);
             tables.reversed().forEach(table -> transaction.update("DELETE FROM \"" + table + "\""));
             tables.forEach(table -> copy(table, transaction));
             return null;
         });
-    }
-
-    /** In the order of their creation, in which foreign keys can be met. */
-    private List<String> tables() {
-        return reading.query(
-                isSqlite
-                        ? "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%' ORDER BY rowid"
-                        : "SELECT relname FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace"
-                                + " WHERE relkind = 'r' AND nspname = current_schema() ORDER BY c.oid",
-                row -> row.getString(1));
     }
 
     private void copy(String table, Transaction target) {

@@ -160,6 +160,8 @@ public final class Store implements AutoCloseable {
             for (int i = 0; i < migrations.size(); i++) {
                 long checksum = checksum(migrations.get(i));
                 if (i >= applied.size()) {
+                    // Triggers would be in a migration's way, and a copy needs the new tables whole.
+                    ChangeLog.remove(transaction);
                     transaction.script(migrations.get(i));
                     transaction.update("INSERT INTO calx_migration VALUES (?, ?, ?)", part, i + 1, checksum);
                 } else if (applied.get(i) != checksum) {

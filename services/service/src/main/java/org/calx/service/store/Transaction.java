@@ -96,6 +96,14 @@ public final class Transaction {
         afterCommit.add(action);
     }
 
+    boolean isSqlite() {
+        try {
+            return "SQLite".equals(connection.getMetaData().getDatabaseProductName());
+        } catch (SQLException e) {
+            throw failed("the engine's name", e);
+        }
+    }
+
     long batchedRows() {
         return batchedRows;
     }

@@ -36,10 +36,20 @@ public final class AdminClient {
         }
     }
 
+    /** Posts to a path with its query. @return whether the process has answered with success */
+    public static boolean post(String address, String path) {
+        return request("POST", address, path).isPresent();
+    }
+
     private static Optional<String> get(String address, String path) {
+        return request("GET", address, path);
+    }
+
+    private static Optional<String> request(String method, String address, String path) {
         try {
             HttpURLConnection connection = (HttpURLConnection)
                     URI.create("http://" + address + path).toURL().openConnection(Proxy.NO_PROXY);
+            connection.setRequestMethod(method);
             connection.setConnectTimeout(TIMEOUT_MS);
             connection.setReadTimeout(TIMEOUT_MS);
             try (InputStream body = connection.getInputStream()) {

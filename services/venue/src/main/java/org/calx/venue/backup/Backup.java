@@ -1,5 +1,6 @@
 package org.calx.venue.backup;
 
+import java.io.OutputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,7 +46,7 @@ public final class Backup {
 
     /** Nodes are copied by their extent. Logs, process ids and locks are of no use elsewhere, exports are made again, and FIX sessions reset. */
     private static final String LEFT_OUT =
-            "node-\\d+|log|export|fix|run/.*(?<!\\.conf)|(.*/)?\\Q" + Scratch.PREFIX + "\\E.*";
+            "node-\\d+|log|export|fix|site|run/.*(?<!\\.conf)|(.*/)?\\Q" + Scratch.PREFIX + "\\E.*";
 
     private final VenueFolder folder;
     private final SourceNode node;
@@ -87,6 +88,26 @@ public final class Backup {
         }
     }
 
+    /**
+     * Writes what a standby site starts from: a backup without stores, and of the files only {@code venue.conf} and the master key.
+     *
+     * @throws UserError if no node of the folder is running and ready
+     */
+    public static void writeSeed(VenueFolder folder, OutputStream out) throws IOException {
+        try (SourceNode node = SourceNode.running(folder)) {
+            Backup backup = new Backup(folder, node);
+            NodeExtent extent = backup.cut();
+            ZipOutputStream zip = new ZipOutputStream(out);
+            zip.setLevel(Deflater.BEST_SPEED);
+            for (Path file : List.of(folder.config(), folder.masterKey())) {
+                zip.putNextEntry(new ZipEntry(Manifest.FILES + backup.name(file)));
+                Files.copy(file, zip);
+            }
+            backup.addManifest(zip, Map.of(), backup.addNode(zip, extent));
+            zip.finish();
+        }
+    }
+
     private Manifest writeAndClose(Path file) throws IOException {
         try (FileChannel written = FileChannel.open(file, StandardOpenOption.WRITE)) {
             Manifest manifest = write(file);
@@ -116,12 +137,16 @@ public final class Backup {
             Map<String, Long> lengths = addNode(zip, extent);
             Map<String, Long> cursors = addStores(zip, file.getParent());
             addFiles(zip);
+            return addManifest(zip, cursors, lengths);
+        }
+    }
+
+    private Manifest addManifest(ZipOutputStream zip, Map<String, Long> cursors, Map<String, Long> lengths) throws IOException {
             String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
             Manifest manifest = new Manifest(Manifest.FORMAT, now, mark.event(), mark.digest(), cursors, lengths);
             zip.putNextEntry(new ZipEntry(Manifest.ENTRY));
             zip.write(JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsBytes(manifest));
-            return manifest;
-        }
+return manifest;
     }
 
     /** The catalogue is read between two looks at the node, and fits the second only if nothing has changed it since the first. */

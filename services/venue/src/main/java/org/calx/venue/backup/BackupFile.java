@@ -1,5 +1,6 @@
 package org.calx.venue.backup;
 
+import java.io.InputStream;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -17,7 +18,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Unpacks a backup and checks every entry's checksum. */
-final class BackupFile {
+public final class BackupFile {
     private BackupFile() {}
 
     /** Unpacks into an empty folder, for the owner alone. @throws UserError if the file is not a complete backup */
@@ -25,7 +26,17 @@ final class BackupFile {
         if (!Files.isRegularFile(file)) {
             throw new UserError(ExitCode.NOT_FOUND, file + (Files.exists(file) ? " is not a file" : " does not exist"));
         }
-        try (ZipInputStream zip = new ZipInputStream(new BufferedInputStream(Files.newInputStream(file), 1 << 16))) {
+        try (InputStream in = Files.newInputStream(file)) {
+            unzip(in, folder);
+            return finish(file, folder);
+        } catch (ZipException | EOFException | JacksonException | IllegalArgumentException e) {
+            throw new UserError(ExitCode.FAILED, file + " is damaged: " + e.getMessage(), e);
+        }
+    }
+
+    /** Writes a zip stream's entries into a folder, for the owner alone. It leaves the stream open. */
+    public static void unzip(InputStream in, Path folder) throws IOException {
+        ZipInputStream zip = new ZipInputStream(new BufferedInputStream(in, 1 << 16));
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 Path path = inside(folder, entry.getName());
                 Files.createDirectories(
@@ -36,10 +47,6 @@ final class BackupFile {
                     Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));
                 }
             }
-            return finish(file, folder);
-        } catch (ZipException | EOFException | JacksonException | IllegalArgumentException e) {
-            throw new UserError(ExitCode.FAILED, file + " is damaged: " + e.getMessage(), e);
-        }
     }
 
     private static Manifest finish(Path file, Path folder) throws IOException {
@@ -63,7 +70,8 @@ final class BackupFile {
         return manifest;
     }
 
-    static Path inside(Path folder, String name) throws ZipException {
+    /** A path below a folder. @throws ZipException if the name leads elsewhere */
+    public static Path inside(Path folder, String name) throws ZipException {
         Path path = folder.resolve(name).normalize();
         if (!path.startsWith(folder) || path.equals(folder)) {
             throw new ZipException("it has an entry outside its own folder");

@@ -1,5 +1,7 @@
 package org.calx.venue.backup;
 
+import java.util.function.Consumer;
+import org.calx.service.store.ChangeLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,13 +66,34 @@ public final class Restore {
      * @throws UserError if the backup is damaged, or the folder or a store holds data
      */
     public static Verified restore(Path file, Path target, Optional<Path> config) {
+        return restore(file, target, (unpacked, folder, manifest) -> install(unpacked, folder, config, manifest));
+    }
+
+    /**
+     * Verifies what {@link Backup#writeSeed} wrote, and makes its log the first node's. If it fails, the folder is left empty.
+     *
+     * @param rest completes the folder
+     */
+    public static Verified restoreSeed(Path file, Path target, Consumer<VenueFolder> rest) {
+        return restore(file, target, (unpacked, folder, _) -> {
+            installFiles(unpacked, folder);
+            Files.move(unpacked.resolve(Manifest.NODE), folder.nodeData(0));
+            rest.accept(folder);
+        });
+    }
+
+    private interface Installer {
+        void install(Path unpacked, VenueFolder folder, Manifest manifest) throws IOException;
+    }
+
+    private static Verified restore(Path file, Path target, Installer installer) {
         try {
             requireEmpty(target);
             Files.createDirectories(target);
             boolean isDone = false;
             try (Scratch scratch = Scratch.in(target)) {
                 Verified verified = check(file, scratch.path(), Optional.empty());
-                install(scratch.path(), new VenueFolder(target), config, verified.manifest());
+                installer.install(scratch.path(), new VenueFolder(target), verified.manifest());
                 isDone = true;
                 return verified;
             } finally {
@@ -137,9 +160,7 @@ public final class Restore {
 
     private static void install(Path unpacked, VenueFolder folder, Optional<Path> config, Manifest manifest)
             throws IOException {
-        for (Path file : children(unpacked.resolve(Manifest.FILES))) {
-            Files.move(file, folder.path().resolve(file.getFileName()));
-        }
+        installFiles(unpacked, folder);
         if (config.isPresent()) {
             Files.copy(config.get(), folder.config(), StandardCopyOption.REPLACE_EXISTING);
         }
@@ -158,6 +179,12 @@ public final class Restore {
         }
         for (Map.Entry<String, String> store : locations.entrySet()) {
             installStore(copyOf(unpacked, store.getKey()), store.getKey(), store.getValue());
+        }
+    }
+
+    private static void installFiles(Path unpacked, VenueFolder folder) throws IOException {
+        for (Path file : children(unpacked.resolve(Manifest.FILES))) {
+            Files.move(file, folder.path().resolve(file.getFileName()));
         }
     }
 
@@ -185,21 +212,26 @@ public final class Restore {
     }
 
     /** A store outside the folder may be that of the running original. */
-    private static void requireUnused(String service, String location) {
+    public static void requireUnused(String service, String location) {
         if (Store.isUrl(location) || Files.exists(Path.of(location))) {
             try (Store store = Store.at(location, service);
                     Snapshot snapshot = store.snapshot()) {
                 if (snapshot.isUsed()) {
                     throw new UserError(
                             ExitCode.CONFLICT,
-                            "%s holds data of %s; remove it, or name another store in a file given with --config"
+                            "%s holds data of %s; remove it, or name another store in venue.conf (for calx restore, with --config)"
                                     .formatted(store, service));
                 }
             }
         }
     }
 
-    private static void installStore(Path copy, String service, String location) throws IOException {
+    /** Makes a SQLite copy a service's store. The copy may be moved. */
+    public static void installStore(Path copy, String service, String location) throws IOException {
+        try (Store store = Store.sqlite(copy)) {
+            // A standby of the original must not take this store for the one that it follows.
+            ChangeLog.remove(store);
+        }
         if (!Store.isUrl(location) && !Files.exists(Path.of(location))) {
             Files.createDirectories(Path.of(location).getParent());
             Files.move(copy, Path.of(location));
@@ -220,7 +252,8 @@ public final class Restore {
         return BackupFile.inside(unpacked, Manifest.STORES + service + ".db");
     }
 
-    private static void requireEmpty(Path target) throws IOException {
+    /** @throws UserError if something exists there, other than an empty folder */
+    public static void requireEmpty(Path target) throws IOException {
         if (Files.exists(target)
                 && (!Files.isDirectory(target) || !children(target).isEmpty())) {
             throw new UserError(ExitCode.CONFLICT, target + " is not an empty folder; move it away or choose another");

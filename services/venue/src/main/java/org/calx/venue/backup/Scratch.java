@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import org.agrona.IoUtil;
 
 /** A temporary folder that only its owner can read, since keys pass through it. It is removed with all that it holds. */
-record Scratch(Path path) implements AutoCloseable {
+public record Scratch(Path path) implements AutoCloseable {
     static final String PREFIX = ".calx-backup-";
 
     /** One beside a file, on the same file system, so that its content can be renamed to there. */
@@ -14,7 +14,8 @@ record Scratch(Path path) implements AutoCloseable {
         return in(file.toAbsolutePath().normalize().getParent());
     }
 
-    static Scratch in(Path parent) throws IOException {
+    /** A new one in a folder, which is created if needed. */
+    public static Scratch in(Path parent) throws IOException {
         return new Scratch(Files.createTempDirectory(Files.createDirectories(parent), PREFIX)
                 .toRealPath());
     }

@@ -1,5 +1,6 @@
 package org.calx.venue.backup;
 
+import java.util.Optional;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,19 +38,34 @@ final class SourceNode implements AutoCloseable {
 
     /** A node that has its data in the folder, a running one if there is one. @throws UserError if there is none */
     static SourceNode of(VenueFolder folder) {
+        return findRunning(folder).orElseGet(() -> stopped(folder));
+    }
+
+    /** A running node that has its data in the folder. @throws UserError if there is none */
+    static SourceNode running(VenueFolder folder) {
+        return findRunning(folder)
+                .orElseThrow(() -> new UserError(ExitCode.UNAVAILABLE, "no node is ready; try again later"));
+    }
+
+    private static Optional<SourceNode> findRunning(VenueFolder folder) {
         Deployment deployment = Deployment.inForce(folder);
-        Path first = null;
         for (int node = 0; node < deployment.nodes().size(); node++) {
             Path data = folder.nodeData(node);
             String admin = deployment.admin(Deployment.Admin.NODE, node).toString();
-            if (Files.exists(data.resolve("cluster/recording.log"))) {
-                // The lock decides, not the port: a restored copy has the same ports as its original.
-                if (StoppedNode.isInUse(data) && AdminClient.isReady(admin)) {
-                    return new SourceNode(data, admin, null);
-                }
-                first = first == null ? data : first;
+            // The lock decides, not the port: a restored copy has the same ports as its original.
+            if (hasLog(data) && StoppedNode.isInUse(data) && AdminClient.isReady(admin)) {
+                return Optional.of(new SourceNode(data, admin, null));
             }
         }
+        return Optional.empty();
+    }
+
+    private static boolean hasLog(Path data) {
+        return Files.exists(data.resolve("cluster/recording.log"));
+    }
+
+    private static SourceNode stopped(VenueFolder folder) {
+        Path first = folder.allNodeData().stream().filter(SourceNode::hasLog).findFirst().orElse(null);
         if (first == null) {
             throw new UserError(
                     ExitCode.NOT_FOUND,

@@ -1,0 +1,49 @@
+package org.calx.venue;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Optional;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A record in a file that survives a power cut whole. */
+public final class JsonFile {
+    private JsonFile() {}
+
+    /** The record; empty if there is no file. @throws UserError if it cannot be read */
+    public static <T> Optional<T> read(Path file, Class<T> type) {
+        try {
+            return Optional.of(JsonMapper.shared().readValue(Files.readAllBytes(file), type));
+        } catch (NoSuchFileException _) {
+            return Optional.empty();
+        } catch (IOException | JacksonException e) {
+            throw new UserError(ExitCode.FAILED, file + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    /** Replaces the file. @throws UserError if it cannot be written */
+    public static void write(Path file, Object value) {
+        try {
+            Path next = Files.createTempFile(Files.createDirectories(file.getParent()), ".next", null);
+            Files.write(next, JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsBytes(value));
+            sync(next);
+            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+            sync(file.getParent());
+        } catch (IOException e) {
+            throw new UserError(ExitCode.FAILED, file + " cannot be written: " + e.getMessage(), e);
+        }
+    }
+
+    /** Forces a file, or a folder's entries, to the disk. */
+    public static void sync(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path)) {
+            channel.force(true);
+        }
+    }
+}

@@ -1,0 +1,146 @@
+package org.calx.venue.site;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.agrona.CloseHelper;
+import org.calx.app.UserError;
+import org.calx.service.store.ChangeLog;
+import org.calx.service.store.Snapshot;
+import org.calx.service.store.Store;
+import org.calx.venue.RegisteredService;
+import org.calx.venue.Sites;
+import org.calx.venue.VenueFile;
+import org.calx.venue.VenueFolder;
+
+/** The primary's stores and files, as far as the other site may have them. Any thread may call it. */
+final class CutSource implements AutoCloseable {
+    private final VenueFolder folder;
+    private final List<RegisteredService> services;
+    private final Map<String, Store> open = new TreeMap<>();
+    private Rules rules;
+    private FileTime configTime;
+    private boolean isConfigValid;
+
+    private record Rules(Sites sites, FolderFiles files) {
+        boolean withholds(RegisteredService service) {
+            return sites.withholds() && sites.pinned().services().contains(service.name());
+        }
+    }
+
+    CutSource(VenueFolder folder) throws IOException {
+        this.folder = folder;
+        services = VenueFile.read(folder).services().stream()
+                .filter(service -> service.store().isPresent())
+                .toList();
+        readRules();
+    }
+
+    /** A new pin holds as soon as it is saved. A file with a mistake is not copied, since the standby could not be promoted with it. */
+    private synchronized Rules readRules() throws IOException {
+        FileTime time = Files.getLastModifiedTime(folder.config());
+        if (!time.equals(configTime)) {
+            try {
+                VenueFile.read(folder);
+                Sites sites = Sites.require(folder);
+                rules = new Rules(sites, new FolderFiles(folder, sites));
+                isConfigValid = true;
+            } catch (UserError e) {
+                if (rules == null) {
+                    throw e;
+                }
+                isConfigValid = false;
+            }
+            configTime = time;
+        }
+        return rules;
+    }
+
+    /**
+     * Writes what brings a standby up to date.
+     *
+     * @param event one that the cluster had before this call
+     */
+    void write(Cut.Request request, long event, Cut.Mark mark, boolean isFinal, OutputStream out) throws IOException {
+        Rules now = readRules();
+        boolean skipsConfig = !isConfigValid;
+        Set<Integer> senders = new TreeSet<>();
+        for (RegisteredService service : services) {
+            if (!now.withholds(service)) {
+                senders.add(service.sender().id());
+                service.accounts().forEach(account -> senders.add(account.senderId()));
+            }
+        }
+        CutWriter writer = new CutWriter(folder, out);
+        Cut cut;
+        try (StoreCut stores = take(now)) {
+            for (Map.Entry<String, Snapshot> store : stores.snapshots().entrySet()) {
+                writer.addStore(store.getKey(), store.getValue(), request.stores().get(store.getKey()));
+            }
+            cut = new Cut(Math.max(event, stores.lastEvent()), mark, isFinal, stores.positions(), senders, Map.of(), List.of());
+        }
+        writer.addFiles(
+                now.files().list(request.hasAllFiles()),
+                request.files(),
+                name -> now.files().isWithheld(name) || skipsConfig && VenueFolder.CONFIG.equals(name));
+        writer.finish(cut);
+    }
+
+    private synchronized StoreCut take(Rules now) {
+        try {
+            Map<String, Store> copied = new TreeMap<>();
+            for (RegisteredService service : services) {
+                if (!now.withholds(service) && open(service)) {
+                    ChangeLog.install(open.get(service.name()));
+                    copied.put(service.name(), open.get(service.name()));
+                }
+            }
+            return StoreCut.take(copied);
+        } catch (RuntimeException e) {
+            // A connection to PostgreSQL does not come back by itself.
+            close();
+            throw e;
+        }
+    }
+
+    /** @return false while the service has not created its tables */
+    private boolean open(RegisteredService service) {
+        String location = service.store().orElseThrow();
+        if (!open.containsKey(service.name()) && (Store.isUrl(location) || Files.exists(Path.of(location)))) {
+            Store store = Store.at(location, service.name());
+            try (Snapshot snapshot = store.snapshot()) {
+                if (snapshot.isUsed()) {
+                    open.put(service.name(), store);
+                } else {
+                    store.close();
+                }
+            }
+        }
+        return open.containsKey(service.name());
+    }
+
+    /** Forgets the changes that the standby has. It has connections of its own, so that waiting for a busy service delays no cut. */
+    void trim(Map<String, ChangeLog.Position> copied) {
+        for (RegisteredService service : services) {
+            String location = service.store().orElseThrow();
+            if (Store.isUrl(location) || Files.exists(Path.of(location))) {
+                try (Store store = Store.at(location, service.name())) {
+                    ChangeLog.trim(store, copied.get(service.name()));
+                }
+            }
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        CloseHelper.quietCloseAll(open.values());
+        open.clear();
+    }
+}

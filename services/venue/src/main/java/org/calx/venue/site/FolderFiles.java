@@ -1,0 +1,114 @@
+package org.calx.venue.site;
+
+import java.io.IOException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.calx.app.config.ConfigFile;
+import org.calx.venue.Sites;
+import org.calx.venue.VenueFolder;
+
+/** The plain files of a venue's folder that its sites have in common. */
+final class FolderFiles {
+    /** What belongs to one site or machine, is made again, or is copied in another way. Hidden files are being written. */
+    private static final Pattern LEFT_OUT = Pattern.compile(
+            "node-\\d+|log|export|fix|maker|machines|machine\\.conf|site|site\\.json|(.*/)?\\.[^/]*"
+                    + "|run/(?!(calendar|day-end|scan-ranges|services)\\.conf$).*|.*\\.db(-wal|-shm|-journal)?");
+
+    private static final Set<String> SMALL_FOLDERS = Set.of("", "keys", "run");
+
+    /** Tells versions of a file apart. */
+    record Stamp(long bytes, long modifiedMs) {}
+
+    private final VenueFolder folder;
+    private final Sites sites;
+    private final List<Path> stores = new ArrayList<>();
+    private final List<Path> pinned = new ArrayList<>();
+
+    FolderFiles(VenueFolder folder, Sites sites) {
+        this.folder = folder;
+        this.sites = sites;
+        ConfigFile file = ConfigFile.readWithAnyKeys(folder.config()).overlaid("sites." + sites.self().name());
+        for (String service : file.has("services") ? file.names("services") : Set.<String>of()) {
+            String store = file.text("services." + service + ".store", ":");
+            if (!store.contains(":")) {
+                List.of("", "-wal", "-shm").forEach(ending -> stores.add(file.beside(store + ending).normalize()));
+            }
+        }
+        sites.pinned().paths().forEach(path -> pinned.add(folder.path().resolve(path).normalize()));
+        for (String service : sites.pinned().services()) {
+            for (String ending : List.of(".pem", ".key", ".token")) {
+                pinned.add(folder.keys().resolve("service-" + service + ending));
+            }
+            file.optionalPath("services." + service + ".key-file").ifPresent(key -> pinned.add(key.normalize()));
+        }
+    }
+
+    /** Whether a file is pinned, under this name or through a symbolic link. */
+    boolean isPinned(String name) {
+        if (pinned.isEmpty()) {
+            return false;
+        }
+        Path file = folder.path().resolve(name);
+        Path real = real(file);
+        return pinned.stream().anyMatch(path -> file.startsWith(path) || real.startsWith(real(path)));
+    }
+
+    private static Path real(Path path) {
+        try {
+            return path.toRealPath();
+        } catch (IOException _) {
+            return path;
+        }
+    }
+
+    /** Whether a file stays at its site. */
+    boolean isWithheld(String name) {
+        return sites.withholds() && isPinned(name);
+    }
+
+    /** The files by their names in the folder. @param all false for only the configuration and the keys */
+    Map<String, Stamp> list(boolean all) throws IOException {
+        Map<String, Stamp> files = new TreeMap<>();
+        Files.walkFileTree(folder.path(), Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+                String name = name(directory);
+                return LEFT_OUT.matcher(name).matches() || !all && !SMALL_FOLDERS.contains(name)
+                        ? FileVisitResult.SKIP_SUBTREE
+                        : FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                if (attributes.isRegularFile() && !stores.contains(file) && !LEFT_OUT.matcher(name(file)).matches()) {
+                    files.put(name(file), new Stamp(attributes.size(), attributes.lastModifiedTime().toMillis()));
+                }
+                return FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
+                if (failure instanceof NoSuchFileException || LEFT_OUT.matcher(name(file)).matches()) {
+                    return FileVisitResult.CONTINUE;
+                }
+                throw failure;
+            }
+        });
+        return files;
+    }
+
+    private String name(Path file) {
+        return folder.path().relativize(file).toString();
+    }
+}

@@ -1,0 +1,278 @@
+package org.calx.venue.site;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.agrona.IoUtil;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.cluster.Fence;
+import org.calx.cluster.LogPromotion;
+import org.calx.cluster.LoggedCommand;
+import org.calx.cluster.StoppedNode;
+import org.calx.service.supervisor.AdminClient;
+import org.calx.service.supervisor.Supervisor;
+import org.calx.venue.Deployment;
+import org.calx.venue.JsonFile;
+import org.calx.venue.RegisteredService;
+import org.calx.venue.SiteState;
+import org.calx.venue.Sites;
+import org.calx.venue.VenueDefinition;
+import org.calx.venue.VenueFile;
+import org.calx.venue.VenueFolder;
+import org.calx.venue.VenueProcess;
+import org.calx.venue.backup.Restore;
+
+/** Makes a standby the primary. If it is interrupted, running it again goes on where it was. */
+public final class Promotion {
+    private static final Duration CATCH_UP = Duration.ofSeconds(60);
+
+    /** Without the old site's link no last cut comes, but its nodes still send the end of the log. */
+    private static final Duration LOG_ONLY = Duration.ofSeconds(3);
+
+    private static final Duration FOLLOWER_STOP = Duration.ofMinutes(2);
+    private static final Duration OPENING = Duration.ofMinutes(10);
+    private static final long RETRY_NS = Duration.ofMillis(50).toNanos();
+
+    /** The decision, which is saved before anything is removed. */
+    record Decision(LogPromotion.Fork fork, long dropped) {}
+
+    private final VenueFolder folder;
+    private final Sites sites;
+    private final CutStore copies;
+    private final Consumer<String> notices;
+
+    public Promotion(VenueFolder folder, Consumer<String> notices) {
+        this.folder = folder;
+        this.notices = notices;
+        sites = Sites.require(folder);
+        copies = new CutStore(folder);
+    }
+
+    /**
+     * Fences the old site and makes this folder a venue's. A running {@code calx up} then opens it.
+     *
+     * @param force go on although the old site cannot be fenced or does not hand over everything
+     * @throws UserError if it cannot be done; the message says whether the old site still runs
+     */
+    public PromotionReport run(boolean force) {
+        SiteState state = SiteState.of(folder, sites);
+        OldSite old = new OldSite(folder, sites.other(), state.epoch());
+        if (state.role() != SiteState.Role.PROMOTING) {
+            SiteReport.requireRole(folder, sites, SiteState.Role.STANDBY);
+            checkFolder();
+            boolean isFenced = suspend(old, force);
+            state = state.with(SiteState.Role.PROMOTING).with(isFenced ? SiteState.Other.IDLE : SiteState.Other.UNFENCED);
+            state.save(folder);
+        }
+        if (!await(FOLLOWER_STOP, () -> !StoppedNode.isInUse(folder.nodeData(0)))) {
+            throw new UserError(ExitCode.CONFLICT, "another process still uses " + folder.nodeData(0) + "; stop it and promote again");
+        }
+        try {
+            CutStore.Applied applied;
+            Decision decision;
+            try (LogPromotion log = LogPromotion.open(folder.nodeData(0)); copies) {
+                copies.recover();
+                applied = copies.applied().orElseThrow();
+                decision = decide(log, applied);
+                log.truncate(decision.fork());
+            }
+            install(VenueFile.read(folder), applied.cut());
+            return finish(state, old, applied, decision);
+        } catch (IOException | IllegalStateException e) {
+            throw new UserError(ExitCode.FAILED, "the promotion has stopped, and goes on if you run it again: " + e.getMessage(), e);
+        }
+    }
+
+    /** Finds what would keep the venue closed while the old site is still untouched. */
+    private void checkFolder() {
+        CutStore.Applied applied = copies.applied()
+                .orElseThrow(() -> new UserError(
+                        ExitCode.CONFLICT, "this standby has no copy of the stores and keys yet; see calx site status"));
+        for (RegisteredService service : VenueFile.read(folder).services()) {
+            if (applied.cut().stores().containsKey(service.name())) {
+                Restore.requireUnused(service.name(), service.store().orElseThrow());
+            }
+        }
+    }
+
+    /** @return whether the old site takes no commands any more */
+    private boolean suspend(OldSite old, boolean force) {
+        String name = "site " + old.site().name();
+        if (!old.canBeFenced()) {
+            require(force, name + " cannot be fenced: a majority of its nodes does not answer. It may still be trading."
+                    + " Cut it off from customers or switch it off, then run again with --force");
+            return false;
+        }
+        SiteReport report = SiteReport.of(folder);
+        require(force || report.problem() == null, name + " still runs, and this standby is not up to date: " + report.problem()
+                + ". Wait, or accept a loss with --force");
+        if (!old.fence(Fence.of(Fence.Stage.SUSPEND))) {
+            require(force, name + " stopped answering while it was being fenced; run again, or with --force");
+            return false;
+        }
+        notices.accept(name + " is suspended; taking its last commands and changes");
+        boolean hasLinks = SiteState.ask(folder, old.site()).isPresent() && SiteState.ask(folder, sites.self()).isPresent();
+        boolean isComplete = await(hasLinks ? CATCH_UP : LOG_ONLY, () -> SiteState.ask(folder, sites.self())
+                .filter(status -> status.path("complete").asBoolean(false))
+                .isPresent());
+        require(force || isComplete, name + " is suspended, but this standby has not got everything; see calx site status."
+                + " Run again, accept a loss with --force, or resume that site with calx site unfence there");
+        return true;
+    }
+
+    private static void require(boolean condition, String otherwise) {
+        if (!condition) {
+            throw new UserError(ExitCode.UNAVAILABLE, otherwise);
+        }
+    }
+
+    private Decision decide(LogPromotion log, CutStore.Applied applied) throws IOException {
+        Path file = folder.site().resolve("decision.json");
+        Optional<Decision> earlier = JsonFile.read(file, Decision.class);
+        if (earlier.isPresent()) {
+            return earlier.get();
+        }
+        // A store that lacks one of its service's commands would send it again.
+        Predicate<LoggedCommand.Header> mayKeep = command -> !applied.hasDiverged()
+                && (command.isHousekeeping() || !applied.cut().senders().contains(command.senderId()));
+        long[] dropped = {0};
+        LogPromotion.Fork fork;
+        try (PrintWriter out = new PrintWriter(Files.newBufferedWriter(droppedFile()))) {
+            fork = log.findFork(applied.cut().event(), mayKeep, LostCommands.filter(Long.MAX_VALUE, lost -> {
+                out.println(lost.json());
+                dropped[0]++;
+            }));
+            if (out.checkError()) {
+                throw new IOException(droppedFile() + " cannot be written");
+            }
+        }
+        JsonFile.sync(droppedFile());
+        Decision decision = new Decision(fork, dropped[0]);
+        JsonFile.write(file, decision);
+        return decision;
+    }
+
+    private Path droppedFile() {
+        return folder.site().resolve("dropped.jsonl");
+    }
+
+    private void install(VenueDefinition venue, Cut cut) throws IOException {
+        for (RegisteredService service : venue.services()) {
+            Path copy = copies.copyOf(service.name());
+            if (cut.stores().containsKey(service.name()) && Files.exists(copy)) {
+                Restore.installStore(copy, service.name(), service.store().orElseThrow());
+                Files.deleteIfExists(copy);
+            }
+        }
+        Files.createDirectories(folder.powerPrices());
+        Path first = folder.nodeData(0);
+        for (int node : venue.deployment().localNodes(folder)) {
+            if (node > 0 && !Files.exists(folder.nodeData(node))) {
+                Path next = folder.site().resolve("node");
+                IoUtil.delete(next.toFile(), false);
+                try (Stream<Path> files = Files.walk(first)) {
+                    for (Path file : files.toList()) {
+                        Files.copy(file, next.resolve(first.relativize(file).toString()));
+                    }
+                }
+                Files.move(next, folder.nodeData(node), StandardCopyOption.ATOMIC_MOVE);
+            }
+        }
+    }
+
+    private PromotionReport finish(SiteState state, OldSite old, CutStore.Applied applied, Decision decision) {
+        LogPromotion.Fork fork = decision.fork();
+        String digest = SiteReport.text(fork.digest());
+        boolean isFenced = state.other() == SiteState.Other.IDLE;
+        if (isFenced) {
+            old.fence(new Fence(Fence.Stage.STOP, fork.event(), digest));
+        }
+        new SiteState(state.name(), SiteState.Role.PRIMARY, state.epoch() + 1, state.other(), fork.event(), digest).save(folder);
+        List<String> lacks = new ArrayList<>(sites.missingServices(folder));
+        sites.pinned().paths().stream()
+                .filter(path -> !sites.pinned().allows(sites.self()) || sites.withholds() && !Files.exists(folder.path().resolve(path)))
+                .forEach(lacks::add);
+        PromotionReport report = new PromotionReport(
+                state.name(),
+                old.site().name(),
+                state.epoch() + 1,
+                isFenced,
+                fork.event(),
+                fork.timestampNs() == 0 ? null : Instant.EPOCH.plusNanos(fork.timestampNs()).toString(),
+                digest,
+                applied.verifiedEvent() == fork.event(),
+                fork.hasFence() && !applied.hasDiverged(),
+                decision.dropped(),
+                droppedFile().toString(),
+                applied.cut().isFinal() ? null : Instant.ofEpochMilli(applied.asOfMs()).toString(),
+                lacks);
+        JsonFile.write(folder.site().resolve("promotion.json"), report);
+        return report;
+    }
+
+    /** Waits for the running {@code calx up} to open the venue. @return what the operator has to do; empty once it is open */
+    public Optional<String> awaitOpen() {
+        String path = VenueFolder.quoted(folder.path());
+        if (sites.self().deployment().localNodes(folder).size() < sites.self().nodes().size()) {
+            return Optional.of("Copy " + path + " to the site's other machines, as docs/operating/second-site.md describes, and run calx up on each.");
+        }
+        BooleanSupplier isDown = () -> Supervisor.pidFile(folder.run(), Supervisor.NAME).running().isEmpty();
+        BooleanSupplier isOpen = () -> {
+            List<VenueProcess> processes = VenueProcess.all(folder);
+            return processes.stream().anyMatch(process -> process.kind() == Deployment.Admin.GATEWAY)
+                    && processes.stream()
+                            .filter(process -> process.kind() != Deployment.Admin.MAKER)
+                            .allMatch(process -> AdminClient.isReady(process.admin()));
+        };
+        // Between following and opening, the supervisor is gone for a moment.
+        await(OPENING, () -> isOpen.getAsBoolean() || !await(LOG_ONLY, () -> !isDown.getAsBoolean()));
+        if (isOpen.getAsBoolean()) {
+            return Optional.empty();
+        }
+        return Optional.of(isDown.getAsBoolean() ? "Open the venue with: calx up " + path : "The venue is not open yet; see: calx status " + path);
+    }
+
+    private static boolean await(Duration timeout, BooleanSupplier condition) {
+        long deadlineNs = System.nanoTime() + timeout.toNanos();
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() - deadlineNs > 0) {
+                return false;
+            }
+            LockSupport.parkNanos(RETRY_NS);
+        }
+        return true;
+    }
+
+    /**
+     * Lets a site that was suspended for a promotion go on.
+     *
+     * @throws UserError unless the other site answers that it is still the standby
+     */
+    public static void unfence(VenueFolder folder) {
+        Sites sites = Sites.require(folder);
+        SiteState state = SiteState.of(folder, sites);
+        Fence fence = SiteState.fence(folder)
+                .orElseThrow(() -> new UserError(ExitCode.CONFLICT, "site " + state.name() + " is not fenced"));
+        boolean isStandby = SiteState.ask(folder, sites.other())
+                .filter(status -> "standby".equals(status.path("role").asString("")) && status.path("epoch").asLong(-1) == state.epoch())
+                .isPresent();
+        if (fence.stage() == Fence.Stage.STOP || !isStandby) {
+            throw new UserError(
+                    ExitCode.CONFLICT, "site " + sites.other().name() + " has been promoted, or does not answer that it is still the standby");
+        }
+        folder.allNodeData().forEach(Fence.of(Fence.Stage.LIFTED)::write);
+    }
+}
