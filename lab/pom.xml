@@ -22,6 +22,7 @@
     <dependency><groupId>org.calx</groupId><artifactId>supervision</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>bridge</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>sdk</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>venue</artifactId></dependency>
     <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>contracts</artifactId></dependency>

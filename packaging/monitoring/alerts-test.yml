@@ -178,3 +178,23 @@ tests:
         exp_alerts:
           - exp_labels: {severity: 'ticket'}
             exp_annotations: {summary: 'A part of the chain bridge keeps failing', runbook: 'docs/operating/monitoring.md#calxbridgefailing'}
+  - interval: 1m
+    input_series:
+      - {series: 'calx_site_lag_ms', values: 900 900 6000x10}
+    alert_rule_test:
+      - {alertname: CalxStandbyBehind, eval_time: 2m, exp_alerts: []}
+      - alertname: CalxStandbyBehind
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: 'page'}
+            exp_annotations: {summary: 'The standby site is more than 5 s behind', runbook: 'docs/operating/monitoring.md#calxstandbybehind'}
+  - interval: 1m
+    input_series:
+      - {series: 'calx_site_unfenced', values: 0 0 1x10}
+    alert_rule_test:
+      - {alertname: CalxOldSiteUnfenced, eval_time: 2m, exp_alerts: []}
+      - alertname: CalxOldSiteUnfenced
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: 'ticket'}
+            exp_annotations: {summary: 'The former primary site has not confirmed its fence', runbook: 'docs/operating/monitoring.md#calxoldsiteunfenced'}

@@ -121,3 +121,17 @@ groups:
         annotations:
           summary: 'A part of the chain bridge keeps failing'
           runbook: docs/operating/monitoring.md#calxbridgefailing
+      - alert: CalxStandbyBehind
+        expr: 'calx_site_lag_ms > 5000'
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: 'The standby site is more than 5 s behind'
+          runbook: docs/operating/monitoring.md#calxstandbybehind
+      - alert: CalxOldSiteUnfenced
+        expr: 'calx_site_unfenced == 1'
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'The former primary site has not confirmed its fence'
+          runbook: docs/operating/monitoring.md#calxoldsiteunfenced

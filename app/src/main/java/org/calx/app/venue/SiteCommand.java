@@ -35,6 +35,7 @@ import tools.jackson.databind.node.ObjectNode;
             SiteCommand.Promote.class,
             SiteCommand.Lost.class,
             SiteCommand.Unfence.class,
+            SiteDrillCommand.class,
             SiteCommand.Serve.class,
             SiteCommand.Follow.class
         })

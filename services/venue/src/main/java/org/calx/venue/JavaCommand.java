@@ -6,7 +6,7 @@ import java.util.List;
 import org.calx.service.supervisor.ProcessSpec;
 
 /** Starts a venue's processes with the Java runtime and the class path of this one. */
-record JavaCommand(String mainClass, long heapBytes) {
+public record JavaCommand(String mainClass, long heapBytes) {
     private static final List<String> OPTIONS = List.of(
             "-XX:+UseSerialGC",
             "-XX:+UseCompactObjectHeaders",
@@ -18,7 +18,8 @@ record JavaCommand(String mainClass, long heapBytes) {
             "--sun-misc-unsafe-memory-access=allow",
             "-Djava.net.preferIPv4Stack=true");
 
-    ProcessSpec of(VenueProcess process) {
+    /** The command line of a process. */
+    public ProcessSpec of(VenueProcess process) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("-Xmx" + heapBytes);

@@ -1,0 +1,199 @@
+package org.calx.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.calx.api.client.AeronExchangeClient;
+import org.calx.api.client.EventFeed;
+import org.calx.api.client.ExchangeClient;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A standby's copy of a real cluster's log, and the node that starts from it. */
+@Timeout(70)
+class LogCopyTest {
+    private static final int OPERATOR = 1;
+
+    @TempDir
+    Path folder;
+
+    private final EventTape tape = new EventTape(0);
+    private final List<AutoCloseable> opened = new ArrayList<>();
+    private final List<LoggedCommand> dropped = new ArrayList<>();
+    private Path standby;
+    private ClientDriver driver;
+    private TradingDay day;
+
+    @BeforeEach
+    void prepare() {
+        standby = folder.resolve("standby");
+        driver = keep(ClientDriver.start(IdleMode.SPARING));
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        for (AutoCloseable each : opened.reversed()) {
+            each.close();
+        }
+    }
+
+    @Test
+    void aCopyThatReachesTheFenceLosesNothingAndOneThatMustStopEarlierListsTheRest() throws IOException {
+        List<MemberAddress> members = List.of(new MemberAddress("localhost", ThreeMembers.freePort()));
+        Path data = folder.resolve("primary");
+        ClusterNodeConfig config = ClusterNodeConfig.single(data).withMembers(0, members).withIdle(IdleMode.SPARING);
+        ClusterNode first = keep(ClusterNode.start(config));
+        open(members);
+        first.closeNow();
+        copy(data, standby);
+        ClusterNode node = keep(ClusterNode.start(config));
+        keep(Fence.watch(node, data, node::closeNow));
+        day.trade(50);
+        long cut = tape.lastSequence();
+        day.trade(20);
+        assertThat(node.takeSnapshot()).isTrue();
+        day.trade(10);
+        try (LogCopy copy = follow(members)) {
+            advance(copy, () -> copy.lastEvent() == tape.lastSequence());
+            Fence.of(Fence.Stage.SUSPEND).write(data);
+            advance(copy, copy::isAtFence);
+            assertThat(copy.digest()).isEqualTo(node.state().stateDigest());
+        }
+        long last = tape.lastSequence();
+        Path early = copy(standby, folder.resolve("early"));
+
+        assertThatThrownBy(() -> promote(standby, last + 1, _ -> true)).hasMessageContaining("but the stores have event");
+        LogPromotion.Fork whole = promote(standby, cut, _ -> true);
+        assertThat(List.of(whole.event(), whole.digest())).containsExactly(last, node.state().stateDigest());
+        assertThat(whole.hasFence()).isTrue();
+        assertThat(dropped).isEmpty();
+        assertOpens(standby, last);
+
+        // The snapshot and the recorded events lie after this fork.
+        assertThat(promote(early, cut, _ -> false).event()).isEqualTo(cut);
+        assertThat(dropped).hasSize(30);
+        assertThat(dropped.getLast().lastEvent()).isEqualTo(last);
+        assertOpens(early, cut);
+
+        Fence.of(Fence.Stage.LIFTED).write(data);
+        day.trade(1);
+        Fence.of(Fence.Stage.STOP).write(data);
+        node.closed().join();
+        try (StoppedNode old = StoppedNode.open(data)) {
+            List<LoggedCommand> lost = new ArrayList<>();
+            old.commandsAfter(last, lost::add);
+            assertThat(lost).extracting(LoggedCommand::lastEvent).containsExactly(tape.lastSequence());
+        }
+    }
+
+    @Test
+    @Tag("long")
+    @Timeout(240)
+    void aCopyFollowsThroughLeaderChangesThatItSeesAndThatItMisses() throws IOException {
+        ThreeMembers members = keep(ThreeMembers.start(folder, config -> config.withIdle(IdleMode.SPARING)));
+        int seed = (members.leader() + 1) % ThreeMembers.COUNT;
+        open(members.addresses());
+        await(() -> members.node(seed).status().lastEventSequence() == tape.lastSequence());
+        members.node(seed).closeNow();
+        copy(folder.resolve("member-" + seed), standby);
+        members.restart(seed);
+        try (LogCopy copy = follow(members.addresses())) {
+            for (int change = 0; change < 2; change++) {
+                changeLeader(members);
+                advance(copy, () -> copy.lastEvent() >= tape.lastSequence());
+            }
+        }
+        changeLeader(members);
+        await(() -> members.node(members.leader()).takeSnapshot());
+        changeLeader(members);
+        changeLeader(members);
+        try (LogCopy copy = follow(members.addresses())) {
+            advance(copy, () -> copy.lastEvent() >= tape.lastSequence());
+        }
+        members.close();
+        assertOpens(standby, promote(standby, tape.lastSequence(), _ -> true).event());
+    }
+
+    private void changeLeader(ThreeMembers members) {
+        int leader = members.leader();
+        members.node(leader).closeNow();
+        day.trade(20);
+        members.restart(leader);
+        await(() -> members.node(leader).status().ready());
+    }
+
+    private void open(List<MemberAddress> members) {
+        ExchangeClient client = keep(AeronExchangeClient.connect(driver.endpoint(members, "localhost"), OPERATOR, 1, 0));
+        client.addReader(tape);
+        day = new TradingDay(client, 1);
+        day.open();
+        day.trade(20);
+    }
+
+    private LogCopy follow(List<MemberAddress> members) {
+        LogCopy copy = LogCopy.open(standby, new MemberAddress("localhost", ThreeMembers.freePort()), Long.MAX_VALUE);
+        copy.follow(members);
+        return copy;
+    }
+
+    private LogPromotion.Fork promote(Path data, long event, Predicate<LoggedCommand.Header> mayKeep) throws IOException {
+        try (LogPromotion promotion = LogPromotion.open(data)) {
+            LogPromotion.Fork fork = promotion.findFork(event, mayKeep, dropped::add);
+            promotion.truncate(fork);
+            promotion.truncate(fork);
+            return fork;
+        }
+    }
+
+    /** The node serves the events that the primary's client saw, and takes a command. */
+    private void assertOpens(Path data, long event) {
+        try (ClusterNode node = ClusterNode.start(ClusterNodeConfig.single(data).withIdle(IdleMode.SPARING));
+                EventFeed feed = AeronExchangeClient.feed(node.endpoint(), 0);
+                ExchangeClient client = AeronExchangeClient.connect(node.endpoint(), OPERATOR, 2, event)) {
+            assertThat(node.state().lastEventSequence()).isEqualTo(event);
+            EventTape recorded = new EventTape(0);
+            await(() -> feed.poll(recorded, 1_000) == 0 && recorded.lastSequence() == event);
+            assertThat(recorded.lines).isEqualTo(tape.lines.subList(0, recorded.lines.size()));
+            assertThat(new TradingDay(client, 1).await(client.heartbeat()).accepted()).isTrue();
+        }
+    }
+
+    private static void advance(LogCopy copy, BooleanSupplier goal) {
+        long[] n={0}; await(() -> { if (n[0]++%1000==0) System.out.println("DBG "+copy.lastEvent()+" "+copy.copiedPosition()+" "+copy.isAtFence()+" "+copy.lastError()); return !copy.advance(goal) && goal.getAsBoolean();}); // DBG
+    }
+
+    /** The test's timeout interrupts it. */
+    private static void await(BooleanSupplier condition) {
+        while (!condition.getAsBoolean()) {
+            assertThat(Thread.currentThread().isInterrupted()).isFalse();
+            LockSupport.parkNanos(2_000_000);
+        }
+    }
+
+    private static Path copy(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, to.resolve(from.relativize(file).toString()));
+            }
+        }
+        return to;
+    }
+
+    private <T extends AutoCloseable> T keep(T closeable) {
+        opened.add(closeable);
+        return closeable;
+    }
+}
