@@ -57,7 +57,8 @@ final class CommandDecoding {
     private static void names(Source source, List<Message> commands) {
         source.line("").doc("The command's name in the catalogue.", List.of());
         source.line("static String name(CommandFrame frame) {").line("return switch (frame.templateId()) {");
-        commands.forEach(command -> source.line("case " + template(source, command) + " -> \"" + command.name() + "\";"));
+        commands.forEach(
+                command -> source.line("case " + template(source, command) + " -> \"" + command.name() + "\";"));
         source.line("default -> \"Unknown\";").line("};").line("}");
     }
 

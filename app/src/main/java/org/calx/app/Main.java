@@ -1,6 +1,5 @@
 package org.calx.app;
 
-import org.calx.app.venue.SiteCommand;
 import java.util.List;
 import org.calx.app.bridge.BridgeCommand;
 import org.calx.app.broker.BrokerCommand;
@@ -41,6 +40,7 @@ import org.calx.app.supervision.SurveilCommand;
 import org.calx.app.venue.BackupCommand;
 import org.calx.app.venue.InitCommand;
 import org.calx.app.venue.RestoreCommand;
+import org.calx.app.venue.SiteCommand;
 import org.calx.app.venue.UpCommand;
 import org.calx.app.venue.VenueStatusCommand;
 import org.calx.lab.LabException;

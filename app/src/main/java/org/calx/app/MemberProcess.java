@@ -1,7 +1,5 @@
 package org.calx.app;
 
-import org.calx.venue.site.FenceRequest;
-import org.calx.cluster.Fence;
 import io.micrometer.core.instrument.Tags;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -14,11 +12,13 @@ import org.calx.app.ops.Metrics;
 import org.calx.app.ops.OpsServer;
 import org.calx.cluster.ClusterNode;
 import org.calx.cluster.ClusterNodeConfig;
+import org.calx.cluster.Fence;
 import org.calx.cluster.FolderInUseException;
 import org.calx.cluster.MemberStatus;
 import org.calx.cluster.NodeState;
 import org.calx.model.CapacityUse;
 import org.calx.model.ProtocolVersion;
+import org.calx.venue.site.FenceRequest;
 
 /** One member of a cluster in this process, with its operators' door, until the process is told to end. */
 public final class MemberProcess {
@@ -47,7 +47,10 @@ public final class MemberProcess {
                         OpsServer.start(settings.ops(), () -> node.status().ready(), () -> status(node))) {
             ops.json("/state", () -> state(node)).page("/metrics", OpsServer.METRICS, metrics::scrape);
             KeepingOrders.add(ops, node);
-            ops.order("/fence", arguments -> FenceRequest.apply(arguments, file.toAbsolutePath().getParent(), data));
+            ops.order(
+                    "/fence",
+                    arguments ->
+                            FenceRequest.apply(arguments, file.toAbsolutePath().getParent(), data));
             System.out.println("member " + settings.node().memberId() + " of "
                     + settings.node().members().size() + " runs, ops http://" + settings.ops());
             Throwable failure = end.join();

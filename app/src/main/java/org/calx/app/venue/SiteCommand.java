@@ -62,7 +62,11 @@ public final class SiteCommand {
         @Option(names = "--from", required = true, paramLabel = "HOST:PORT", description = "The primary's link.")
         private String from;
 
-        @Option(names = "--key", required = true, paramLabel = "FILE", description = "A copy of the primary's keys/site.pem.")
+        @Option(
+                names = "--key",
+                required = true,
+                paramLabel = "FILE",
+                description = "A copy of the primary's keys/site.pem.")
         private Path key;
 
         @Option(
@@ -77,9 +81,11 @@ public final class SiteCommand {
                 throw new UserError(ExitCode.USAGE, "--from must be HOST:PORT, not '" + from + "'");
             }
             HostPort primary = new HostPort(from.split(":")[0], port());
-            long event = new StandbyCreation(primary, key, Optional.ofNullable(pinnedFrom).map(VenueFolder::of), SiteCommand::notice)
+            long event = new StandbyCreation(
+                            primary, key, Optional.ofNullable(pinnedFrom).map(VenueFolder::of), SiteCommand::notice)
                     .create(path);
-            System.out.println("Copied and verified the log up to event " + event + ". Start the standby:  calx up " + VenueFolder.quoted(path));
+            System.out.println("Copied and verified the log up to event " + event + ". Start the standby:  calx up "
+                    + VenueFolder.quoted(path));
             return ExitCode.OK;
         }
 
@@ -99,12 +105,15 @@ public final class SiteCommand {
         @Override
         public Integer call() {
             SiteReport report = SiteReport.of(folder());
-            System.out.println(json ? JsonMapper.shared().writeValueAsString(report) : String.join("\n", report.lines()));
+            System.out.println(
+                    json ? JsonMapper.shared().writeValueAsString(report) : String.join("\n", report.lines()));
             return report.problem() == null ? ExitCode.OK : ExitCode.FAILED;
         }
     }
 
-    @Command(name = "promote", description = "Fence the primary, open the venue at this standby, and say what was lost.")
+    @Command(
+            name = "promote",
+            description = "Fence the primary, open the venue at this standby, and say what was lost.")
     static final class Promote extends OnFolder {
         @Option(
                 names = "--force",
@@ -129,7 +138,8 @@ public final class SiteCommand {
                 System.out.println(fields.put("open", next.isEmpty()).put("tookMs", tookMs));
                 next.ifPresent(SiteCommand::notice);
             } else {
-                System.out.println(next.orElse(String.format(Locale.ROOT, "The venue is open, after %.1f s.", tookMs / 1e3)));
+                System.out.println(
+                        next.orElse(String.format(Locale.ROOT, "The venue is open, after %.1f s.", tookMs / 1e3)));
             }
             return ExitCode.OK;
         }
@@ -137,10 +147,16 @@ public final class SiteCommand {
 
     @Command(name = "lost", description = "At the stopped old site, list the commands that the promoted site lacks.")
     static final class Lost extends OnFolder {
-        @Option(names = "--event", paramLabel = "N", description = "The event that promote has printed (default: from the fence).")
+        @Option(
+                names = "--event",
+                paramLabel = "N",
+                description = "The event that promote has printed (default: from the fence).")
         private Long event;
 
-        @Option(names = "--digest", paramLabel = "HEX", description = "The digest that promote has printed (default: from the fence).")
+        @Option(
+                names = "--digest",
+                paramLabel = "HEX",
+                description = "The digest that promote has printed (default: from the fence).")
         private String digest;
 
         @Option(names = "--json", description = "Print a JSON object on each line, with the command's events.")
@@ -152,15 +168,18 @@ public final class SiteCommand {
                     ? new Fence(Fence.Stage.STOP, event, digest)
                     : SiteState.fence(folder())
                             .filter(fence -> fence.forkEvent() > 0 && event == null && digest == null)
-                            .orElseThrow(() -> new UserError(
-                                    ExitCode.USAGE, "give --event and --digest as calx site promote has printed them; they are also in its site/promotion.json"));
+                            .orElseThrow(
+                                    () -> new UserError(
+                                            ExitCode.USAGE,
+                                            "give --event and --digest as calx site promote has printed them; they are also in its site/promotion.json"));
             long[] count = {0};
             LostCommands.read(folder(), fork.forkEvent(), fork.forkDigest(), lost -> {
                 System.out.println(json ? lost.json() : lost.line());
                 count[0]++;
             });
             (json ? System.err : System.out)
-                    .println("Lost commands: " + count[0] + ". Both sites have digest " + fork.forkDigest() + " at event " + fork.forkEvent() + ".");
+                    .println("Lost commands: " + count[0] + ". Both sites have digest " + fork.forkDigest()
+                            + " at event " + fork.forkEvent() + ".");
             return ExitCode.OK;
         }
     }

@@ -28,10 +28,16 @@ final class SiteDrillCommand implements Callable<Integer> {
     @Option(names = "--rate", paramLabel = "N", description = "Orders a second (default: ${DEFAULT-VALUE}).")
     private int rate = 2_000;
 
-    @Option(names = "--seconds", paramLabel = "N", description = "How long the lag is measured (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--seconds",
+            paramLabel = "N",
+            description = "How long the lag is measured (default: ${DEFAULT-VALUE}).")
     private int seconds = 20;
 
-    @Option(names = "--nodes", paramLabel = "N", description = "Nodes at each site, 1 or 3 (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            description = "Nodes at each site, 1 or 3 (default: ${DEFAULT-VALUE}).")
     private int nodes = 1;
 
     @Option(names = "--planned", description = "Promote while the primary trades, instead of killing it.")
@@ -64,7 +70,8 @@ final class SiteDrillCommand implements Callable<Integer> {
         }
         Path folder = kept == null ? Files.createTempDirectory("calx-site-drill") : Files.createDirectories(kept);
         SiteDrill.Report report;
-        try (SiteDrill drill = new SiteDrill(folder.toAbsolutePath(), Main.class.getName(), plan, text -> System.err.println("calx: " + text))) {
+        try (SiteDrill drill = new SiteDrill(
+                folder.toAbsolutePath(), Main.class.getName(), plan, text -> System.err.println("calx: " + text))) {
             report = drill.run();
         } catch (IllegalStateException e) {
             throw new UserError(ExitCode.FAILED, e.getMessage().strip() + "; the logs are in " + folder, e);
@@ -79,13 +86,16 @@ final class SiteDrillCommand implements Callable<Integer> {
     private SiteDrill.Plan plan() {
         if (rate < 1 || rate > MAX_RATE || seconds < 1 || seconds > MAX_SECONDS || nodes != 1 && nodes != 3) {
             throw new UserError(
-                    ExitCode.USAGE, "--rate is 1 to " + MAX_RATE + ", --seconds 1 to " + MAX_SECONDS + ", and --nodes 1 or 3");
+                    ExitCode.USAGE,
+                    "--rate is 1 to " + MAX_RATE + ", --seconds 1 to " + MAX_SECONDS + ", and --nodes 1 or 3");
         }
         List<String> both = hosts == null ? List.of("127.0.0.1", "127.0.0.1") : hosts;
         if (both.size() != 2 || !both.stream().allMatch(host -> host.matches("[A-Za-z0-9][A-Za-z0-9.-]*"))) {
-            throw new UserError(ExitCode.USAGE, "--hosts takes two addresses without ports, not " + String.join(",", both));
+            throw new UserError(
+                    ExitCode.USAGE, "--hosts takes two addresses without ports, not " + String.join(",", both));
         }
         List<String> prefix = namespace == null ? List.of() : List.of("ip", "netns", "exec", namespace);
-        return new SiteDrill.Plan(rate, Duration.ofSeconds(seconds), nodes, planned, faults, both.get(0), both.get(1), prefix);
+        return new SiteDrill.Plan(
+                rate, Duration.ofSeconds(seconds), nodes, planned, faults, both.get(0), both.get(1), prefix);
     }
 }

@@ -1,6 +1,5 @@
 package org.calx.app.venue;
 
-import org.calx.venue.SiteStart;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -17,6 +16,7 @@ import org.calx.operations.manual.OperatorClient;
 import org.calx.venue.ListingProgress;
 import org.calx.venue.ProcessFiles;
 import org.calx.venue.RunningVenue;
+import org.calx.venue.SiteStart;
 import org.calx.venue.VenueDefinition;
 import org.calx.venue.VenueFile;
 import org.calx.venue.VenueFolder;

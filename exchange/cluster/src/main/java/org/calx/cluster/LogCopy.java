@@ -1,6 +1,5 @@
 package org.calx.cluster;
 
-import org.calx.api.client.SteadyClock;
 import io.aeron.ControlledFragmentAssembler;
 import io.aeron.Image;
 import io.aeron.Subscription;
@@ -17,6 +16,7 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.calx.api.client.EventStream;
+import org.calx.api.client.SteadyClock;
 
 /**
  * A node's folder at a standby site. Aeron's ClusterBackup extends its log and fetches snapshots. A replica executes the log as far as it is asked

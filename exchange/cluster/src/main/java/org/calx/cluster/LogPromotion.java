@@ -1,17 +1,17 @@
 package org.calx.cluster;
 
-import java.util.concurrent.locks.LockSupport;
-import org.calx.api.client.EventStream;
-import org.calx.api.client.EventRecording;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.logbuffer.Header;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.calx.api.client.EventRecording;
+import org.calx.api.client.EventStream;
 import org.calx.api.wire.EventDecoder;
 
 /** Turns a {@link LogCopy} into a folder from which a node can start. After a crash, the same steps give the same fork. */
@@ -88,7 +88,8 @@ public final class LogPromotion implements AutoCloseable {
         }
         if (events.end(archive, Thread::yield).lastSequence() > fork.event()) {
             archive.truncateRecording(
-                    events.recordingId(), events.endOf(fork.event(), archive, EventStream.REPLAY_CHANNEL, Thread::yield));
+                    events.recordingId(),
+                    events.endOf(fork.event(), archive, EventStream.REPLAY_CHANNEL, Thread::yield));
         }
         Files.deleteIfExists(folder.cluster().toPath().resolve("node-state.dat"));
     }

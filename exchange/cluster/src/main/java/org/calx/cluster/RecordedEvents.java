@@ -157,10 +157,8 @@ final class RecordedEvents implements EventOutput {
     }
 
     private void begin(AeronArchive archive) {
-        publication = aeron
-                .addExclusivePublication(
-                        channel().termLength(termLength).mtu(MTU_LENGTH).build() + UNTETHERED_LIMIT,
-                        EventStream.STREAM_ID);
+        publication = aeron.addExclusivePublication(
+                channel().termLength(termLength).mtu(MTU_LENGTH).build() + UNTETHERED_LIMIT, EventStream.STREAM_ID);
         archive.startRecording(sessionChannel(), EventStream.STREAM_ID, SourceLocation.LOCAL, true);
         awaitRecording(archive);
     }
@@ -210,14 +208,13 @@ final class RecordedEvents implements EventOutput {
         if (end != recording.stopPosition()) {
             truncate(archive, recording, end);
         }
-        publication = aeron
-                .addExclusivePublication(
-                        channel()
-                                        .mtu(MTU_LENGTH)
-                                        .initialPosition(end, recording.initialTermId(), recording.termLength())
-                                        .build()
-                                + UNTETHERED_LIMIT,
-                        EventStream.STREAM_ID);
+        publication = aeron.addExclusivePublication(
+                channel()
+                                .mtu(MTU_LENGTH)
+                                .initialPosition(end, recording.initialTermId(), recording.termLength())
+                                .build()
+                        + UNTETHERED_LIMIT,
+                EventStream.STREAM_ID);
         archive.extendRecording(
                 recording.recordingId(), sessionChannel(), EventStream.STREAM_ID, SourceLocation.LOCAL, true);
         awaitRecording(archive);

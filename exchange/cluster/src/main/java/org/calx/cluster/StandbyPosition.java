@@ -27,7 +27,8 @@ public final class StandbyPosition {
     static long read(Path nodeFolder) {
         Path file = nodeFolder.resolve(FILE);
         try {
-            boolean isValid = Files.getLastModifiedTime(file).toInstant().plus(VALID_FOR).isAfter(Instant.now());
+            boolean isValid =
+                    Files.getLastModifiedTime(file).toInstant().plus(VALID_FOR).isAfter(Instant.now());
             return isValid ? Long.parseLong(Files.readString(file).strip()) : Long.MAX_VALUE;
         } catch (NoSuchFileException _) {
             return Long.MAX_VALUE;

@@ -132,17 +132,20 @@ public final class StoppedNode implements AutoCloseable {
     public void commandsAfter(long event, Consumer<LoggedCommand> commands) {
         CommandTrace trace = new CommandTrace(commands);
         Replica replica = Replica.before(event, archive, log(), trace);
-        Recording.of(archive, log().recordingId()).read(archive, replica.position(), (buffer, offset, length, header) -> {
-            trace.begin(replica.lastEvent() >= event ? Replica.commandIn(buffer, offset, length) : null);
-            replica.onMessage(buffer, offset, length, header);
-            trace.end();
-        });
+        Recording.of(archive, log().recordingId())
+                .read(archive, replica.position(), (buffer, offset, length, header) -> {
+                    trace.begin(replica.lastEvent() >= event ? Replica.commandIn(buffer, offset, length) : null);
+                    replica.onMessage(buffer, offset, length, header);
+                    trace.end();
+                });
     }
 
     /** The last event in its recording. A node records an event only once a majority has its command. */
     public long lastRecordedEvent() {
         EventRecording recording = EventRecording.find(archive);
-        return recording == null ? 0 : recording.end(archive, Thread::onSpinWait).lastSequence();
+        return recording == null
+                ? 0
+                : recording.end(archive, Thread::onSpinWait).lastSequence();
     }
 
     /** What a backup copies. */

@@ -80,7 +80,8 @@ final class Terms {
         Map<Long, Term> terms = new TreeMap<>();
         for (RecordingLog.Entry entry : entries) {
             terms.putIfAbsent(
-                    entry.leadershipTermId, new Term(entry.leadershipTermId, entry.termBaseLogPosition, entry.timestamp));
+                    entry.leadershipTermId,
+                    new Term(entry.leadershipTermId, entry.termBaseLogPosition, entry.timestamp));
         }
         Path seen = clusterFolder.toPath().resolve(SEEN);
         for (String line : Files.exists(seen) ? Files.readAllLines(seen) : List.<String>of()) {

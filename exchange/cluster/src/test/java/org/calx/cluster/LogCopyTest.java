@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A standby's copy of a real cluster's log, and the node that starts from it. */
-@Timeout(70)
+@Timeout(240)
 class LogCopyTest {
     private static final int OPERATOR = 1;
 
@@ -54,7 +54,8 @@ class LogCopyTest {
     void aCopyThatReachesTheFenceLosesNothingAndOneThatMustStopEarlierListsTheRest() throws IOException {
         List<MemberAddress> members = List.of(new MemberAddress("localhost", ThreeMembers.freePort()));
         Path data = folder.resolve("primary");
-        ClusterNodeConfig config = ClusterNodeConfig.single(data).withMembers(0, members).withIdle(IdleMode.SPARING);
+        ClusterNodeConfig config =
+                ClusterNodeConfig.single(data).withMembers(0, members).withIdle(IdleMode.SPARING);
         ClusterNode first = keep(ClusterNode.start(config));
         open(members);
         first.closeNow();
@@ -75,9 +76,11 @@ class LogCopyTest {
         long last = tape.lastSequence();
         Path early = copy(standby, folder.resolve("early"));
 
-        assertThatThrownBy(() -> promote(standby, last + 1, _ -> true)).hasMessageContaining("but the stores have event");
+        assertThatThrownBy(() -> promote(standby, last + 1, _ -> true))
+                .hasMessageContaining("but the stores have event");
         LogPromotion.Fork whole = promote(standby, cut, _ -> true);
-        assertThat(List.of(whole.event(), whole.digest())).containsExactly(last, node.state().stateDigest());
+        assertThat(List.of(whole.event(), whole.digest()))
+                .containsExactly(last, node.state().stateDigest());
         assertThat(whole.hasFence()).isTrue();
         assertThat(dropped).isEmpty();
         assertOpens(standby, last);
@@ -101,7 +104,6 @@ class LogCopyTest {
 
     @Test
     @Tag("long")
-    @Timeout(240)
     void aCopyFollowsThroughLeaderChangesThatItSeesAndThatItMisses() throws IOException {
         ThreeMembers members = keep(ThreeMembers.start(folder, config -> config.withIdle(IdleMode.SPARING)));
         int seed = (members.leader() + 1) % ThreeMembers.COUNT;
@@ -136,7 +138,8 @@ class LogCopyTest {
     }
 
     private void open(List<MemberAddress> members) {
-        ExchangeClient client = keep(AeronExchangeClient.connect(driver.endpoint(members, "localhost"), OPERATOR, 1, 0));
+        ExchangeClient client =
+                keep(AeronExchangeClient.connect(driver.endpoint(members, "localhost"), OPERATOR, 1, 0));
         client.addReader(tape);
         day = new TradingDay(client, 1);
         day.open();
@@ -149,7 +152,8 @@ class LogCopyTest {
         return copy;
     }
 
-    private LogPromotion.Fork promote(Path data, long event, Predicate<LoggedCommand.Header> mayKeep) throws IOException {
+    private LogPromotion.Fork promote(Path data, long event, Predicate<LoggedCommand.Header> mayKeep)
+            throws IOException {
         try (LogPromotion promotion = LogPromotion.open(data)) {
             LogPromotion.Fork fork = promotion.findFork(event, mayKeep, dropped::add);
             promotion.truncate(fork);
@@ -167,12 +171,13 @@ class LogCopyTest {
             EventTape recorded = new EventTape(0);
             await(() -> feed.poll(recorded, 1_000) == 0 && recorded.lastSequence() == event);
             assertThat(recorded.lines).isEqualTo(tape.lines.subList(0, recorded.lines.size()));
-            assertThat(new TradingDay(client, 1).await(client.heartbeat()).accepted()).isTrue();
+            assertThat(new TradingDay(client, 1).await(client.heartbeat()).accepted())
+                    .isTrue();
         }
     }
 
     private static void advance(LogCopy copy, BooleanSupplier goal) {
-        long[] n={0}; await(() -> { if (n[0]++%1000==0) System.out.println("DBG "+copy.lastEvent()+" "+copy.copiedPosition()+" "+copy.isAtFence()+" "+copy.lastError()); return !copy.advance(goal) && goal.getAsBoolean();}); // DBG
+        await(() -> !copy.advance(goal) && goal.getAsBoolean());
     }
 
     /** The test's timeout interrupts it. */

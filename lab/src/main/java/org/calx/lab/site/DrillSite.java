@@ -62,7 +62,8 @@ public final class DrillSite implements AutoCloseable {
     public String succeed(String... arguments) {
         Result result = run(arguments);
         if (result.exitCode() != 0) {
-            throw new IllegalStateException("calx " + String.join(" ", arguments) + " has failed: " + result.output() + result.errors());
+            throw new IllegalStateException(
+                    "calx " + String.join(" ", arguments) + " has failed: " + result.output() + result.errors());
         }
         return result.output();
     }
@@ -93,7 +94,8 @@ public final class DrillSite implements AutoCloseable {
     public void awaitFollowing(int stores) {
         Sites sites = Sites.require(folder());
         await("the standby " + path, () -> linkStatus(sites)
-                .filter(status -> !status.has("problem") && status.path("stores").size() == stores)
+                .filter(status ->
+                        !status.has("problem") && status.path("stores").size() == stores)
                 .isPresent());
     }
 
@@ -110,9 +112,11 @@ public final class DrillSite implements AutoCloseable {
     }
 
     private static void kill(Process process) {
-        List<ProcessHandle> all = Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
+        List<ProcessHandle> all = Stream.concat(Stream.of(process.toHandle()), process.descendants())
+                .toList();
         all.forEach(ProcessHandle::destroyForcibly);
-        await("killed processes to end", () -> all.stream().noneMatch(each -> each.isAlive() && each.info().command().isPresent()));
+        await("killed processes to end", () -> all.stream()
+                .noneMatch(each -> each.isAlive() && each.info().command().isPresent()));
     }
 
     /** Ends {@code calx up} as Ctrl-C does. */
@@ -128,7 +132,9 @@ public final class DrillSite implements AutoCloseable {
     }
 
     private Process start(String name, String... arguments) {
-        List<String> words = Stream.of(arguments).map(word -> "DIR".equals(word) ? path.toString() : word).toList();
+        List<String> words = Stream.of(arguments)
+                .map(word -> "DIR".equals(word) ? path.toString() : word)
+                .toList();
         List<String> command = new ArrayList<>(prefix);
         command.addAll(new JavaCommand(mainClass, HEAP_BYTES)
                 .of(new VenueProcess(name, Deployment.Admin.SITE, 0, words, "", ""))

@@ -10,10 +10,10 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 import org.calx.api.client.AeronEndpoint;
 import org.calx.api.client.AeronExchangeClient;
-import org.calx.cluster.ClientDriver;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.OrderRequest;
+import org.calx.cluster.ClientDriver;
 import org.calx.cluster.IdleMode;
 import org.calx.model.Currency;
 import org.calx.model.OperatorCommand;
@@ -55,9 +55,13 @@ final class DrillTrader implements AutoCloseable {
                 endpoint, VenueSender.OPERATOR.id(), VenueSender.OPERATOR.key(folder), lastEvent(endpoint))) {
             OperatorClient operator = OperatorClient.open(client, new VenueMirror(Detail.LISTINGS));
             for (int account = 1; account <= 2; account++) {
-                operator.send("account", client.order(new OperatorCommand.OpenAccount(account, "simulated-" + account)));
-                operator.send("deposit", client.order(new OperatorCommand.Deposit(account, Currency.USD, CAPITAL_MICROS)));
-                operator.send("sender", client.order(new OperatorCommand.RegisterSender(SENDER + account - 1, SenderRole.GATEWAY, 0)));
+                operator.send(
+                        "account", client.order(new OperatorCommand.OpenAccount(account, "simulated-" + account)));
+                operator.send(
+                        "deposit", client.order(new OperatorCommand.Deposit(account, Currency.USD, CAPITAL_MICROS)));
+                operator.send(
+                        "sender",
+                        client.order(new OperatorCommand.RegisterSender(SENDER + account - 1, SenderRole.GATEWAY, 0)));
             }
             operator.finish();
             operator.await(() -> tradable(operator).isPresent(), TIMEOUT);
@@ -68,7 +72,8 @@ final class DrillTrader implements AutoCloseable {
     private static Optional<InstrumentView> tradable(OperatorClient operator) {
         // The last month is the one that cannot expire during the drill.
         return operator.venue().listings().live().reversed().stream()
-                .filter(instrument -> instrument.lossMicrosPerLot() != null && !instrument.spec.kind().hasLegs())
+                .filter(instrument -> instrument.lossMicrosPerLot() != null
+                        && !instrument.spec.kind().hasLegs())
                 .findFirst();
     }
 
@@ -98,7 +103,17 @@ final class DrillTrader implements AutoCloseable {
         if (step < 2) {
             return OrderRequest.limit(1 + (int) step, instrumentId, step == 0 ? side : side.opposite(), PRICE_TICKS, 1);
         }
-        return new OrderRequest(1, instrumentId, Side.BUY, OrderType.LIMIT, TimeInForce.IMMEDIATE_OR_CANCEL, false, PRICE_TICKS - 1, 1, "", "");
+        return new OrderRequest(
+                1,
+                instrumentId,
+                Side.BUY,
+                OrderType.LIMIT,
+                TimeInForce.IMMEDIATE_OR_CANCEL,
+                false,
+                PRICE_TICKS - 1,
+                1,
+                "",
+                "");
     }
 
     void stop() {

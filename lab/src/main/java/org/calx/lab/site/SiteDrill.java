@@ -71,7 +71,12 @@ public final class SiteDrill implements AutoCloseable {
         /** As text. */
         public List<String> lines() {
             List<String> lines = new ArrayList<>(List.of(
-                    String.format(Locale.ROOT, "lag at %d orders a second: median %.2f s, max %.2f s", ordersPerSecond, medianLagMs / 1e3, maxLagMs / 1e3),
+                    String.format(
+                            Locale.ROOT,
+                            "lag at %d orders a second: median %.2f s, max %.2f s",
+                            ordersPerSecond,
+                            medianLagMs / 1e3,
+                            maxLagMs / 1e3),
                     String.format(Locale.ROOT, "recovery: %.1f s", recoveryMs / 1e3),
                     "fork: event " + event + ", digest " + digest,
                     "acknowledged orders: " + acknowledged + ", of which lost: " + lost));
@@ -102,7 +107,14 @@ public final class SiteDrill implements AutoCloseable {
         openPrimary();
         notices.accept("creating the standby");
         String link = Sites.require(east.folder()).self().link().toString();
-        west.succeed("site", "init", "DIR", "--from", link, "--key", east.folder().key("site").toString());
+        west.succeed(
+                "site",
+                "init",
+                "DIR",
+                "--from",
+                link,
+                "--key",
+                east.folder().key("site").toString());
         west.up();
         west.awaitFollowing(1);
         long rate = trade();
@@ -116,8 +128,15 @@ public final class SiteDrill implements AutoCloseable {
         awaitRecords(order.eventSequence());
         west.stop();
         int lost = compare(event, digest, listed);
-        check(!plan.planned() || lost == 0 && promotion.get("lossKnown").booleanValue() && promotion.get("verified").booleanValue(), "a planned promotion must prove that nothing is lost: " + promotion);
-        check(promotion.get("lacks").toString().contains("identity") && pinnedFiles() == 0, "the pinned store has left its site");
+        check(
+                !plan.planned()
+                        || lost == 0
+                                && promotion.get("lossKnown").booleanValue()
+                                && promotion.get("verified").booleanValue(),
+                "a planned promotion must prove that nothing is lost: " + promotion);
+        check(
+                promotion.get("lacks").toString().contains("identity") && pinnedFiles() == 0,
+                "the pinned store has left its site");
         Collections.sort(lagsMs);
         return new Report(
                 rate,
@@ -175,7 +194,10 @@ public final class SiteDrill implements AutoCloseable {
             east.kill(leader().name());
             int before = trader.acknowledged().size();
             DrillSite.await("a new leader", () -> trader.acknowledged().size() > before + plan.ordersPerSecond());
-            long event = AdminClient.status(leader().admin()).orElseThrow().get("lastEventSequence").longValue();
+            long event = AdminClient.status(leader().admin())
+                    .orElseThrow()
+                    .get("lastEventSequence")
+                    .longValue();
             Sites sites = Sites.require(west.folder());
             DrillSite.await("the standby to follow the new leader", () -> west.linkStatus(sites)
                     .filter(status -> status.path("event").asLong(0) >= event)
@@ -199,12 +221,15 @@ public final class SiteDrill implements AutoCloseable {
 
     private VenueProcess leader() {
         List<VenueProcess> found = new ArrayList<>();
-        DrillSite.await("a leader", () -> found.addAll(VenueProcess.all(east.folder()).stream()
-                .filter(process -> process.kind() == Deployment.Admin.NODE)
-                .filter(process -> AdminClient.status(process.admin())
-                        .filter(status -> status.path("leads").asBoolean(false) && status.path("ready").asBoolean(false))
-                        .isPresent())
-                .toList()));
+        DrillSite.await(
+                "a leader",
+                () -> found.addAll(VenueProcess.all(east.folder()).stream()
+                        .filter(process -> process.kind() == Deployment.Admin.NODE)
+                        .filter(process -> AdminClient.status(process.admin())
+                                .filter(status -> status.path("leads").asBoolean(false)
+                                        && status.path("ready").asBoolean(false))
+                                .isPresent())
+                        .toList()));
         return found.getFirst();
     }
 
@@ -222,9 +247,10 @@ public final class SiteDrill implements AutoCloseable {
         }
         notices.accept("promoting the standby");
         JsonNode promotion = JsonMapper.shared()
-                .readTree(plan.planned()
-                        ? west.succeed("site", "promote", "DIR", "--json")
-                        : west.succeed("site", "promote", "DIR", "--json", "--force"));
+                .readTree(
+                        plan.planned()
+                                ? west.succeed("site", "promote", "DIR", "--json")
+                                : west.succeed("site", "promote", "DIR", "--json", "--force"));
         trader.stop();
         check(promotion.get("open").booleanValue(), "the promoted venue has not opened");
         return promotion;
@@ -236,7 +262,8 @@ public final class SiteDrill implements AutoCloseable {
         }
         check(east.awaitEnd() == ExitCode.CONFLICT, "the old site is not fenced");
         Set<Long> listed = new HashSet<>();
-        east.succeed("site", "lost", "DIR", "--json").lines()
+        east.succeed("site", "lost", "DIR", "--json")
+                .lines()
                 .map(JsonMapper.shared()::readTree)
                 .filter(lost -> lost.get("senderId").intValue() == DrillTrader.SENDER)
                 .forEach(lost -> listed.add(lost.get("sequence").longValue()));
@@ -259,12 +286,16 @@ public final class SiteDrill implements AutoCloseable {
         Set<Long> kept = new HashSet<>();
         long[] trades = {0};
         try (StoppedNode node = StoppedNode.open(west.folder().nodeData(0))) {
-            check(Restore.digestsAt(node, event).contains(digest), "the promoted site's log does not replay to the digest");
+            check(
+                    Restore.digestsAt(node, event).contains(digest),
+                    "the promoted site's log does not replay to the digest");
             node.commandsAfter(0, command -> {
                 if (command.header().senderId() == DrillTrader.SENDER) {
                     kept.add(command.header().sequence());
                 }
-                trades[0] += command.events().stream().filter(ExchangeEvent.Trade.class::isInstance).count();
+                trades[0] += command.events().stream()
+                        .filter(ExchangeEvent.Trade.class::isInstance)
+                        .count();
             });
         }
         Set<Long> lost = new HashSet<>(trader.acknowledged());
@@ -273,14 +304,17 @@ public final class SiteDrill implements AutoCloseable {
         check(Collections.disjoint(listed, kept), "an order is listed as lost, but the promoted site has it");
         try (Store records = Store.sqlite(west.folder().path().resolve("services/records.db"))) {
             long stored = records.transact(transaction -> transaction.number("SELECT COUNT(*) FROM trades"));
-            check(stored == trades[0] && stored > 0, "the records have " + stored + " trades, and the log has " + trades[0]);
+            check(
+                    stored == trades[0] && stored > 0,
+                    "the records have " + stored + " trades, and the log has " + trades[0]);
         }
         return lost.size();
     }
 
     private long pinnedFiles() throws IOException {
         try (Stream<Path> files = Files.walk(west.folder().path())) {
-            return files.filter(file -> file.getFileName().toString().contains("identity")).count();
+            return files.filter(file -> file.getFileName().toString().contains("identity"))
+                    .count();
         }
     }
 
@@ -292,7 +326,8 @@ public final class SiteDrill implements AutoCloseable {
 
     @Override
     public void close() {
-        try (east; west) {
+        try (east;
+                west) {
             trader.close();
         }
     }

@@ -31,7 +31,8 @@ public final class JsonFile {
     public static void write(Path file, Object value) {
         try {
             Path next = Files.createTempFile(Files.createDirectories(file.getParent()), ".next", null);
-            Files.write(next, JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsBytes(value));
+            Files.write(
+                    next, JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsBytes(value));
             sync(next);
             Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
             sync(file.getParent());

@@ -227,7 +227,8 @@ public final class ProcessFiles {
 
     private void siteLink(Sites sites) {
         SiteState state = SiteState.of(folder, sites);
-        VenueFolder.write(folder.run().resolve(SiteState.FENCE_TOKEN), SiteState.fenceToken(folder, state.name(), state.epoch()));
+        VenueFolder.write(
+                folder.run().resolve(SiteState.FENCE_TOKEN), SiteState.fenceToken(folder, state.name(), state.epoch()));
         // The link reads the stores' places and the nodes at its start.
         String revision = UUID.nameUUIDFromBytes((sites + " " + venue.services()).getBytes(StandardCharsets.UTF_8))
                 .toString();

@@ -1,11 +1,10 @@
 package org.calx.venue;
 
-import org.calx.cluster.Fence;
-import java.util.Optional;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -15,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.cluster.Fence;
 import org.calx.service.supervisor.AdminClient;
 import org.calx.service.supervisor.FreePorts;
 import org.calx.service.supervisor.Supervisor;

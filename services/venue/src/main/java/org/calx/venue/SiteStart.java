@@ -60,7 +60,8 @@ public final class SiteStart {
 
     private boolean confirm(Sites sites, boolean alone) {
         SiteState state = SiteState.of(folder, sites);
-        // Only the first node's machine knows whether there is a standby. The others take its link's answer for a go-ahead.
+        // Only the first node's machine knows whether there is a standby. The others take its link's answer for a
+        // go-ahead.
         boolean hasLink = sites.self().deployment().localNodes(folder).contains(0);
         boolean mustHear = !alone
                 && !folder.allNodeData().isEmpty()
@@ -72,8 +73,12 @@ public final class SiteStart {
                 && (hasLink || SiteState.ask(folder, sites.self()).isEmpty())) {
             if (!isNoticed) {
                 isNoticed = true;
-                notices.accept(("waiting for site %s at %s, which may have been promoted meanwhile; if you are sure that it has not, run: calx up --alone %s")
-                        .formatted(sites.other().name(), sites.other().admin(), VenueFolder.quoted(folder.path())));
+                notices.accept(
+                        "waiting for site %s at %s, which may have been promoted meanwhile; if you are sure that it has not, run: calx up --alone %s"
+                                .formatted(
+                                        sites.other().name(),
+                                        sites.other().admin(),
+                                        VenueFolder.quoted(folder.path())));
             }
             if (!pause(ASK_AGAIN_MS)) {
                 return false;
@@ -103,12 +108,14 @@ public final class SiteStart {
 
     private boolean follow(Sites sites) {
         try (Supervisor supervisor = Supervisor.acquire(folder.run(), folder.logs())
-                .orElseThrow(() -> new UserError(ExitCode.CONFLICT, "the standby in " + folder.path() + " is already running"))) {
+                .orElseThrow(() ->
+                        new UserError(ExitCode.CONFLICT, "the standby in " + folder.path() + " is already running"))) {
             VenueProcess process = sites.process(folder, "follow", "");
             VenueProcess.save(folder, List.of(process));
-            ProcessSpec follower = new JavaCommand(mainClass, sites.self().deployment().heapBytes()).of(process);
-            notices.accept("site " + sites.self().name() + " is the standby of " + sites.other().name()
-                    + "; see: calx site status " + VenueFolder.quoted(folder.path()));
+            ProcessSpec follower =
+                    new JavaCommand(mainClass, sites.self().deployment().heapBytes()).of(process);
+            notices.accept("site " + sites.self().name() + " is the standby of "
+                    + sites.other().name() + "; see: calx site status " + VenueFolder.quoted(folder.path()));
             do {
                 SiteState.Role role = SiteState.of(folder, sites).role();
                 if (role == SiteState.Role.PRIMARY) {

@@ -21,7 +21,16 @@ import org.calx.service.store.Store;
  */
 public record Sites(Site self, Site other, Pinned pinned) {
     private static final Set<String> SITE_KEYS = Set.of(
-            "link", "jurisdiction", "nodes", "http", "tls", "fix", "insecure-http", "trusted-proxies", "runtime", "services");
+            "link",
+            "jurisdiction",
+            "nodes",
+            "http",
+            "tls",
+            "fix",
+            "insecure-http",
+            "trusted-proxies",
+            "runtime",
+            "services");
     private static final int MAX_PORT = 65_535;
 
     /** One site. @param link where it serves stores and files while it is primary */
@@ -77,7 +86,9 @@ public record Sites(Site self, Site other, Pinned pinned) {
                 || both.get(0).nodes().stream().anyMatch(both.get(1).nodes()::contains)) {
             throw file.wrong("sites", "must give each site its own link and nodes");
         }
-        String name = SiteState.read(folder).map(SiteState::name).orElse(first.getFirst().name());
+        String name = SiteState.read(folder)
+                .map(SiteState::name)
+                .orElse(first.getFirst().name());
         int self = both.stream().map(Site::name).toList().indexOf(name);
         if (self < 0) {
             throw file.wrong("sites", "has no site " + name + ", which is the name of the one in " + folder.path());
@@ -95,7 +106,8 @@ public record Sites(Site self, Site other, Pinned pinned) {
         file.refuseUnknown(section, SITE_KEYS);
         HostPort link = file.address(section + ".link");
         if (link.port() == 0 || link.port() == MAX_PORT || "0.0.0.0".equals(link.host())) {
-            throw file.wrong(section + ".link", "must be an address that the other site reaches, with a port from 1 to 65534");
+            throw file.wrong(
+                    section + ".link", "must be an address that the other site reaches, with a port from 1 to 65534");
         }
         return new Site(name, file.text(section + ".jurisdiction", ""), link, Deployment.read(file.overlaid(section)));
     }
@@ -110,14 +122,17 @@ public record Sites(Site self, Site other, Pinned pinned) {
         if (pinned.jurisdiction().isBlank() || !pinned.allows(first)) {
             throw file.wrong("pinned.jurisdiction", "must be that of site " + first.name() + ", which holds the data");
         }
-        List<String> known = ServiceProvider.all().stream().map(ServiceProvider::name).toList();
+        List<String> known =
+                ServiceProvider.all().stream().map(ServiceProvider::name).toList();
         if (!known.containsAll(pinned.services())) {
             throw file.wrong("pinned.services", "must list some of " + known + ", not " + pinned.services());
         }
         for (String path : pinned.paths()) {
             String normal = Path.of(path).normalize().toString();
-            if (normal.matches("|/.*|\\.\\.(/.*)?|(node-\\d+|run)(/.*)?|keys|keys/(master\\.key|site\\.pem)|venue\\.conf")) {
-                throw file.wrong("pinned.paths", "takes paths inside the venue's folder that it can run without, not " + path);
+            if (normal.matches(
+                    "|/.*|\\.\\.(/.*)?|(node-\\d+|run)(/.*)?|keys|keys/(master\\.key|site\\.pem)|venue\\.conf")) {
+                throw file.wrong(
+                        "pinned.paths", "takes paths inside the venue's folder that it can run without, not " + path);
             }
         }
         return pinned;
@@ -167,6 +182,7 @@ public record Sites(Site self, Site other, Pinned pinned) {
     /** The link's process. @param command {@code serve} at the primary, {@code follow} at the standby */
     VenueProcess process(VenueFolder folder, String command, String revision) {
         List<String> arguments = List.of("site", command, folder.path().toString());
-        return new VenueProcess("site", Deployment.Admin.SITE, 0, arguments, self.admin().toString(), revision);
+        return new VenueProcess(
+                "site", Deployment.Admin.SITE, 0, arguments, self.admin().toString(), revision);
     }
 }

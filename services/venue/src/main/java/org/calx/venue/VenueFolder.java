@@ -1,17 +1,17 @@
 package org.calx.venue;
 
-import java.security.GeneralSecurityException;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.HexFormat;
-import javax.crypto.spec.SecretKeySpec;
-import javax.crypto.Mac;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.security.GeneralSecurityException;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.stream.IntStream;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 
@@ -102,7 +102,10 @@ public record VenueFolder(Path path) {
 
     /** The data of every node that has any here. */
     public List<Path> allNodeData() {
-        return IntStream.range(0, MAX_NODES).mapToObj(this::nodeData).filter(Files::isDirectory).toList();
+        return IntStream.range(0, MAX_NODES)
+                .mapToObj(this::nodeData)
+                .filter(Files::isDirectory)
+                .toList();
     }
 
     /** GPU price files that the index reads. */
@@ -127,8 +130,7 @@ public record VenueFolder(Path path) {
 
     /** The data of the first node that has any here. */
     public Path firstNodeData() {
-        return allNodeData().stream().findFirst()
-                .orElse(nodeData(0));
+        return allNodeData().stream().findFirst().orElse(nodeData(0));
     }
 
     /** Generated configuration, locks and process ids. */

@@ -58,7 +58,9 @@ class SitesTest {
     @Test
     void aPinnedServiceThatDidNotComeBackStaysOff() {
         new SiteState("east", SiteState.Role.PRIMARY, 2, SiteState.Other.IDLE, 9, "-").save(folder);
-        assertThat(VenueFile.read(folder).services()).extracting(RegisteredService::name).containsExactly("records");
+        assertThat(VenueFile.read(folder).services())
+                .extracting(RegisteredService::name)
+                .containsExactly("records");
     }
 
     @ParameterizedTest
@@ -79,28 +81,37 @@ class SitesTest {
         """)
     void aMistakeIsNamed(String line, String message) throws IOException {
         Files.writeString(folder.config(), Files.readString(folder.config()) + line + "\n");
-        assertThatThrownBy(() -> VenueFile.read(folder)).isInstanceOf(UserError.class).hasMessageContaining(message);
+        assertThatThrownBy(() -> VenueFile.read(folder))
+                .isInstanceOf(UserError.class)
+                .hasMessageContaining(message);
     }
 
     @Test
     void aPrimaryWithAStandbyWaitsForItsAnswerAndIsFencedByAPromotion() throws IOException {
         Files.createDirectories(folder.nodeData(0));
         assertThat(start().awaitPrimary(false)).as("no standby was ever made").isTrue();
-        SiteState.of(folder, Sites.require(folder)).with(SiteState.Other.STANDBY).save(folder);
+        SiteState.of(folder, Sites.require(folder))
+                .with(SiteState.Other.STANDBY)
+                .save(folder);
         assertThat(start().awaitPrimary(true)).isTrue();
 
         SiteState standby = new SiteState("west", SiteState.Role.STANDBY, 0, SiteState.Other.IDLE, 0, "-");
-        CompletableFuture<Boolean> started = CompletableFuture.supplyAsync(() -> start().awaitPrimary(false), Thread::startVirtualThread);
+        CompletableFuture<Boolean> started =
+                CompletableFuture.supplyAsync(() -> start().awaitPrimary(false), Thread::startVirtualThread);
         Poll.until("it waits", () -> !notices.isEmpty());
         assertThat(started).isNotDone();
         try (var _ = answering(standby.fields(folder))) {
             assertThat(started.join()).isTrue();
         }
 
-        Map<String, Object> promoted = new SiteState("west", SiteState.Role.PRIMARY, 1, SiteState.Other.UNFENCED, 77, "00000000000000ab").fields(folder);
+        Map<String, Object> promoted = new SiteState(
+                        "west", SiteState.Role.PRIMARY, 1, SiteState.Other.UNFENCED, 77, "00000000000000ab")
+                .fields(folder);
         Object venueId = promoted.put("venue", "another");
         try (var _ = answering(promoted)) {
-            assertThat(start().awaitPrimary(true)).as("another venue's promotion does not count").isTrue();
+            assertThat(start().awaitPrimary(true))
+                    .as("another venue's promotion does not count")
+                    .isTrue();
             promoted.put("venue", venueId);
             assertThatThrownBy(() -> start().awaitPrimary(true)).hasMessageContaining("fenced");
         }

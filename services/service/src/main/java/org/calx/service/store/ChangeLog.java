@@ -46,7 +46,9 @@ public final class ChangeLog {
             remove(transaction);
             Tables.of(transaction).forEach(table -> install(transaction, table));
             transaction.script("CREATE TABLE " + GENERATION + " (name TEXT)");
-            return transaction.update("INSERT INTO " + GENERATION + " VALUES (?)", UUID.randomUUID().toString());
+            return transaction.update(
+                    "INSERT INTO " + GENERATION + " VALUES (?)",
+                    UUID.randomUUID().toString());
         });
     }
 
@@ -85,7 +87,8 @@ public final class ChangeLog {
                 RETURN NULL;
             END $$;
             CREATE TRIGGER %1$s AFTER INSERT OR UPDATE OR DELETE %5$s EXECUTE FUNCTION %1$s()
-            """.formatted(side, note(side, names, "NEW", "DEFAULT"), isNewKey, note(side, names, "OLD", "DEFAULT"), on));
+            """.formatted(
+                        side, note(side, names, "NEW", "DEFAULT"), isNewKey, note(side, names, "OLD", "DEFAULT"), on));
     }
 
     private static String note(String side, List<String> keys, String row, String nextId) {
@@ -123,7 +126,8 @@ public final class ChangeLog {
                 Position now = position(transaction);
                 boolean isSame = copied != null && copied.generation().equals(now.generation());
                 now.ids().forEach((table, last) -> {
-                    long needed = Math.max(last - MAX_KEPT, isSame ? copied.ids().getOrDefault(table, 0L) : 0);
+                    long needed =
+                            Math.max(last - MAX_KEPT, isSame ? copied.ids().getOrDefault(table, 0L) : 0);
                     long limit = Math.min(Math.min(needed, last), bound(transaction, "MIN", table) + MAX_TRIMMED);
                     transaction.update(
                             "DELETE FROM %1$s WHERE %2$s < (SELECT MAX(%2$s) FROM %1$s WHERE %2$s <= ?)"

@@ -70,7 +70,8 @@ public final class RowChanges {
         String gone = changed + " AND NOT EXISTS (SELECT 1 FROM " + name + " t WHERE " + same + ")";
         writeRows(connection, gone, Section.DELETE, table, out);
         // CROSS JOIN makes SQLite start from the changes; it has no statistics to choose by.
-        String present = "SELECT t.* FROM (%s GROUP BY %s) c CROSS JOIN %s t WHERE %s".formatted(changed, list, name, same);
+        String present =
+                "SELECT t.* FROM (%s GROUP BY %s) c CROSS JOIN %s t WHERE %s".formatted(changed, list, name, same);
         writeRows(connection, present, Section.PUT, table, out);
     }
 
@@ -148,10 +149,14 @@ public final class RowChanges {
         for (int left = in.readShort(); left > 0; left--) {
             columns.add(Tables.quote(in.readUTF()));
         }
-        // REPLACE also removes a row that still has another's unique value. That row has changed too, so it is in the stream.
+        // REPLACE also removes a row that still has another's unique value. That row has changed too, so it is in the
+        // stream.
         String sql = section == Section.PUT
                 ? "INSERT OR REPLACE INTO %s (%s) VALUES (%s)"
-                        .formatted(table, String.join(", ", columns), String.join(", ", Collections.nCopies(columns.size(), "?")))
+                        .formatted(
+                                table,
+                                String.join(", ", columns),
+                                String.join(", ", Collections.nCopies(columns.size(), "?")))
                 : "DELETE FROM " + table + " WHERE TRUE"
                         + columns.stream().map(key -> " AND " + key + " = ?").collect(Collectors.joining());
         List<Object[]> rows = new ArrayList<>();

@@ -34,32 +34,35 @@ class ChangeLogTest {
         long seed = Long.parseLong(System.getenv().getOrDefault("CALX_SEED", "1"));
         System.out.println("CALX_SEED=" + seed);
         Random random = new Random(seed);
-        try (Store store = create(engine)) {
-            ChangeLog.Position position;
-            try (Snapshot first = store.snapshot()) {
-                first.writeTo(folder.resolve("copy.db"), copy -> copy.migrate("test", TABLES));
-                position = first.position().orElseThrow();
-            }
-            try (Store copy = Store.sqlite(folder.resolve("copy.db"))) {
-                ChangeLog.remove(copy);
-                for (int round = 0; round < 25; round++) {
+        try (Store store = create(engine);
+                Store copy = copyOf(store)) {
+            ChangeLog.Position position = position(store);
+            for (int round = 0; round < 25; round++) {
+                change(store, random);
+                List<String> expected = rows(store);
+                ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+                try (Snapshot snapshot = store.snapshot()) {
                     change(store, random);
-                    List<String> expected = rows(store);
-                    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-                    try (Snapshot snapshot = store.snapshot()) {
-                        change(store, random);
-                        assertThat(snapshot.hasChangesSince(position)).isTrue();
-                        snapshot.writeChanges(position, new DataOutputStream(bytes));
-                        position = snapshot.position().orElseThrow();
-                    }
-                    for (int times = 1 + random.nextInt(2); times > 0; times--) {
-                        RowChanges.apply(new DataInputStream(new ByteArrayInputStream(bytes.toByteArray())), copy);
-                    }
-                    assertThat(rows(copy)).as("round " + round).isEqualTo(expected);
-                    ChangeLog.trim(store, position);
+                    assertThat(snapshot.hasChangesSince(position)).isTrue();
+                    snapshot.writeChanges(position, new DataOutputStream(bytes));
+                    position = snapshot.position().orElseThrow();
                 }
+                for (int times = 1 + random.nextInt(2); times > 0; times--) {
+                    RowChanges.apply(new DataInputStream(new ByteArrayInputStream(bytes.toByteArray())), copy);
+                }
+                assertThat(rows(copy)).as("round " + round).isEqualTo(expected);
+                ChangeLog.trim(store, position);
             }
         }
+    }
+
+    private Store copyOf(Store store) {
+        try (Snapshot snapshot = store.snapshot()) {
+            snapshot.writeTo(folder.resolve("copy.db"), copy -> copy.migrate("test", TABLES));
+        }
+        Store copy = Store.sqlite(folder.resolve("copy.db"));
+        ChangeLog.remove(copy);
+        return copy;
     }
 
     @ParameterizedTest
@@ -79,7 +82,8 @@ class ChangeLogTest {
             assertThat(reaches(store, first)).isFalse();
             assertThat(reaches(store, second)).isTrue();
 
-            store.migrate("test", List.of(TABLES.getFirst(), "ALTER TABLE item RENAME COLUMN id TO number; DROP TABLE pair"));
+            store.migrate(
+                    "test", List.of(TABLES.getFirst(), "ALTER TABLE item RENAME COLUMN id TO number; DROP TABLE pair"));
             try (Snapshot snapshot = store.snapshot()) {
                 assertThat(snapshot.position()).isEmpty();
             }
@@ -91,7 +95,8 @@ class ChangeLogTest {
     private Store create(Engine engine) {
         Store store = engine.open(folder);
         store.migrate("test", TABLES);
-        store.transact(transaction -> transaction.update("INSERT INTO item VALUES (0, 'before the triggers', TRUE, NULL)"));
+        store.transact(
+                transaction -> transaction.update("INSERT INTO item VALUES (0, 'before the triggers', TRUE, NULL)"));
         ChangeLog.install(store);
         return store;
     }
@@ -116,15 +121,25 @@ class ChangeLogTest {
                 String name = "名'\"" + random.nextInt(8);
                 byte[] hash = {0, (byte) random.nextInt(3)};
                 switch (random.nextInt(9)) {
-                    case 0, 1 -> transaction.update("INSERT INTO item VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING", id, name, random.nextBoolean(), hash);
+                    case 0, 1 ->
+                        transaction.update(
+                                "INSERT INTO item VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING",
+                                id,
+                                name,
+                                random.nextBoolean(),
+                                hash);
                     case 2 -> transaction.update("DELETE FROM item WHERE id = ?", id);
                     case 3 -> {
                         transaction.update("UPDATE item SET name = NULL WHERE name = ?", name);
                         transaction.update("UPDATE item SET name = ? WHERE id = ?", name, id);
                     }
-                    case 4 -> transaction.update("UPDATE item SET id = (SELECT MAX(id) + 1 FROM item) WHERE id = ?", id);
-                    case 5 -> transaction.update(
-                            "INSERT INTO pair VALUES (?, ?, 1) ON CONFLICT (hash, tag) DO UPDATE SET amount = pair.amount + 1", name, hash);
+                    case 4 ->
+                        transaction.update("UPDATE item SET id = (SELECT MAX(id) + 1 FROM item) WHERE id = ?", id);
+                    case 5 ->
+                        transaction.update(
+                                "INSERT INTO pair VALUES (?, ?, 1) ON CONFLICT (hash, tag) DO UPDATE SET amount = pair.amount + 1",
+                                name,
+                                hash);
                     case 6 -> transaction.update("DELETE FROM pair WHERE tag = ?", name);
                     case 7 -> transaction.update("INSERT INTO keyless VALUES (?)", id);
                     default -> transaction.update("DELETE FROM keyless WHERE amount < ?", id);
@@ -138,8 +153,10 @@ class ChangeLogTest {
         return store.transact(transaction -> {
             List<String> rows = new ArrayList<>(transaction.query(
                     "SELECT * FROM item",
-                    row -> row.getLong(1) + " " + row.getString(2) + " " + row.getBoolean(3) + Arrays.toString(row.getBytes(4))));
-            rows.addAll(transaction.query("SELECT * FROM pair", row -> row.getString(1) + Arrays.toString(row.getBytes(2)) + row.getInt(3)));
+                    row -> row.getLong(1) + " " + row.getString(2) + " " + row.getBoolean(3)
+                            + Arrays.toString(row.getBytes(4))));
+            rows.addAll(transaction.query(
+                    "SELECT * FROM pair", row -> row.getString(1) + Arrays.toString(row.getBytes(2)) + row.getInt(3)));
             rows.addAll(transaction.query("SELECT * FROM keyless", row -> "keyless " + row.getLong(1)));
             return rows.stream().sorted().toList();
         });

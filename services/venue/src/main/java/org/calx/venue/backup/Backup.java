@@ -1,9 +1,9 @@
 package org.calx.venue.backup;
 
-import java.io.OutputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
@@ -141,12 +141,13 @@ public final class Backup {
         }
     }
 
-    private Manifest addManifest(ZipOutputStream zip, Map<String, Long> cursors, Map<String, Long> lengths) throws IOException {
-            String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
-            Manifest manifest = new Manifest(Manifest.FORMAT, now, mark.event(), mark.digest(), cursors, lengths);
-            zip.putNextEntry(new ZipEntry(Manifest.ENTRY));
-            zip.write(JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsBytes(manifest));
-return manifest;
+    private Manifest addManifest(ZipOutputStream zip, Map<String, Long> cursors, Map<String, Long> lengths)
+            throws IOException {
+        String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
+        Manifest manifest = new Manifest(Manifest.FORMAT, now, mark.event(), mark.digest(), cursors, lengths);
+        zip.putNextEntry(new ZipEntry(Manifest.ENTRY));
+        zip.write(JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsBytes(manifest));
+        return manifest;
     }
 
     /** The catalogue is read between two looks at the node, and fits the second only if nothing has changed it since the first. */

@@ -1,9 +1,9 @@
 package org.calx.venue.backup;
 
-import java.io.InputStream;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,16 +37,16 @@ public final class BackupFile {
     /** Writes a zip stream's entries into a folder, for the owner alone. It leaves the stream open. */
     public static void unzip(InputStream in, Path folder) throws IOException {
         ZipInputStream zip = new ZipInputStream(new BufferedInputStream(in, 1 << 16));
-            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-                Path path = inside(folder, entry.getName());
-                Files.createDirectories(
-                        entry.isDirectory() ? path : path.getParent(),
-                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-                if (!entry.isDirectory()) {
-                    Files.copy(zip, path);
-                    Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));
-                }
+        for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+            Path path = inside(folder, entry.getName());
+            Files.createDirectories(
+                    entry.isDirectory() ? path : path.getParent(),
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            if (!entry.isDirectory()) {
+                Files.copy(zip, path);
+                Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));
             }
+        }
     }
 
     private static Manifest finish(Path file, Path folder) throws IOException {

@@ -1,7 +1,5 @@
 package org.calx.venue.backup;
 
-import java.util.function.Consumer;
-import org.calx.service.store.ChangeLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
@@ -20,6 +19,7 @@ import org.calx.cluster.DamagedFileException;
 import org.calx.cluster.StoppedNode;
 import org.calx.service.ServiceHost;
 import org.calx.service.ServiceProvider;
+import org.calx.service.store.ChangeLog;
 import org.calx.service.store.Snapshot;
 import org.calx.service.store.Store;
 import org.calx.service.store.StoreException;

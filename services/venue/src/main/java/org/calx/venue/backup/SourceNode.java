@@ -1,9 +1,9 @@
 package org.calx.venue.backup;
 
-import java.util.Optional;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 import org.calx.app.ExitCode;
@@ -65,7 +65,10 @@ final class SourceNode implements AutoCloseable {
     }
 
     private static SourceNode stopped(VenueFolder folder) {
-        Path first = folder.allNodeData().stream().filter(SourceNode::hasLog).findFirst().orElse(null);
+        Path first = folder.allNodeData().stream()
+                .filter(SourceNode::hasLog)
+                .findFirst()
+                .orElse(null);
         if (first == null) {
             throw new UserError(
                     ExitCode.NOT_FOUND,

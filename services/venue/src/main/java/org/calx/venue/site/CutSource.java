@@ -82,9 +82,17 @@ final class CutSource implements AutoCloseable {
         Cut cut;
         try (StoreCut stores = take(now)) {
             for (Map.Entry<String, Snapshot> store : stores.snapshots().entrySet()) {
-                writer.addStore(store.getKey(), store.getValue(), request.stores().get(store.getKey()));
+                writer.addStore(
+                        store.getKey(), store.getValue(), request.stores().get(store.getKey()));
             }
-            cut = new Cut(Math.max(event, stores.lastEvent()), mark, isFinal, stores.positions(), senders, Map.of(), List.of());
+            cut = new Cut(
+                    Math.max(event, stores.lastEvent()),
+                    mark,
+                    isFinal,
+                    stores.positions(),
+                    senders,
+                    Map.of(),
+                    List.of());
         }
         writer.addFiles(
                 now.files().list(request.hasAllFiles()),
@@ -127,12 +135,17 @@ final class CutSource implements AutoCloseable {
     }
 
     /** Forgets the changes that the standby has. It has connections of its own, so that waiting for a busy service delays no cut. */
-    void trim(Map<String, ChangeLog.Position> copied) {
+    void trim(Map<String, ChangeLog.Position> copied) throws IOException {
+        Rules now = readRules();
         for (RegisteredService service : services) {
             String location = service.store().orElseThrow();
             if (Store.isUrl(location) || Files.exists(Path.of(location))) {
                 try (Store store = Store.at(location, service.name())) {
-                    ChangeLog.trim(store, copied.get(service.name()));
+                    if (now.withholds(service)) {
+                        ChangeLog.remove(store);
+                    } else {
+                        ChangeLog.trim(store, copied.get(service.name()));
+                    }
                 }
             }
         }

@@ -84,8 +84,10 @@ final class CutStore implements AutoCloseable {
 
     /** Notes that the log after the applied cut is not the primary's. */
     void markDiverged() {
-        applied().ifPresent(last -> JsonFile.write(
-                folder.site().resolve(APPLIED), new Applied(last.cut(), last.asOfMs(), last.verifiedEvent(), true)));
+        applied()
+                .ifPresent(last -> JsonFile.write(
+                        folder.site().resolve(APPLIED),
+                        new Applied(last.cut(), last.asOfMs(), last.verifiedEvent(), true)));
     }
 
     /** Completes a cut that was committed. */

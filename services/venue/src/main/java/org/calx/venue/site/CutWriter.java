@@ -78,7 +78,8 @@ final class CutWriter {
     }
 
     /** Adds the files that the standby lacks or has in another version. @param isSkipped those that stay as they are at both sites */
-    void addFiles(Map<String, FolderFiles.Stamp> ours, Map<String, FolderFiles.Stamp> theirs, Predicate<String> isSkipped)
+    void addFiles(
+            Map<String, FolderFiles.Stamp> ours, Map<String, FolderFiles.Stamp> theirs, Predicate<String> isSkipped)
             throws IOException {
         for (Map.Entry<String, FolderFiles.Stamp> file : ours.entrySet()) {
             if (!file.getValue().equals(theirs.get(file.getKey())) && !isSkipped.test(file.getKey())) {
@@ -105,8 +106,8 @@ final class CutWriter {
     void finish(Cut cut) throws IOException {
         zip.putNextEntry(new ZipEntry(Cut.ENTRY));
         zip.write(JsonMapper.shared()
-                .writeValueAsBytes(
-                        new Cut(cut.event(), cut.mark(), cut.isFinal(), cut.stores(), cut.senders(), modifiedMs, removed)));
+                .writeValueAsBytes(new Cut(
+                        cut.event(), cut.mark(), cut.isFinal(), cut.stores(), cut.senders(), modifiedMs, removed)));
         zip.finish();
     }
 }

@@ -16,7 +16,10 @@ public final class FenceRequest {
     /** The path with its query. @param fence null to check the token */
     static String path(String token, Fence fence) {
         return "/fence?token=" + token
-                + (fence == null ? "" : "&stage=%s&event=%d&digest=%s".formatted(fence.stage(), fence.forkEvent(), fence.forkDigest()));
+                + (fence == null
+                        ? ""
+                        : "&stage=%s&event=%d&digest=%s"
+                                .formatted(fence.stage(), fence.forkEvent(), fence.forkDigest()));
     }
 
     /**

@@ -21,8 +21,8 @@ import org.calx.venue.VenueFolder;
 /** The plain files of a venue's folder that its sites have in common. */
 final class FolderFiles {
     /** What belongs to one site or machine, is made again, or is copied in another way. Hidden files are being written. */
-    private static final Pattern LEFT_OUT = Pattern.compile(
-            "node-\\d+|log|export|fix|maker|machines|machine\\.conf|site|site\\.json|(.*/)?\\.[^/]*"
+    private static final Pattern LEFT_OUT =
+            Pattern.compile("node-\\d+|log|export|fix|maker|machines|machine\\.conf|site|site\\.json|(.*/)?\\.[^/]*"
                     + "|run/(?!(calendar|day-end|scan-ranges|services)\\.conf$).*|.*\\.db(-wal|-shm|-journal)?");
 
     private static final Set<String> SMALL_FOLDERS = Set.of("", "keys", "run");
@@ -38,14 +38,19 @@ final class FolderFiles {
     FolderFiles(VenueFolder folder, Sites sites) {
         this.folder = folder;
         this.sites = sites;
-        ConfigFile file = ConfigFile.readWithAnyKeys(folder.config()).overlaid("sites." + sites.self().name());
+        ConfigFile file = ConfigFile.readWithAnyKeys(folder.config())
+                .overlaid("sites." + sites.self().name());
         for (String service : file.has("services") ? file.names("services") : Set.<String>of()) {
             String store = file.text("services." + service + ".store", ":");
             if (!store.contains(":")) {
-                List.of("", "-wal", "-shm").forEach(ending -> stores.add(file.beside(store + ending).normalize()));
+                List.of("", "-wal", "-shm")
+                        .forEach(
+                                ending -> stores.add(file.beside(store + ending).normalize()));
             }
         }
-        sites.pinned().paths().forEach(path -> pinned.add(folder.path().resolve(path).normalize()));
+        sites.pinned()
+                .paths()
+                .forEach(path -> pinned.add(folder.path().resolve(path).normalize()));
         for (String service : sites.pinned().services()) {
             for (String ending : List.of(".pem", ".key", ".token")) {
                 pinned.add(folder.keys().resolve("service-" + service + ending));
@@ -80,31 +85,39 @@ final class FolderFiles {
     /** The files by their names in the folder. @param all false for only the configuration and the keys */
     Map<String, Stamp> list(boolean all) throws IOException {
         Map<String, Stamp> files = new TreeMap<>();
-        Files.walkFileTree(folder.path(), Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
-                String name = name(directory);
-                return LEFT_OUT.matcher(name).matches() || !all && !SMALL_FOLDERS.contains(name)
-                        ? FileVisitResult.SKIP_SUBTREE
-                        : FileVisitResult.CONTINUE;
-            }
+        Files.walkFileTree(
+                folder.path(), Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
+                    @Override
+                    public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+                        String name = name(directory);
+                        return LEFT_OUT.matcher(name).matches() || !all && !SMALL_FOLDERS.contains(name)
+                                ? FileVisitResult.SKIP_SUBTREE
+                                : FileVisitResult.CONTINUE;
+                    }
 
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                if (attributes.isRegularFile() && !stores.contains(file) && !LEFT_OUT.matcher(name(file)).matches()) {
-                    files.put(name(file), new Stamp(attributes.size(), attributes.lastModifiedTime().toMillis()));
-                }
-                return FileVisitResult.CONTINUE;
-            }
+                    @Override
+                    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                        if (attributes.isRegularFile()
+                                && !stores.contains(file)
+                                && !LEFT_OUT.matcher(name(file)).matches()) {
+                            files.put(
+                                    name(file),
+                                    new Stamp(
+                                            attributes.size(),
+                                            attributes.lastModifiedTime().toMillis()));
+                        }
+                        return FileVisitResult.CONTINUE;
+                    }
 
-            @Override
-            public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
-                if (failure instanceof NoSuchFileException || LEFT_OUT.matcher(name(file)).matches()) {
-                    return FileVisitResult.CONTINUE;
-                }
-                throw failure;
-            }
-        });
+                    @Override
+                    public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
+                        if (failure instanceof NoSuchFileException
+                                || LEFT_OUT.matcher(name(file)).matches()) {
+                            return FileVisitResult.CONTINUE;
+                        }
+                        throw failure;
+                    }
+                });
         return files;
     }
 

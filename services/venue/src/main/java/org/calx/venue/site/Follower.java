@@ -73,7 +73,8 @@ public final class Follower {
         process.readyWhen(() -> applied != null && lagMs() <= SiteReport.MAX_LAG_MS);
         SiteReport.addMetrics(process, this::lagMs);
         long event = applied == null ? Long.MAX_VALUE : applied.cut().event();
-        try (LogCopy opened = LogCopy.open(folder.nodeData(0), sites.self().nodes().getFirst(), event)) {
+        try (LogCopy opened =
+                LogCopy.open(folder.nodeData(0), sites.self().nodes().getFirst(), event)) {
             log = opened;
             try {
                 copies.recover();
@@ -99,7 +100,8 @@ public final class Follower {
             }
             waitFor(() -> System.nanoTime() - dueNs >= 0);
         }
-        report("the primary's log is no longer the one that was copied, as after a restore; make a new standby with calx site init");
+        report(
+                "the primary's log is no longer the one that was copied, as after a restore; make a new standby with calx site init");
         waitFor(() -> false);
     }
 
@@ -124,7 +126,8 @@ public final class Follower {
         long asOfMs = System.currentTimeMillis();
         Cut cut = fetch(request());
         if (applied != null && cut.event() < applied.cut().event()) {
-            throw new Retry("the primary is at event " + cut.event() + ", before this copy; if it was restored, make a new standby with calx site init");
+            throw new Retry("the primary is at event " + cut.event()
+                    + ", before this copy; if it was restored, make a new standby with calx site init");
         }
         long verified = applied == null ? 0 : applied.verifiedEvent();
         if (cut.mark() != null) {
@@ -145,7 +148,8 @@ public final class Follower {
 
     private Cut.Request request() throws IOException {
         long nowNs = System.nanoTime();
-        boolean isAll = nowNs - listingDueNs >= 0 || applied == null || applied.cut().isFinal();
+        boolean isAll =
+                nowNs - listingDueNs >= 0 || applied == null || applied.cut().isFinal();
         Map<String, FolderFiles.Stamp> listed = files.list(isAll);
         if (isAll) {
             listingDueNs = nowNs + LISTING_SHARE * (System.nanoTime() - nowNs);
@@ -173,7 +177,9 @@ public final class Follower {
                 Thread::startVirtualThread);
         waitFor(cut::isDone);
         if (cut.isCompletedExceptionally()) {
-            throw new Retry("site " + sites.other().name() + " at " + sites.other().link() + " gives no copy: " + cut.exceptionNow().getMessage());
+            throw new Retry(
+                    "site " + sites.other().name() + " at " + sites.other().link() + " gives no copy: "
+                            + cut.exceptionNow().getMessage());
         }
         return cut.join();
     }
@@ -181,7 +187,8 @@ public final class Follower {
     /** Compares digests at the mark's event. @return false if the replica was there already, and may be past that state */
     private boolean verify(Cut.Mark mark) throws Retry {
         boolean isAhead = mark.event() > log.lastEvent();
-        BooleanSupplier matches = () -> log.lastEvent() == mark.event() && SiteReport.text(log.digest()).equals(mark.digest());
+        BooleanSupplier matches = () ->
+                log.lastEvent() == mark.event() && SiteReport.text(log.digest()).equals(mark.digest());
         if (isAhead) {
             reach(() -> log.lastEvent() > mark.event() || matches.getAsBoolean());
         }
@@ -211,7 +218,8 @@ public final class Follower {
                 position = log.copiedPosition();
                 movedNs = System.nanoTime();
             } else {
-                // A node that is cut off from its cluster still serves its own log, and ClusterBackup would stay with it.
+                // A node that is cut off from its cluster still serves its own log, and ClusterBackup would stay with
+                // it.
                 String cause = log.lastError();
                 log.follow(sites.other().nodes());
                 throw new Retry("the log does not arrive after event " + log.lastEvent()

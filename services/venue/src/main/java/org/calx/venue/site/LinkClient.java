@@ -28,8 +28,8 @@ final class LinkClient {
 
     /** Posts a record as JSON. @return the answer, which the caller closes */
     InputStream post(String path, Object request) throws IOException {
-        HttpsURLConnection connection =
-                (HttpsURLConnection) URI.create("https://" + address + path).toURL().openConnection(Proxy.NO_PROXY);
+        HttpsURLConnection connection = (HttpsURLConnection)
+                URI.create("https://" + address + path).toURL().openConnection(Proxy.NO_PROXY);
         connection.setSSLSocketFactory(sockets);
         connection.setConnectTimeout(CONNECT_TIMEOUT_MS);
         connection.setReadTimeout(READ_TIMEOUT_MS);

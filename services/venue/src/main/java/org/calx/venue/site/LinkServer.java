@@ -37,7 +37,8 @@ final class LinkServer implements AutoCloseable {
         try {
             server = HttpsServer.create(new InetSocketAddress(address.host(), address.port()), 0);
         } catch (IOException e) {
-            throw new UserError(ExitCode.CONFLICT, "the site's link cannot listen on " + address + ": " + e.getMessage(), e);
+            throw new UserError(
+                    ExitCode.CONFLICT, "the site's link cannot listen on " + address + ": " + e.getMessage(), e);
         }
         server.setHttpsConfigurator(new HttpsConfigurator(LinkTls.context(keyFile)) {
             @Override

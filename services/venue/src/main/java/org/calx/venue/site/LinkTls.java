@@ -53,7 +53,8 @@ final class LinkTls {
         try {
             Certificate certificate = CertificateFactory.getInstance("X.509")
                     .generateCertificate(new ByteArrayInputStream(certificate(SigningKey.load(keyFile))));
-            byte[] encoded = Base64.getMimeDecoder().decode(Files.readString(keyFile).replaceAll("-----[A-Z ]+-----", ""));
+            byte[] encoded =
+                    Base64.getMimeDecoder().decode(Files.readString(keyFile).replaceAll("-----[A-Z ]+-----", ""));
             PrivateKey key = KeyFactory.getInstance("Ed25519").generatePrivate(new PKCS8EncodedKeySpec(encoded));
             KeyStore store = KeyStore.getInstance("JKS");
             store.load(null, null);
@@ -72,7 +73,8 @@ final class LinkTls {
     private static byte[] certificate(SigningKey key) {
         byte[] name = der(SEQUENCE, der(SET, der(SEQUENCE, COMMON_NAME, der(UTF8_STRING, ascii("calx site")))));
         byte[] validity = der(SEQUENCE, der(UTC_TIME, ascii("000101000000Z")), der(UTC_TIME, ascii("491231235959Z")));
-        byte[] publicKey = der(SEQUENCE, ED25519, der(BIT_STRING, new byte[1], key.publicKey().bytes()));
+        byte[] publicKey = der(
+                SEQUENCE, ED25519, der(BIT_STRING, new byte[1], key.publicKey().bytes()));
         byte[] signed = der(SEQUENCE, der(INTEGER, new byte[] {1}), ED25519, name, validity, name, publicKey);
         return der(SEQUENCE, signed, ED25519, der(BIT_STRING, new byte[1], key.sign(signed)));
     }
@@ -116,12 +118,14 @@ final class LinkTls {
         }
 
         @Override
-        public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
+        public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket)
+                throws CertificateException {
             check(chain);
         }
 
         @Override
-        public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
+        public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine)
+                throws CertificateException {
             check(chain);
         }
 
@@ -131,12 +135,14 @@ final class LinkTls {
         }
 
         @Override
-        public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
+        public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket)
+                throws CertificateException {
             check(chain);
         }
 
         @Override
-        public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
+        public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
+                throws CertificateException {
             check(chain);
         }
 

@@ -20,9 +20,12 @@ record OldSite(VenueFolder folder, Sites.Site site, long epoch) {
     /** Sends a fence to all nodes at once. @return whether a majority has stored it */
     boolean fence(Fence fence) {
         String path = FenceRequest.path(SiteState.fenceToken(folder, site.name(), epoch), fence);
-        List<CompletableFuture<Boolean>> answers = IntStream.range(0, site.nodes().size())
-                .mapToObj(node -> site.deployment().admin(Deployment.Admin.NODE, node).toString())
-                .map(admin -> CompletableFuture.supplyAsync(() -> AdminClient.post(admin, path), Thread::startVirtualThread))
+        List<CompletableFuture<Boolean>> answers = IntStream.range(
+                        0, site.nodes().size())
+                .mapToObj(node ->
+                        site.deployment().admin(Deployment.Admin.NODE, node).toString())
+                .map(admin ->
+                        CompletableFuture.supplyAsync(() -> AdminClient.post(admin, path), Thread::startVirtualThread))
                 .toList();
         return answers.stream().filter(CompletableFuture::join).count() > answers.size() / 2;
     }

@@ -79,8 +79,12 @@ public final class PrimaryLink {
         process.readyWhen(() -> true);
         SiteReport.addMetrics(process, this::lagMs);
         process.metrics()
-                .flag("calx.site.unfenced", "Whether the former primary has not confirmed its fence", () -> state.other() == SiteState.Other.UNFENCED);
-        ScheduledExecutorService timer = Executors.newScheduledThreadPool(2, Thread.ofPlatform().daemon().factory());
+                .flag(
+                        "calx.site.unfenced",
+                        "Whether the former primary has not confirmed its fence",
+                        () -> state.other() == SiteState.Other.UNFENCED);
+        ScheduledExecutorService timer =
+                Executors.newScheduledThreadPool(2, Thread.ofPlatform().daemon().factory());
         try {
             timer.scheduleWithFixedDelay(() -> attempt(this::watch), 0, WATCH_MS, TimeUnit.MILLISECONDS);
             timer.scheduleWithFixedDelay(() -> attempt(this::trim), TRIM_MS, TRIM_MS, TimeUnit.MILLISECONDS);
@@ -148,7 +152,9 @@ public final class PrimaryLink {
         boolean isFinal = SiteState.fence(folder).isPresent() && stopServices();
         JsonNode answer = ask(isFinal || request.wantsMark() ? "/state" : "/status");
         long event = answer.get("lastEventSequence").longValue();
-        Cut.Mark mark = answer.has("stateDigest") ? new Cut.Mark(event, answer.get("stateDigest").asString()) : null;
+        Cut.Mark mark = answer.has("stateDigest")
+                ? new Cut.Mark(event, answer.get("stateDigest").asString())
+                : null;
         source.write(request, event, mark, isFinal, out);
     }
 

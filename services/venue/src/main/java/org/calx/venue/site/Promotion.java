@@ -74,16 +74,20 @@ public final class Promotion {
             SiteReport.requireRole(folder, sites, SiteState.Role.STANDBY);
             checkFolder();
             boolean isFenced = suspend(old, force);
-            state = state.with(SiteState.Role.PROMOTING).with(isFenced ? SiteState.Other.IDLE : SiteState.Other.UNFENCED);
+            state = state.with(SiteState.Role.PROMOTING)
+                    .with(isFenced ? SiteState.Other.IDLE : SiteState.Other.UNFENCED);
             state.save(folder);
         }
         if (!await(FOLLOWER_STOP, () -> !StoppedNode.isInUse(folder.nodeData(0)))) {
-            throw new UserError(ExitCode.CONFLICT, "another process still uses " + folder.nodeData(0) + "; stop it and promote again");
+            throw new UserError(
+                    ExitCode.CONFLICT,
+                    "another process still uses " + folder.nodeData(0) + "; stop it and promote again");
         }
         try {
             CutStore.Applied applied;
             Decision decision;
-            try (LogPromotion log = LogPromotion.open(folder.nodeData(0)); copies) {
+            try (LogPromotion log = LogPromotion.open(folder.nodeData(0));
+                    copies) {
                 copies.recover();
                 applied = copies.applied().orElseThrow();
                 decision = decide(log, applied);
@@ -92,7 +96,10 @@ public final class Promotion {
             install(VenueFile.read(folder), applied.cut());
             return finish(state, old, applied, decision);
         } catch (IOException | IllegalStateException e) {
-            throw new UserError(ExitCode.FAILED, "the promotion has stopped, and goes on if you run it again: " + e.getMessage(), e);
+            throw new UserError(
+                    ExitCode.FAILED,
+                    "the promotion has stopped, and goes on if you run it again: " + e.getMessage(),
+                    e);
         }
     }
 
@@ -100,7 +107,8 @@ public final class Promotion {
     private void checkFolder() {
         CutStore.Applied applied = copies.applied()
                 .orElseThrow(() -> new UserError(
-                        ExitCode.CONFLICT, "this standby has no copy of the stores and keys yet; see calx site status"));
+                        ExitCode.CONFLICT,
+                        "this standby has no copy of the stores and keys yet; see calx site status"));
         for (RegisteredService service : VenueFile.read(folder).services()) {
             if (applied.cut().stores().containsKey(service.name())) {
                 Restore.requireUnused(service.name(), service.store().orElseThrow());
@@ -112,24 +120,31 @@ public final class Promotion {
     private boolean suspend(OldSite old, boolean force) {
         String name = "site " + old.site().name();
         if (!old.canBeFenced()) {
-            require(force, name + " cannot be fenced: a majority of its nodes does not answer. It may still be trading."
-                    + " Cut it off from customers or switch it off, then run again with --force");
+            require(
+                    force,
+                    name + " cannot be fenced: a majority of its nodes does not answer. It may still be trading."
+                            + " Cut it off from customers or switch it off, then run again with --force");
             return false;
         }
         SiteReport report = SiteReport.of(folder);
-        require(force || report.problem() == null, name + " still runs, and this standby is not up to date: " + report.problem()
-                + ". Wait, or accept a loss with --force");
+        require(
+                force || report.problem() == null,
+                name + " still runs, and this standby is not up to date: " + report.problem()
+                        + ". Wait, or accept a loss with --force");
         if (!old.fence(Fence.of(Fence.Stage.SUSPEND))) {
             require(force, name + " stopped answering while it was being fenced; run again, or with --force");
             return false;
         }
         notices.accept(name + " is suspended; taking its last commands and changes");
-        boolean hasLinks = SiteState.ask(folder, old.site()).isPresent() && SiteState.ask(folder, sites.self()).isPresent();
+        boolean hasLinks = SiteState.ask(folder, old.site()).isPresent()
+                && SiteState.ask(folder, sites.self()).isPresent();
         boolean isComplete = await(hasLinks ? CATCH_UP : LOG_ONLY, () -> SiteState.ask(folder, sites.self())
                 .filter(status -> status.path("complete").asBoolean(false))
                 .isPresent());
-        require(force || isComplete, name + " is suspended, but this standby has not got everything; see calx site status."
-                + " Run again, accept a loss with --force, or resume that site with calx site unfence there");
+        require(
+                force || isComplete,
+                name + " is suspended, but this standby has not got everything; see calx site status."
+                        + " Run again, accept a loss with --force, or resume that site with calx site unfence there");
         return true;
     }
 
@@ -200,10 +215,12 @@ public final class Promotion {
         if (isFenced) {
             old.fence(new Fence(Fence.Stage.STOP, fork.event(), digest));
         }
-        new SiteState(state.name(), SiteState.Role.PRIMARY, state.epoch() + 1, state.other(), fork.event(), digest).save(folder);
+        new SiteState(state.name(), SiteState.Role.PRIMARY, state.epoch() + 1, state.other(), fork.event(), digest)
+                .save(folder);
         List<String> lacks = new ArrayList<>(sites.missingServices(folder));
         sites.pinned().paths().stream()
-                .filter(path -> !sites.pinned().allows(sites.self()) || sites.withholds() && !Files.exists(folder.path().resolve(path)))
+                .filter(path -> !sites.pinned().allows(sites.self())
+                        || sites.withholds() && !Files.exists(folder.path().resolve(path)))
                 .forEach(lacks::add);
         PromotionReport report = new PromotionReport(
                 state.name(),
@@ -211,13 +228,17 @@ public final class Promotion {
                 state.epoch() + 1,
                 isFenced,
                 fork.event(),
-                fork.timestampNs() == 0 ? null : Instant.EPOCH.plusNanos(fork.timestampNs()).toString(),
+                fork.timestampNs() == 0
+                        ? null
+                        : Instant.EPOCH.plusNanos(fork.timestampNs()).toString(),
                 digest,
                 applied.verifiedEvent() == fork.event(),
                 fork.hasFence() && !applied.hasDiverged(),
                 decision.dropped(),
                 droppedFile().toString(),
-                applied.cut().isFinal() ? null : Instant.ofEpochMilli(applied.asOfMs()).toString(),
+                applied.cut().isFinal()
+                        ? null
+                        : Instant.ofEpochMilli(applied.asOfMs()).toString(),
                 lacks);
         JsonFile.write(folder.site().resolve("promotion.json"), report);
         return report;
@@ -226,10 +247,14 @@ public final class Promotion {
     /** Waits for the running {@code calx up} to open the venue. @return what the operator has to do; empty once it is open */
     public Optional<String> awaitOpen() {
         String path = VenueFolder.quoted(folder.path());
-        if (sites.self().deployment().localNodes(folder).size() < sites.self().nodes().size()) {
-            return Optional.of("Copy " + path + " to the site's other machines, as docs/operating/second-site.md describes, and run calx up on each.");
+        if (sites.self().deployment().localNodes(folder).size()
+                < sites.self().nodes().size()) {
+            return Optional.of(
+                    "Copy " + path
+                            + " to the site's other machines, as docs/operating/second-site.md describes, and run calx up on each.");
         }
-        BooleanSupplier isDown = () -> Supervisor.pidFile(folder.run(), Supervisor.NAME).running().isEmpty();
+        BooleanSupplier isDown = () ->
+                Supervisor.pidFile(folder.run(), Supervisor.NAME).running().isEmpty();
         BooleanSupplier isOpen = () -> {
             List<VenueProcess> processes = VenueProcess.all(folder);
             return processes.stream().anyMatch(process -> process.kind() == Deployment.Admin.GATEWAY)
@@ -242,7 +267,10 @@ public final class Promotion {
         if (isOpen.getAsBoolean()) {
             return Optional.empty();
         }
-        return Optional.of(isDown.getAsBoolean() ? "Open the venue with: calx up " + path : "The venue is not open yet; see: calx status " + path);
+        return Optional.of(
+                isDown.getAsBoolean()
+                        ? "Open the venue with: calx up " + path
+                        : "The venue is not open yet; see: calx status " + path);
     }
 
     private static boolean await(Duration timeout, BooleanSupplier condition) {
@@ -267,11 +295,14 @@ public final class Promotion {
         Fence fence = SiteState.fence(folder)
                 .orElseThrow(() -> new UserError(ExitCode.CONFLICT, "site " + state.name() + " is not fenced"));
         boolean isStandby = SiteState.ask(folder, sites.other())
-                .filter(status -> "standby".equals(status.path("role").asString("")) && status.path("epoch").asLong(-1) == state.epoch())
+                .filter(status -> "standby".equals(status.path("role").asString(""))
+                        && status.path("epoch").asLong(-1) == state.epoch())
                 .isPresent();
         if (fence.stage() == Fence.Stage.STOP || !isStandby) {
             throw new UserError(
-                    ExitCode.CONFLICT, "site " + sites.other().name() + " has been promoted, or does not answer that it is still the standby");
+                    ExitCode.CONFLICT,
+                    "site " + sites.other().name()
+                            + " has been promoted, or does not answer that it is still the standby");
         }
         folder.allNodeData().forEach(Fence.of(Fence.Stage.LIFTED)::write);
     }

@@ -35,17 +35,27 @@ public record PromotionReport(
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         lines.add("Site %s is primary in epoch %d, from event %d%s with digest %s%s."
-                .formatted(site, epoch, event, time == null ? "" : " of " + time, digest, verified ? ", equal to " + oldSite + "'s" : ""));
+                .formatted(
+                        site,
+                        epoch,
+                        event,
+                        time == null ? "" : " of " + time,
+                        digest,
+                        verified ? ", equal to " + oldSite + "'s" : ""));
         lines.add(
                 fenced
                         ? "Site " + oldSite + " is fenced."
-                        : "Site " + oldSite + " is NOT fenced yet. Keep it cut off from customers; it is fenced as soon as it can be reached.");
+                        : "Site " + oldSite
+                                + " is NOT fenced yet. Keep it cut off from customers; it is fenced as soon as it can be reached.");
         if (dropped > 0) {
-            lines.add("Lost: %d acknowledged commands that arrived here but that the stores do not cover; see %s".formatted(dropped, droppedFile));
+            lines.add("Lost: %d acknowledged commands that arrived here but that the stores do not cover; see %s"
+                    .formatted(dropped, droppedFile));
         }
         if (!lossKnown) {
-            lines.add("Lost: every command that " + oldSite + " acknowledged after event " + event + ". Which ones can only be known from its log."
-                    + " Once that is readable, run there: calx site lost FOLDER --event " + event + " --digest " + digest);
+            lines.add("Lost: every command that " + oldSite + " acknowledged after event " + event
+                    + ". Which ones can only be known from its log."
+                    + " Once that is readable, run there: calx site lost FOLDER --event " + event + " --digest "
+                    + digest);
         } else if (dropped == 0) {
             lines.add("No acknowledged command was lost.");
         }
@@ -54,7 +64,9 @@ public record PromotionReport(
         }
         if (!lacks.isEmpty()) {
             lines.add("Pinned, so missing here: " + String.join(", ", lacks) + ". Such services do not run."
-                    + (lacks.contains("identity") ? " Nobody can sign in with a password, and names that you enter go into the log." : ""));
+                    + (lacks.contains("identity")
+                            ? " Nobody can sign in with a password, and names that you enter go into the log."
+                            : ""));
         }
         return lines;
     }

@@ -43,7 +43,8 @@ public record SiteReport(
         SiteState state = SiteState.of(folder, sites);
         boolean isFenced = SiteState.fence(folder).isPresent();
         Optional<JsonNode> link = SiteState.ask(folder, sites.self());
-        Optional<CutStore.Applied> copy = new CutStore(folder).applied().filter(_ -> state.role() != SiteState.Role.PRIMARY);
+        Optional<CutStore.Applied> copy =
+                new CutStore(folder).applied().filter(_ -> state.role() != SiteState.Role.PRIMARY);
         String path = VenueFolder.quoted(folder.path());
         String problem;
         if (isFenced) {
@@ -63,11 +64,13 @@ public record SiteReport(
                 state.epoch(),
                 sites.other().name(),
                 copy.map(applied -> Math.max(0, System.currentTimeMillis() - applied.asOfMs()))
-                        .or(() -> link.filter(status -> status.has("lagMs")).map(status -> status.get("lagMs").longValue()))
+                        .or(() -> link.filter(status -> status.has("lagMs"))
+                                .map(status -> status.get("lagMs").longValue()))
                         .orElse(null),
                 copy.map(applied -> applied.cut().event()).orElse(null),
                 copy.map(CutStore.Applied::verifiedEvent).orElse(null),
-                copy.map(applied -> List.copyOf(applied.cut().stores().keySet())).orElse(List.of()),
+                copy.map(applied -> List.copyOf(applied.cut().stores().keySet()))
+                        .orElse(List.of()),
                 sites.withholds() ? withheld : List.of(),
                 problem);
     }

@@ -5,9 +5,8 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.StandardCopyOption;
-import org.calx.cluster.StoppedNode;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -15,6 +14,7 @@ import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.config.ConfigFile;
 import org.calx.app.config.HostPort;
+import org.calx.cluster.StoppedNode;
 import org.calx.service.ServiceHost;
 import org.calx.service.ServiceProvider;
 import org.calx.service.store.Snapshot;
@@ -32,7 +32,8 @@ import tools.jackson.databind.json.JsonMapper;
  * @param keyFile a copy of the primary's {@code keys/site.pem}
  * @param pinnedFrom this site's folder from when it was last primary, which has the pinned data that the other site never got
  */
-public record StandbyCreation(HostPort primary, Path keyFile, Optional<VenueFolder> pinnedFrom, Consumer<String> notices) {
+public record StandbyCreation(
+        HostPort primary, Path keyFile, Optional<VenueFolder> pinnedFrom, Consumer<String> notices) {
     /** Fills a new or empty folder; a failure leaves it empty. @return the last event of the seed */
     public long create(Path target) {
         LinkClient link = new LinkClient(primary, keyFile);
@@ -47,7 +48,8 @@ public record StandbyCreation(HostPort primary, Path keyFile, Optional<VenueFold
             try (InputStream in = link.post(PrimaryLink.SEED, Map.of())) {
                 Files.copy(in, seed);
             }
-            return Restore.restoreSeed(seed, target, folder -> complete(folder, source)).lastEvent();
+            return Restore.restoreSeed(seed, target, folder -> complete(folder, source))
+                    .lastEvent();
         } catch (IOException | UncheckedIOException e) {
             throw new UserError(ExitCode.UNAVAILABLE, "no standby was made from " + primary + ": " + e.getMessage(), e);
         }
@@ -55,20 +57,31 @@ public record StandbyCreation(HostPort primary, Path keyFile, Optional<VenueFold
 
     private static void requireFormer(VenueFolder old, SiteState source) {
         SiteState state = SiteState.of(old, Sites.require(old));
-        if (state.role() != SiteState.Role.PRIMARY || state.epoch() != source.epoch() - 1 || old.allNodeData().stream().anyMatch(StoppedNode::isInUse)) {
+        if (state.role() != SiteState.Role.PRIMARY
+                || state.epoch() != source.epoch() - 1
+                || old.allNodeData().stream().anyMatch(StoppedNode::isInUse)) {
             throw new UserError(
-                    ExitCode.CONFLICT, "--pinned-from: " + old.path() + " is not the stopped primary that site " + source.name() + " took over from");
+                    ExitCode.CONFLICT,
+                    "--pinned-from: " + old.path() + " is not the stopped primary that site " + source.name()
+                            + " took over from");
         }
     }
 
     private void complete(VenueFolder folder, SiteState source) {
         try {
             Files.setPosixFilePermissions(
-                    Files.write(folder.key(LinkTls.KEY), Files.readAllBytes(keyFile)), PosixFilePermissions.fromString("rw-------"));
+                    Files.write(folder.key(LinkTls.KEY), Files.readAllBytes(keyFile)),
+                    PosixFilePermissions.fromString("rw-------"));
             CutStore.createPrivate(folder.site());
             Sites seen = Sites.require(folder);
             String name = (seen.self().name().equals(source.name()) ? seen.other() : seen.self()).name();
-            new SiteState(name, SiteState.Role.STANDBY, source.epoch(), SiteState.Other.IDLE, source.forkEvent(), source.forkDigest())
+            new SiteState(
+                            name,
+                            SiteState.Role.STANDBY,
+                            source.epoch(),
+                            SiteState.Other.IDLE,
+                            source.forkEvent(),
+                            source.forkDigest())
                     .save(folder);
             Sites sites = Sites.require(folder);
             if (!sites.self().deployment().localNodes(folder).contains(0)) {
@@ -110,7 +123,8 @@ public record StandbyCreation(HostPort primary, Path keyFile, Optional<VenueFold
     }
 
     private static String location(VenueFolder folder, Sites sites, String service) {
-        ConfigFile file = ConfigFile.readWithAnyKeys(folder.config()).overlaid("sites." + sites.self().name());
+        ConfigFile file = ConfigFile.readWithAnyKeys(folder.config())
+                .overlaid("sites." + sites.self().name());
         String store = file.text("services." + service + ".store", "services/" + service + ".db");
         return Store.isUrl(store) ? store : file.beside(store).toString();
     }
@@ -126,18 +140,25 @@ public record StandbyCreation(HostPort primary, Path keyFile, Optional<VenueFold
             lastEvent = snapshot.lastEvent();
             if (!from.equals(to)) {
                 if (Store.isUrl(to)) {
-                    throw new UserError(ExitCode.CONFLICT, "--pinned-from: the store of " + service + " has moved to another database");
+                    throw new UserError(
+                            ExitCode.CONFLICT,
+                            "--pinned-from: the store of " + service + " has moved to another database");
                 }
                 CutStore.createPrivate(Path.of(to).getParent());
-                snapshot.writeTo(Path.of(to), copy -> ServiceHost.migrate(ServiceProvider.named(service).orElseThrow(), copy));
+                snapshot.writeTo(
+                        Path.of(to),
+                        copy -> ServiceHost.migrate(
+                                ServiceProvider.named(service).orElseThrow(), copy));
             }
         }
         if (lastEvent > forkEvent) {
             try (Store store = Store.at(to, service)) {
-                store.transact(transaction -> transaction.update("UPDATE calx_cursor SET owner = 0, last_event = ?", forkEvent));
+                store.transact(transaction ->
+                        transaction.update("UPDATE calx_cursor SET owner = 0, last_event = ?", forkEvent));
             }
-            notices.accept("the store of %s has seen events %d to %d, which were lost; it goes on from event %d and keeps what it wrote for them, so compare it with calx site lost"
-                    .formatted(service, forkEvent + 1, lastEvent, forkEvent));
+            notices.accept(
+                    "the store of %s has seen events %d to %d, which were lost; it goes on from event %d and keeps what it wrote for them, so compare it with calx site lost"
+                            .formatted(service, forkEvent + 1, lastEvent, forkEvent));
         }
     }
 }

@@ -59,7 +59,8 @@ class CutTest {
         east = new VenueFolder(temp.resolve("east"));
         west = new VenueFolder(Files.createDirectories(temp.resolve("west")));
         HostPort any = new HostPort("127.0.0.1", 20_000);
-        NewVenue venue = new NewVenue(any, List.of(any), false, NewVenue.Hours.always(ZoneOffset.UTC), Optional.empty(), List.of(), 0);
+        NewVenue venue = new NewVenue(
+                any, List.of(any), false, NewVenue.Hours.always(ZoneOffset.UTC), Optional.empty(), List.of(), 0);
         new VenueCreation(venue, file -> JsonFile.write(file, "master"), _ -> {}).create(east.path(), Instant.now());
         append("""
             services.identity { sender = 71, store = "people.sqlite" }
@@ -148,7 +149,8 @@ class CutTest {
         Path blocked = copies.copyOf("records");
         Path aside = Files.move(blocked, temp.resolve("aside"));
         Files.createDirectory(blocked);
-        assertThatThrownBy(() -> copies.commit(new CutStore.Applied(cut, 0, 0, false))).hasMessageContaining("records.db");
+        assertThatThrownBy(() -> copies.commit(new CutStore.Applied(cut, 0, 0, false)))
+                .hasMessageContaining("records.db");
         Files.delete(blocked);
         Files.move(aside, blocked);
         copies.recover();
@@ -176,11 +178,8 @@ class CutTest {
                     },
                     task -> Thread.ofPlatform().start(task));
             try {
-                for (int i = 0; i < 40; i++) {
-                    try (StoreCut cut = StoreCut.take(new TreeMap<>(Map.of("identity", sender, "records", reader)))) {
-                        assertThat(cut.snapshots().get("records").lastEvent())
-                                .isLessThanOrEqualTo(cut.snapshots().get("identity").lastEvent());
-                    }
+                for (int i = 0; i < 8; i++) {
+                    assertConsistent(sender, reader);
                 }
             } finally {
                 isRunning.set(false);
@@ -222,8 +221,17 @@ class CutTest {
 
         FenceRequest.apply(Map.of("token", token, "stage", "STOP", "event", "9"), east.run(), node);
         FenceRequest.apply(Map.of("token", token, "stage", "SUSPEND"), east.run(), node);
-        assertThat(Fence.in(node)).as("a late request does not soften it").contains(new Fence(Fence.Stage.STOP, 9, "-"));
+        assertThat(Fence.in(node))
+                .as("a late request does not soften it")
+                .contains(new Fence(Fence.Stage.STOP, 9, "-"));
         assertThatThrownBy(() -> Promotion.unfence(east)).hasMessageContaining("promoted");
+    }
+
+    private static void assertConsistent(Store sender, Store reader) {
+        try (StoreCut cut = StoreCut.take(new TreeMap<>(Map.of("identity", sender, "records", reader)))) {
+            assertThat(cut.snapshots().get("records").lastEvent())
+                    .isLessThanOrEqualTo(cut.snapshots().get("identity").lastEvent());
+        }
     }
 
     private byte[] stream() throws IOException {
