@@ -12,6 +12,7 @@ import collections
 import fcntl
 import os
 import select
+import signal
 import struct
 import subprocess
 import sys
@@ -67,6 +68,7 @@ def main() -> int:
         first, second = attach(primary, "10.72.0.1"), attach(standby, "10.72.0.2")
         words = [word.replace("STANDBY", standby) for word in sys.argv[2:]]
         with subprocess.Popen(["ip", "netns", "exec", primary, *words]) as command:
+            signal.signal(signal.SIGTERM, lambda *_: command.terminate())
             relay(first, second, int(sys.argv[1]) / 1000, command)
             return command.returncode
     finally:

@@ -105,6 +105,8 @@ public final class LogCopy implements AutoCloseable {
                 .epochClock(SteadyClock.INSTANCE)
                 .archiveContext(EventStream.localArchive())
                 .clusterArchiveContext(new AeronArchive.Context()
+                        // Closing waits this long for a dead primary, and a promotion waits for that.
+                        .messageTimeoutNs(RESPONSE_TIMEOUT.toNanos())
                         .controlRequestChannel("aeron:udp?term-length=64k")
                         .controlResponseChannel("aeron:udp?term-length=64k|endpoint=" + self.host() + ":0"))
                 .clusterConsensusEndpoints(

@@ -118,12 +118,14 @@ public final class SiteDrill implements AutoCloseable {
         west.up();
         west.awaitFollowing(1);
         long rate = trade();
+        Collections.sort(lagsMs);
+        notices.accept(rate + " orders a second; the lag was at most " + lagsMs.getLast() + " ms");
         JsonNode promotion = promote();
         long event = promotion.get("event").longValue();
         String digest = promotion.get("digest").asString();
         CommandOutcome order = trader.orderAt(west.folder());
         check(order.accepted(), "the promoted site answers an order with " + order.reason());
-        notices.accept("checking the old site and both logs");
+        notices.accept("open after " + promotion.get("tookMs") + " ms; checking the old site and both logs");
         Set<Long> listed = listLost();
         awaitRecords(order.eventSequence());
         west.stop();
@@ -137,7 +139,6 @@ public final class SiteDrill implements AutoCloseable {
         check(
                 promotion.get("lacks").toString().contains("identity") && pinnedFiles() == 0,
                 "the pinned store has left its site");
-        Collections.sort(lagsMs);
         return new Report(
                 rate,
                 lagsMs.get(lagsMs.size() / 2),

@@ -20,6 +20,9 @@ import org.calx.venue.VenueFolder;
 
 /** The standby's process. It asks for a cut, waits until the copied log has the cut's event, and applies the cut, twice a second. */
 public final class Follower {
+    /** The problem of a standby that follows, but too slowly. */
+    static final String BEHIND = "the copy is behind";
+
     private static final System.Logger LOG = System.getLogger("org.calx.venue");
     private static final long CUT_INTERVAL_NS = Duration.ofMillis(500).toNanos();
     private static final long IDLE_NS = Duration.ofMillis(4).toNanos();
@@ -273,7 +276,7 @@ public final class Follower {
         fields.put("complete", isComplete);
         String cause = problem;
         if (cause != null || lagMs() > SiteReport.MAX_LAG_MS) {
-            fields.put("problem", cause == null ? "the copy is behind" : cause);
+            fields.put("problem", cause == null ? BEHIND : cause);
         }
         return fields;
     }

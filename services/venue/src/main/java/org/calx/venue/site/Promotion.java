@@ -44,7 +44,7 @@ public final class Promotion {
 
     private static final Duration FOLLOWER_STOP = Duration.ofMinutes(2);
     private static final Duration OPENING = Duration.ofMinutes(10);
-    private static final long RETRY_NS = Duration.ofMillis(50).toNanos();
+    private static final long RETRY_NS = Duration.ofMillis(200).toNanos();
 
     /** The decision, which is saved before anything is removed. */
     record Decision(LogPromotion.Fork fork, long dropped) {}
@@ -127,8 +127,11 @@ public final class Promotion {
             return false;
         }
         SiteReport report = SiteReport.of(folder);
+        // One that is only slow catches up once the primary is suspended.
+        boolean isFollowing = report.problem() == null
+                || Follower.BEHIND.equals(report.problem()) && report.lagMs() < CATCH_UP.toMillis() / 2;
         require(
-                force || report.problem() == null,
+                force || isFollowing,
                 name + " still runs, and this standby is not up to date: " + report.problem()
                         + ". Wait, or accept a loss with --force");
         if (!old.fence(Fence.of(Fence.Stage.SUSPEND))) {
