@@ -165,10 +165,15 @@ final class AccountCommand {
 
     private static int setStatus(OperatorOptions venue, int id, AccountStatus status) {
         String name = status.name().toLowerCase(Locale.ROOT);
-        return venue.run(operator -> OperatorOptions.submit(
-                operator,
-                new AccessOrder.SetAccountStatus(OperatorOptions.account(operator, id).accountId, status),
-                new Reply("account " + id + " is " + name, Map.of("account", id, "status", name))));
+        return venue.run(operator -> {
+            AccessOrder command =
+                    new AccessOrder.SetAccountStatus(OperatorOptions.account(operator, id).accountId, status);
+            Closing.check(venue.where(), operator, command);
+            return OperatorOptions.submit(
+                    operator,
+                    command,
+                    new Reply("account " + id + " is " + name, Map.of("account", id, "status", name)));
+        });
     }
 
     @Command(name = "limits", description = "Set an account's rating and limits. Omitted values do not change.")

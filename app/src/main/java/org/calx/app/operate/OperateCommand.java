@@ -115,9 +115,11 @@ public final class OperateCommand implements Runnable {
             @ArgGroup(exclusive = true) VenueOptions given,
             @Parameters(paramLabel = "N", description = "The proposal number, as shown by status.") long proposal,
             @Option(names = "--json", description = "Print a JSON object.") boolean json) {
-        return order(given, null, new OrderOutput("proposals approved", json), (operator, markets) -> Approval.of(
-                        operator, proposal)
-                .send());
+        return order(given, null, new OrderOutput("proposals approved", json), (operator, markets) -> {
+            Approval approval = Approval.of(operator, proposal);
+            Closing.check(VenueOptions.orStandard(given), operator, approval.command());
+            return approval.send();
+        });
     }
 
     @Command(name = "withdraw", description = "Withdraw a pending four-eyes proposal.")

@@ -3,11 +3,9 @@ package org.calx.app.operate;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.calx.app.DataFolder;
-import org.calx.app.config.CalendarFile;
-import org.calx.operations.calendar.VenueCalendar;
 import org.calx.operations.manual.OperatorClient;
 import org.calx.venue.IdentityClient;
-import org.calx.venue.ProcessFiles;
+import org.calx.venue.ServiceClient;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueSender;
 import picocli.CommandLine.Option;
@@ -68,26 +66,22 @@ public final class VenueOptions {
 
     /** The venue's identity service. An operator's file reaches it while the file is in the venue's {@code keys} folder. */
     public IdentityClient identity(OperatorClient operator) {
-        return venueFolder()
-                .or(() -> configFile()
-                        .map(config -> config.toAbsolutePath().resolveSibling(".."))
-                        .filter(VenueFolder::isVenue)
-                        .map(VenueFolder::new))
+        return servicesFolder()
                 .map(venue -> IdentityClient.of(venue, operator.client().senderId()))
                 .orElse(IdentityClient.NONE);
     }
 
-    /** The calendar in force in that folder. */
-    Optional<VenueCalendar> calendar() {
-        return venueFolder()
-                .filter(ProcessFiles::hasRules)
-                .map(ProcessFiles::calendar)
-                .map(CalendarFile::read);
+    /** A registered service, if the venue enables it and is reached as for {@link #identity}. */
+    public Optional<ServiceClient> service(String name, OperatorClient operator) {
+        return servicesFolder()
+                .flatMap(
+                        venue -> ServiceClient.of(venue, name, operator.client().senderId()));
     }
 
-    /** What lifts a halt there, to be typed by an operator. */
-    public String resumeCommand() {
-        return "./calx operate resume "
-                + (file == null ? "--dir " + VenueFolder.quoted(folder) : "--config FILE with an operator's key");
+    private Optional<VenueFolder> servicesFolder() {
+        return venueFolder().or(() -> configFile()
+                .map(config -> config.toAbsolutePath().resolveSibling(".."))
+                .filter(VenueFolder::isVenue)
+                .map(VenueFolder::new));
     }
 }

@@ -6,6 +6,7 @@ import static org.calx.service.method.Access.PUBLIC;
 
 import java.util.List;
 import org.calx.finance.api.Common.Id;
+import org.calx.finance.api.Common.OfAccount;
 import org.calx.finance.api.Investing.BuyUnits;
 import org.calx.finance.api.Investing.CreatePool;
 import org.calx.finance.api.Investing.CreateUnits;
@@ -27,6 +28,13 @@ record InvestorMethods(Methods methods) {
         pools();
         funds();
         units();
+        methods.list(
+                Access.OPERATOR,
+                "get_interests",
+                "Lists what an account owns, owes or is owed in this service. An account that has any must not be closed.",
+                new OfAccount(1),
+                "400 units of H100-2X",
+                (books, _, account) -> new Interests(books).of(account.accountId()));
     }
 
     private void pools() {

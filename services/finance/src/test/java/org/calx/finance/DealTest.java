@@ -92,6 +92,17 @@ class DealTest {
                 .contains("693,873.59");
     }
 
+    @Test
+    void linesMayEndWithCarriageReturnsAlone() throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("mac.conf"),
+                "# a deal\rfleet { gpus = 8\rcost-per-gpu = 30000\rrent = 2\rrunning-cost = 0.5 }\rloan.rate = 10\r");
+
+        assertThat(new DealFile(file).fleet().gpus()).isEqualTo(8);
+        assertThatThrownBy(() -> new DealFile(Files.writeString(file, "\r\rfleets = 1\r")))
+                .hasMessageContaining("mac.conf:3: fleets");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "loan.rate = 10, loan.rate",

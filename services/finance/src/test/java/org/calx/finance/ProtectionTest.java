@@ -2,14 +2,18 @@ package org.calx.finance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 import static org.calx.finance.Venue.BORROWER;
 import static org.calx.finance.Venue.CUSTOMER;
 import static org.calx.finance.Venue.INVESTOR;
 import static org.calx.finance.Venue.LENDER;
 
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import org.calx.finance.api.Investing.ClassReport;
+import org.calx.finance.api.Investing.PoolReport;
 import org.calx.finance.api.Investing.PoolView;
 import org.calx.finance.api.Investing.Regime;
 import org.calx.finance.api.Lending.CovenantState;
@@ -23,8 +27,12 @@ import org.calx.model.MarketPhase;
 import org.calx.model.PayoffCode;
 import org.calx.model.PayoffTerms;
 import org.calx.model.Side;
+import org.calx.service.method.ApiJson;
 import org.calx.testkit.venue.ClockedVenue;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** What protects lenders, investors and the insured when finance meets the rest of the venue. */
 class ProtectionTest extends VenueTestBase {
@@ -143,6 +151,78 @@ class ProtectionTest extends VenueTestBase {
         PoolView pool = venue.list(LENDER, "get_pools", PoolView.class).getFirst();
         assertThat(pool.report().regime()).isEqualTo(Regime.PRO_RATA);
         assertThat(pool.report().collected()).isEqualByComparingTo("3226.72");
+    }
+
+    /** The annuity of 100,000 at 10 % over 36 months is 3,226.72, and leaves 97,606.61, 95,193.28 and 92,759.84. */
+    @ParameterizedTest
+    @ValueSource(ints = {62, 75, 92})
+    void anOutageOverSeveralPaymentDatesPaysEachDateItsOwnInstalment(int days) {
+        venue.enrol(1);
+        venue.lend("");
+        venue.pass(Duration.ofDays(10));
+        venue.act(
+                LENDER,
+                "create_pool",
+                "'loan_ids': [1], 'terms': {'tranches': [{'share': 0.8, 'rate': 0.06}, {'share': 0.2, 'rate': 0}]}");
+        venue.pass(Duration.ofDays(days - 10));
+        for (int day = days; day < 103; day++) {
+            venue.pass(Duration.ofDays(1));
+        }
+
+        List<PoolReport> reports = venue.call(LENDER, "get_pool_reports", Venue.json("{'id': 1}"))
+                .valueStream()
+                .skip(1)
+                .map(report -> ApiJson.MAPPER.treeToValue(report, PoolReport.class))
+                .toList();
+        assertThat(reports).extracting(PoolReport::regime).containsOnly(Regime.PRO_RATA);
+        assertThat(reports)
+                .extracting(report -> report.collected().doubleValue())
+                .containsOnly(3226.72);
+        assertThat(reports)
+                .extracting(report -> report.classes().stream()
+                        .map(ClassReport::balance)
+                        .reduce(BigDecimal.ZERO, BigDecimal::add)
+                        .doubleValue())
+                .containsExactly(97_606.61, 95_193.28, 92_759.84);
+    }
+
+    @Test
+    void theRevenueOfAnOutageCountsForEachOfItsMonths() {
+        venue.enrol(1);
+        venue.lend("'running_cost': 0, 'covenants': [{'ratio': 'dscr', 'limit': 1, 'window_months': 1}]");
+        venue.finance.runtime.transact(sql -> sql.update("INSERT INTO revenue VALUES (?, 11800000000)", BORROWER));
+        venue.pass(Duration.ofDays(31 + 28));
+
+        assertThat(venue.loan(1).covenants().getFirst().value().orElseThrow().doubleValue())
+                .isCloseTo(28 * 200 / 3226.72, within(1e-4));
+    }
+
+    @Test
+    void anAccountsInterestsAreListedUntilTheyEnd() {
+        venue.enrol(2);
+        venue.act(BORROWER, "request_loan", Venue.terms("") + ", 'lender': " + Venue.INVESTOR);
+        long id = venue.lend("");
+        assertThat(interests(Venue.INVESTOR)).isEmpty();
+        assertThat(interests(BORROWER)).containsExactly("loan 1", "loan 2", "title 1", "title 2");
+        assertThat(interests(Venue.MANAGER)).containsExactly("fund H100-2X");
+
+        venue.act(LENDER, "create_pool", "'loan_ids': [2], 'terms': {'tranches': [{'share': 1, 'rate': 0.06}]}");
+        venue.act(LENDER, "offer_units", "'symbol': 'POOL1-A', 'units': 100000, 'price': 1");
+        venue.act(Venue.INVESTOR, "buy_units", "'id': 1, 'units': 100000");
+        assertThat(interests(LENDER)).containsExactly("loan 2", "pool 1");
+        assertThat(interests(Venue.INVESTOR)).containsExactly("100000 units of POOL1-A");
+
+        venue.act(BORROWER, "prepay", "'id': " + id);
+        venue.months(1);
+        assertThat(interests(LENDER)).isEmpty();
+        assertThat(interests(Venue.INVESTOR)).isEmpty();
+    }
+
+    private List<String> interests(int account) {
+        return venue.call(0, "get_interests", Venue.json("{'account_id': " + account + "}"))
+                .valueStream()
+                .map(JsonNode::asString)
+                .toList();
     }
 
     @Test

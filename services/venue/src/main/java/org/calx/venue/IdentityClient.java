@@ -1,109 +1,45 @@
 package org.calx.venue;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.net.ConnectException;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
-import java.net.URI;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.identity.IdentityProvider;
-import org.calx.service.method.ApiJson;
-import org.calx.service.method.Caller;
-import org.calx.service.method.Wire;
 import tools.jackson.databind.JsonNode;
 
-/** Calls a venue's identity service as its operator, with the token that the venue's folder holds. */
+/** Calls a venue's identity service as its operator. */
 public final class IdentityClient {
     /** For a venue without the service: every id stands for itself. */
-    public static final IdentityClient NONE = new IdentityClient(null, "", 0);
+    public static final IdentityClient NONE = new IdentityClient(null);
 
-    private static final int TIMEOUT_MS = 15_000;
     private static final int MAX_IDS = 1_000;
-    private static final Duration STARTUP = Duration.ofSeconds(20);
-    private static final Duration RETRY = Duration.ofMillis(200);
 
-    private final URI url;
-    private final String token;
-    private final int operatorId;
+    private final ServiceClient service;
 
-    private IdentityClient(URI url, String token, int operatorId) {
-        this.url = url;
-        this.token = token;
-        this.operatorId = operatorId;
+    private IdentityClient(ServiceClient service) {
+        this.service = service;
     }
 
     /** The service that {@code venue.conf} enables, or {@link #NONE}. */
     public static IdentityClient of(VenueFolder folder, int operatorId) {
-        return VenueFile.read(folder).services().stream()
-                .filter(service -> service.name().equals(IdentityProvider.NAME))
-                .findFirst()
-                .map(service -> new IdentityClient(
-                        URI.create("http://" + service.api(Deployment.inForce(folder)) + Wire.CALL_PATH),
-                        service.token(folder),
-                        operatorId))
+        return ServiceClient.of(folder, IdentityProvider.NAME, operatorId)
+                .map(IdentityClient::new)
                 .orElse(NONE);
     }
 
     public boolean exists() {
-        return url != null;
+        return service != null;
     }
 
-    /** Calls {@code private/identity.METHOD}, and waits for a service that is starting. @throws UserError if it is down or rejects the call */
+    /** See {@link ServiceClient#call}. */
     public JsonNode call(String method, Map<String, ?> params) {
         if (!exists()) {
             throw new UserError(ExitCode.USAGE, "this needs --dir with a venue whose venue.conf has services.identity");
         }
-        byte[] body = ApiJson.MAPPER.writeValueAsBytes(new Wire.Call(
-                "private/identity." + method,
-                Caller.operator(operatorId, "operator"),
-                ApiJson.MAPPER.valueToTree(params)));
-        long endNs = System.nanoTime() + STARTUP.toNanos();
-        Optional<Wire.Reply> reply = post(body);
-        while (reply.isEmpty() && System.nanoTime() - endNs < 0) {
-            LockSupport.parkNanos(RETRY.toNanos());
-            reply = post(body);
-        }
-        Wire.Reply answer = reply.orElseThrow(() -> new UserError(
-                ExitCode.UNAVAILABLE,
-                "the identity service does not answer at " + url.getAuthority() + "; see calx status"));
-        answer.error().ifPresent(error -> {
-            throw new UserError(
-                    error.param().isPresent() ? ExitCode.USAGE : ExitCode.FAILED,
-                    error.param().map(param -> param + " ").orElse("") + error.reason());
-        });
-        return answer.result();
-    }
-
-    /** @return empty if the call certainly had no effect */
-    private Optional<Wire.Reply> post(byte[] body) {
-        try {
-            HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection(Proxy.NO_PROXY);
-            connection.setConnectTimeout(TIMEOUT_MS);
-            connection.setReadTimeout(TIMEOUT_MS);
-            connection.setRequestProperty("Authorization", "Bearer " + token);
-            connection.setDoOutput(true);
-            connection.getOutputStream().write(body);
-            if (connection.getResponseCode() == HttpURLConnection.HTTP_UNAVAILABLE) {
-                return Optional.empty();
-            }
-            try (InputStream in = connection.getInputStream()) {
-                return Optional.of(ApiJson.MAPPER.readValue(in, Wire.Reply.class));
-            }
-        } catch (ConnectException e) {
-            return Optional.empty();
-        } catch (IOException e) {
-            throw new UserError(ExitCode.UNAVAILABLE, "the identity service failed to answer: " + e.getMessage(), e);
-        }
+        return service.call(method, params);
     }
 
     /** What the log's account names and withdrawal addresses stand for. An id that the service does not know stands for itself. */

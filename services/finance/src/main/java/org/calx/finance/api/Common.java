@@ -45,6 +45,9 @@ public interface Common {
     /** Names a document. */
     record Id(@Field(value = "Its number.", min = 1) long id) {}
 
+    /** Names any account. */
+    record OfAccount(@Field(value = "The account.", min = 1) int accountId) {}
+
     /** Pages backwards through a list. */
     record Paging(
             @Field(value = "Lists only lower ids.", min = 1) Optional<Long> beforeId) {}

@@ -119,7 +119,8 @@ public final class Facility extends Document {
         return running().mapToLong(draw -> draw.instalmentMicros).sum();
     }
 
-    Loan annuity(long principalMicros) {
+    /** The schedule of a draw. */
+    public Loan annuity(long principalMicros) {
         return new Loan(Money.decimal(principalMicros), terms.rate(), terms.months(), 0, 0);
     }
 

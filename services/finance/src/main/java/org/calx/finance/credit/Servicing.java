@@ -31,7 +31,6 @@ public record Servicing(Books books) {
                 books.cash.pay(Purpose.RETURN, loan.id, loan.undrawn, loan.counterparty);
             }
             if (!loan.draws.isEmpty()) {
-                takeRevenue(loan);
                 bill(loan);
                 new Hedge(books, loan).drawLine();
             }
@@ -90,20 +89,26 @@ public record Servicing(Books books) {
         }
     }
 
-    /** The loan's part of the borrower's new revenue is its share of the borrower's GPUs. */
-    private void takeRevenue(Facility loan) {
+    /** The loan's part of the borrower's new revenue is its share of the borrower's GPUs. @return that part */
+    private long takeRevenue(Facility loan) {
         long totalMicros = Deliveries.revenueMicros(books, loan.accountId);
-        if (totalMicros > loan.revenueSeenMicros) {
-            long micros = Money.share(
-                    totalMicros - loan.revenueSeenMicros, loan.gpus, new Titles(books).gpus(loan.accountId));
-            loan.revenueSeenMicros = totalMicros;
-            loan.months.getLast().revenueMicros += micros;
-            loan.sweepDueMicros += loan.isTrapped() ? micros : Money.times(micros, loan.terms.sweepShare());
+        if (totalMicros <= loan.revenueSeenMicros) {
+            return 0;
         }
+        long micros =
+                Money.share(totalMicros - loan.revenueSeenMicros, loan.gpus, new Titles(books).gpus(loan.accountId));
+        loan.revenueSeenMicros = totalMicros;
+        loan.sweepDueMicros += loan.isTrapped() ? micros : Money.times(micros, loan.terms.sweepShare());
+        return micros;
     }
 
-    /** Bills the instalments that have fallen due, and tests the covenants after each month. */
+    /**
+     * Bills the instalments that have fallen due, and tests the covenants after each month. The revenue of an outage is spread evenly over its
+     * time, so that no month is tested without its part.
+     */
     private void bill(Facility loan) {
+        long revenueMicros = takeRevenue(loan);
+        long sinceS = loan.accruedToS;
         accrue(loan);
         while (true) {
             long monthEndS = Books.plusMonths(loan.draws.getFirst().timeS, loan.months.size());
@@ -112,9 +117,15 @@ public record Servicing(Books books) {
                     bill(loan, draw);
                 }
             }
+            long laterMicros = monthEndS < books.nowS
+                    ? Money.share(revenueMicros, books.nowS - monthEndS, books.nowS - Math.min(sinceS, monthEndS))
+                    : 0;
+            loan.months.getLast().revenueMicros += revenueMicros - laterMicros;
             if (monthEndS > books.nowS) {
                 break;
             }
+            revenueMicros = laterMicros;
+            sinceS = monthEndS;
             loan.term.billAccrued();
             loan.line.billAccrued();
             new Hedge(books, loan).billLine();

@@ -92,21 +92,48 @@ public record Pools(Books books) {
 
     /** A short month moves anniversaries past each other. Paying before an instalment is due would miss the senior coupon for no reason. */
     private static boolean isAwaited(Pool pool, Facility loan) {
-        int period = pool.reports.size();
         return loan.collecting && loan.arrearsSinceS == 0 && loan.term.due() > 0
-                || loan.running()
-                        .anyMatch(
-                                draw -> Books.plusMonths(draw.timeS, draw.billedMonths - period + 1) <= pool.createdS);
+                || loan.running().anyMatch(draw -> !isLater(pool, draw, draw.billedMonths + 1));
+    }
+
+    /** Whether a draw's instalment, counted from 1, belongs to a payment date after the pool's next one. */
+    private static boolean isLater(Pool pool, Facility.Draw draw, int instalment) {
+        return Books.plusMonths(draw.timeS, instalment - pool.reports.size()) > pool.createdS;
+    }
+
+    /** What loans have paid for later payment dates. */
+    private record Early(long micros, long principalMicros) {
+        Early plus(Early other) {
+            return new Early(micros + other.micros, principalMicros + other.principalMicros);
+        }
+    }
+
+    /** After an outage, one collection brings several months' instalments. What it left unpaid is the latest of them. */
+    private static Early early(Pool pool, Facility loan) {
+        Early billed = loan.draws.stream()
+                .flatMap(draw -> IntStream.rangeClosed(1, draw.billedMonths)
+                        .filter(instalment -> isLater(pool, draw, instalment))
+                        .mapToObj(instalment ->
+                                loan.annuity(draw.principalMicros).schedule().get(instalment - 1)))
+                .map(instalment -> new Early(Money.micros(instalment.payment()), Money.micros(instalment.redemption())))
+                .reduce(new Early(0, 0), Early::plus);
+        return new Early(
+                Math.max(0, billed.micros - loan.term.due()),
+                Math.max(0, billed.principalMicros - loan.term.principalDue));
     }
 
     private void pay(Pool pool) {
-        long collected = pool.collected.micros();
+        Early early = loans(pool)
+                .filter(loan -> loan.state == LoanState.ACTIVE || loan.state == LoanState.REPAID)
+                .map(loan -> early(pool, loan))
+                .reduce(new Early(0, 0), Early::plus);
+        long collected = Math.max(0, pool.collected.micros() - early.micros);
         Waterfall.Payout payout = pool.waterfall.pay(
                 collected,
-                performing(pool).mapToLong(loan -> loan.term.outstanding).sum(),
+                performing(pool).mapToLong(loan -> loan.term.outstanding).sum() + early.principalMicros,
                 losses(pool));
         books.cash.pay(Purpose.FEE, pool.id, pool.collected.take(payout.fee()), pool.accountId);
-        pool.ended = loans(pool).noneMatch(Facility::isOpen);
+        pool.ended = early.micros == 0 && loans(pool).noneMatch(Facility::isOpen);
         Units units = new Units(books);
         for (int i = 0; i < pool.securityIds.size(); i++) {
             Security security = books.get(Security.class, pool.securityIds.get(i));

@@ -14,6 +14,7 @@ import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.cluster.MemberAddress;
@@ -36,8 +38,10 @@ import org.calx.table.TextFile;
  * anything starts; each mistake is a {@link UserError} that says file, line, key and what is allowed.
  */
 public final class ConfigFile {
-    /** A UTF-16 byte order mark starts with 0xFE or 0xFF. */
-    private static final int UTF_16_MARK = 0xFE;
+    /** In bytes read as Latin-1: a UTF-16 mark, the zero half of a UTF-16 character, or a CR that ends a line alone. */
+    private static final Pattern FOREIGN = Pattern.compile("^[\\xFE\\xFF]|\\x00|\\r[^\\n]");
+
+    private static final int SNIFFED_BYTES = 1 << 16;
 
     private static final int MAX_PORT = 65_535;
 
@@ -74,14 +78,21 @@ public final class ConfigFile {
         }
     }
 
-    /** The library reads only UTF-8 files, and PowerShell writes UTF-16. Includes in such a file need absolute paths. */
+    /**
+     * The library reads only UTF-8 with line feeds; PowerShell writes UTF-16, and some Mac programs end lines with CR alone. Includes in such a
+     * file need absolute paths.
+     */
     private static Config parse(Path file) throws IOException {
         ConfigParseOptions options = ConfigParseOptions.defaults().setAllowMissing(false);
+        byte[] start;
         try (InputStream bytes = Files.newInputStream(file)) {
-            return bytes.read() >= UTF_16_MARK
-                    ? ConfigFactory.parseString(TextFile.read(file), options.setOriginDescription(file.toString()))
-                    : ConfigFactory.parseFile(file.toFile(), options);
+            start = bytes.readNBytes(SNIFFED_BYTES);
         }
+        if (!FOREIGN.matcher(new String(start, StandardCharsets.ISO_8859_1)).find()) {
+            return ConfigFactory.parseFile(file.toFile(), options);
+        }
+        String text = TextFile.read(file).replaceAll("\r\n?", "\n");
+        return ConfigFactory.parseString(text, options.setOriginDescription(file.toString()));
     }
 
     /** Refuses keys of the object at this place but those given. */

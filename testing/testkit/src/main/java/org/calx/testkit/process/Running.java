@@ -79,6 +79,10 @@ public final class Running implements AutoCloseable {
         }
     }
 
+    public boolean isAlive() {
+        return process.isAlive();
+    }
+
     /** Sends the termination signal. */
     public void terminate() {
         process.toHandle().destroy();

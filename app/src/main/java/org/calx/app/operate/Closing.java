@@ -1,0 +1,34 @@
+package org.calx.app.operate;
+
+import java.util.List;
+import java.util.Map;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.model.AccessOrder;
+import org.calx.model.AccountStatus;
+import org.calx.model.OperatorCommand;
+import org.calx.operations.manual.OperatorClient;
+import tools.jackson.databind.JsonNode;
+
+/** The check before an account is closed, for what only a service knows. Each of the two operators makes it. */
+final class Closing {
+    private Closing() {}
+
+    /** @throws UserError if the command closes an account that has interests in the finance service, or that service is down */
+    static void check(VenueOptions venue, OperatorClient operator, OperatorCommand command) {
+        if (command instanceof AccessOrder.SetAccountStatus(int id, AccountStatus status)
+                && status == AccountStatus.CLOSED) {
+            List<String> interests = venue.service("finance", operator).stream()
+                    .flatMap(finance -> finance.call("get_interests", Map.of("account_id", id))
+                            .valueStream())
+                    .map(JsonNode::asString)
+                    .toList();
+            if (!interests.isEmpty()) {
+                throw new UserError(
+                        ExitCode.FAILED,
+                        "account " + id + " is not empty; in the finance service it has "
+                                + String.join(", ", interests));
+            }
+        }
+    }
+}

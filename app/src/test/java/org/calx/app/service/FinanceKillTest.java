@@ -1,0 +1,241 @@
+package org.calx.app.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.calx.api.client.ExchangeClient;
+import org.calx.api.event.ExchangeEvent;
+import org.calx.api.client.SigningKey;
+import org.calx.model.Currency;
+import org.calx.model.SenderRole;
+import org.calx.service.method.ApiError;
+import org.calx.service.method.ApiJson;
+import org.calx.service.method.Caller;
+import org.calx.service.method.Wire;
+import org.calx.service.store.Store;
+import org.calx.testkit.process.Running;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** The finance service as a process, killed with SIGKILL at seeded moments of a random history. Customers repeat what is not answered. */
+@Tag("long")
+class FinanceKillTest {
+    private static final long SEED = Long.parseLong(System.getenv().getOrDefault("CALX_SEED", "1"));
+    private static final int KILLS = 16;
+    private static final int GATEWAY = 3;
+    private static final int GRID = 4;
+    private static final int BORROWER = 3;
+    private static final int LENDER = 4;
+    private static final int INVESTOR = 5;
+    private static final String TOKEN = "0123456789abcdef";
+
+    private final Random random = new Random(SEED);
+    private final List<Long> pools = new ArrayList<>();
+    private ProcessVenue venue;
+    private ExchangeClient gateway;
+    private String config;
+    private Running service;
+    private Instant now = Instant.parse("2026-12-22T12:00:00Z");
+    private int requests;
+    private int starts;
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void theBooksBalanceAndNothingIsPaidTwice() throws IOException {
+        System.out.println("CALX_SEED=" + SEED);
+        try (ProcessVenue opened = new ProcessVenue(folder)) {
+            venue = opened;
+            venue.done(venue.operator.registerSender(GATEWAY, SenderRole.GATEWAY, 0));
+            try (ExchangeClient client = venue.client(GATEWAY, 1)) {
+                gateway = client;
+                setUp();
+                for (int kill = 0; kill < KILLS; kill++) {
+                    lend();
+                    List<Runnable> steps = List.of(this::lend, this::trade, this::passTime, this::passTime);
+                    steps.get(random.nextInt(steps.size())).run();
+                    passTime();
+                    CompletableFuture<Void> killed = killSoon();
+                    trade();
+                    lend();
+                    killed.join();
+                }
+                allow(100_000_000);
+                passTime();
+                audit();
+            }
+        }
+    }
+
+    private void setUp() throws IOException {
+        SigningKey grid = SigningKey.generate();
+        venue.done(venue.operator.setOperatorKey(GRID, SenderRole.SERVICE, grid.publicKey()));
+        for (int account = BORROWER; account <= INVESTOR; account++) {
+            venue.done(venue.operator.openAccount(account, "account " + account));
+            venue.done(venue.operator.deposit(account, Currency.USD, 10_000_000 * Currency.MICROS));
+            allow(account, 100_000_000);
+        }
+        Files.writeString(folder.resolve("finance.token"), TOKEN);
+        config = venue.config(
+                "api = \"127.0.0.1:" + venue.sparePort + "\", token-file = finance.token, grid-sender = " + GRID);
+        String statement = ApiJson.MAPPER.writeValueAsString(json(IntStream.range(0, 4 * KILLS)
+                .mapToObj(node ->
+                        "{'model': 'H100', 'grade': 'A', 'grade_expires_s': 9999999999, 'simulated': true, 'uuids': ['gpu-"
+                                + node + "']}")
+                .collect(Collectors.joining(
+                        ",", "{'account': 3, 'issued_s': " + Instant.now().getEpochSecond() + ", 'nodes': [", "]}"))));
+        byte[] signed = ("Calx service statement\ngrid.titles\n" + statement).getBytes(StandardCharsets.UTF_8);
+        JsonNode params = ApiJson.MAPPER
+                .createObjectNode()
+                .put("statement", statement)
+                .put("signature", Base64.getEncoder().encodeToString(grid.sign(signed)));
+        assertThat(call(BORROWER, "register_titles", params).error()).isEmpty();
+    }
+
+    /** The delay falls into the calls that follow, and into the round in which the service bills the time that has just passed. */
+    private CompletableFuture<Void> killSoon() {
+        Running victim = service;
+        return CompletableFuture.runAsync(
+                victim::kill, CompletableFuture.delayedExecutor(random.nextInt(600), TimeUnit.MILLISECONDS));
+    }
+
+    private void lend() {
+        String terms =
+                "'terms': {'model': 'H100', 'gpus': 1, 'commitment': %d, 'rate': 0.1, 'months': %d, 'running_cost': 0, 'grace_days': 5, 'reserve_months': %d, 'covenants': []}"
+                        .formatted(random.nextInt(1_000, 20_000), random.nextInt(2, 9), random.nextInt(2));
+        JsonNode loan = act(BORROWER, "request_loan", terms).orElseThrow();
+        String id = "'id': " + loan.get("id");
+        act(LENDER, "fund_loan", id).orElseThrow();
+        String draw = id + ", 'amount': " + loan.at("/terms/commitment");
+        venue.await("the draw", () -> act(BORROWER, "draw", draw).isPresent());
+        if (random.nextBoolean()) {
+            act(
+                            LENDER,
+                            "create_pool",
+                            "'loan_ids': [" + loan.get("id")
+                                    + "], 'terms': {'fee': 0.01, 'tranches': [{'share': 0.7, 'rate': 0.05}, {'share': 0.3, 'rate': 0}]}")
+                    .ifPresent(pool -> pools.add(pool.get("id").asLong()));
+        }
+    }
+
+    private void trade() {
+        if (!pools.isEmpty()) {
+            String symbol = "POOL" + pools.get(random.nextInt(pools.size())) + "-A";
+            act(LENDER, "offer_units", "'symbol': '" + symbol + "', 'units': 100, 'price': 0.98")
+                    .ifPresent(offer -> act(
+                            INVESTOR,
+                            "buy_units",
+                            "'id': " + offer.get("id") + ", 'units': " + random.nextInt(1, 100)));
+        }
+        for (JsonNode loan : call(INVESTOR, "get_loans", json("{}")).result()) {
+            if (loan.hasNonNull("auction")) {
+                act(INVESTOR, "bid", "'id': " + loan.get("id") + ", 'amount': " + loan.at("/auction/min_bid"));
+            }
+        }
+    }
+
+    /** A borrower without an allowance falls into arrears, and then defaults. */
+    private void passTime() {
+        allow(random.nextInt(3) == 0 ? 0 : 100_000_000);
+        now = now.plus(Duration.ofHours(random.nextInt(24, 20 * 24)));
+        venue.setTime(now.toString());
+    }
+
+    private void allow(long amount) {
+        allow(BORROWER, amount);
+    }
+
+    private void allow(int account, long amount) {
+        CompletableFuture<?> sent =
+                gateway.setAllowance(account, ProcessVenue.SERVICE, amount * Currency.MICROS, Currency.USD);
+        venue.await("the allowance", () -> gateway.poll() >= 0 && sent.isDone());
+    }
+
+    private Optional<JsonNode> act(int account, String method, String fields) {
+        Wire.Reply reply = call(account, method, json("{'request_id': 'r" + requests++ + "', " + fields + "}"));
+        return reply.error().isEmpty() ? Optional.of(reply.result()) : Optional.empty();
+    }
+
+    /** Repeats a call until it is answered, and starts the service whenever it is dead. */
+    private Wire.Reply call(int account, String method, JsonNode params) {
+        byte[] body = ApiJson.MAPPER.writeValueAsBytes(
+                new Wire.Call("private/finance." + method, Caller.account(account, "key"), params));
+        List<Wire.Reply> replies = new ArrayList<>();
+        venue.await(method, () -> {
+            post(body).ifPresent(replies::add);
+            return !replies.isEmpty();
+        });
+        return replies.getFirst();
+    }
+
+    private Optional<Wire.Reply> post(byte[] body) {
+        try {
+            if (service == null || !service.isAlive()) {
+                assertThat(service == null ? 137 : service.exitCode())
+                        .as("exit code of SIGKILL")
+                        .isEqualTo(137);
+                service = venue.start("service", "finance", "--config", config);
+                starts++;
+            }
+            HttpURLConnection connection =
+                    (HttpURLConnection) URI.create("http://127.0.0.1:" + venue.sparePort + Wire.CALL_PATH)
+                            .toURL()
+                            .openConnection(Proxy.NO_PROXY);
+            connection.setRequestProperty("Authorization", "Bearer " + TOKEN);
+            connection.setDoOutput(true);
+            connection.getOutputStream().write(body);
+            try (InputStream in = connection.getInputStream()) {
+                return Optional.of(ApiJson.MAPPER.readValue(in.readAllBytes(), Wire.Reply.class))
+                        .filter(reply -> reply.error().stream()
+                                .noneMatch(error -> error.code() == ApiError.SERVICE_UNAVAILABLE.code()));
+            }
+        } catch (IOException down) {
+            return Optional.empty();
+        }
+    }
+
+    /** Stops the service once nothing is in flight. Its clock moves no further, so nothing new falls due. */
+    private void audit() {
+        call(LENDER, "get_account", json("{}"));
+        try (Store store = Store.sqlite(folder.resolve("finance.db"))) {
+            List<FinanceAudit> audits = new ArrayList<>();
+            venue.await("the last payment", () -> {
+                audits.add(store.read(ProcessVenue.TIMEOUT, FinanceAudit::new));
+                return audits.getLast().isAtRest(now);
+            });
+            venue.done(venue.operator.heartbeat());
+            audits.getLast()
+                    .check(venue.events.stream()
+                            .filter(ExchangeEvent.HoldChanged.class::isInstance)
+                            .map(ExchangeEvent.HoldChanged.class::cast)
+                            .toList());
+        }
+        assertThat(starts).isGreaterThan(KILLS / 2);
+        System.out.println(starts - 1 + " kills");
+    }
+
+    private static JsonNode json(String text) {
+        return ApiJson.MAPPER.readTree(text.replace('\'', '"'));
+    }
+}

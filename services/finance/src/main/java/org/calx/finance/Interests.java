@@ -1,0 +1,54 @@
+package org.calx.finance;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.calx.finance.credit.Facility;
+import org.calx.finance.credit.Title;
+import org.calx.finance.delivery.Policy;
+import org.calx.finance.delivery.Receivable;
+import org.calx.finance.fund.Fund;
+import org.calx.finance.pool.Pool;
+import org.calx.finance.state.Books;
+import org.calx.finance.state.Document;
+import org.calx.finance.units.Security;
+
+/** What an account owns, owes or is owed here. The exchange knows none of it, and would close the account as empty. */
+record Interests(Books books) {
+
+    /** One description for each, such as {@code loan 3}; empty if the account may be closed. */
+    List<String> of(int accountId) {
+        List<String> found = new ArrayList<>();
+        found.addAll(asParty(Facility.class, "loan", accountId));
+        found.addAll(asParty(Receivable.class, "receivable", accountId));
+        found.addAll(asParty(Policy.class, "policy", accountId));
+        found.addAll(asParty(Pool.class, "pool", accountId));
+        books.owned(Title.class, accountId).forEach(title -> found.add("title " + title.id));
+        books.open(Security.class).stream()
+                .filter(security -> security.held(accountId) > 0)
+                .forEach(security -> found.add(
+                        String.format(Locale.ROOT, "%d units of %s", security.held(accountId), security.symbol)));
+        books.open(Fund.class).stream()
+                .filter(fund -> fund.owed.containsKey(accountId))
+                .forEach(fund -> found.add("a redemption of " + books.get(Security.class, fund.securityId).symbol));
+        books.settings.funds().stream()
+                .filter(fund -> fund.accountId() == accountId || fund.managerId() == accountId)
+                .forEach(fund -> found.add("fund " + fund.symbol()));
+        if (books.cash.isMoving(accountId)) {
+            found.add("a payment in flight");
+        }
+        return found;
+    }
+
+    private List<String> asParty(Class<? extends Document> type, String name, int accountId) {
+        return books.open(type).stream()
+                .filter(document -> document.accountId == accountId || isCounterparty(document, accountId))
+                .map(document -> name + " " + document.id)
+                .toList();
+    }
+
+    /** Anybody can name an account as the lender of a request, which must not keep that account open. */
+    private static boolean isCounterparty(Document document, int accountId) {
+        return document.counterparty == accountId && !(document instanceof Facility loan && loan.fundedS == 0);
+    }
+}

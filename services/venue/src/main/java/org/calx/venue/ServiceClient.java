@@ -1,0 +1,95 @@
+package org.calx.venue;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.ConnectException;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.service.method.ApiJson;
+import org.calx.service.method.Caller;
+import org.calx.service.method.Wire;
+import tools.jackson.databind.JsonNode;
+
+/** Calls one of a venue's registered services as its operator, with the token that the venue's folder holds. */
+public final class ServiceClient {
+    private static final int TIMEOUT_MS = 15_000;
+    private static final Duration STARTUP = Duration.ofSeconds(20);
+    private static final Duration RETRY = Duration.ofMillis(200);
+
+    private final String name;
+    private final URI url;
+    private final String token;
+    private final int operatorId;
+
+    private ServiceClient(String name, URI url, String token, int operatorId) {
+        this.name = name;
+        this.url = url;
+        this.token = token;
+        this.operatorId = operatorId;
+    }
+
+    /** The service of this name, if {@code venue.conf} enables it. */
+    public static Optional<ServiceClient> of(VenueFolder folder, String name, int operatorId) {
+        return VenueFile.read(folder).services().stream()
+                .filter(service -> service.name().equals(name))
+                .findFirst()
+                .map(service -> new ServiceClient(
+                        name,
+                        URI.create("http://" + service.api(Deployment.inForce(folder)) + Wire.CALL_PATH),
+                        service.token(folder),
+                        operatorId));
+    }
+
+    /** Calls {@code private/NAME.METHOD}, and waits for a service that is starting. @throws UserError if it is down or rejects the call */
+    public JsonNode call(String method, Map<String, ?> params) {
+        byte[] body = ApiJson.MAPPER.writeValueAsBytes(new Wire.Call(
+                "private/" + name + "." + method,
+                Caller.operator(operatorId, "operator"),
+                ApiJson.MAPPER.valueToTree(params)));
+        long endNs = System.nanoTime() + STARTUP.toNanos();
+        Optional<Wire.Reply> reply = post(body);
+        while (reply.isEmpty() && System.nanoTime() - endNs < 0) {
+            LockSupport.parkNanos(RETRY.toNanos());
+            reply = post(body);
+        }
+        Wire.Reply answer = reply.orElseThrow(() -> new UserError(
+                ExitCode.UNAVAILABLE,
+                "the " + name + " service does not answer at " + url.getAuthority() + "; see calx status"));
+        answer.error().ifPresent(error -> {
+            throw new UserError(
+                    error.param().isPresent() ? ExitCode.USAGE : ExitCode.FAILED,
+                    error.param().map(param -> param + " ").orElse("") + error.reason());
+        });
+        return answer.result();
+    }
+
+    /** @return empty if the call certainly had no effect */
+    private Optional<Wire.Reply> post(byte[] body) {
+        try {
+            HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection(Proxy.NO_PROXY);
+            connection.setConnectTimeout(TIMEOUT_MS);
+            connection.setReadTimeout(TIMEOUT_MS);
+            connection.setRequestProperty("Authorization", "Bearer " + token);
+            connection.setDoOutput(true);
+            connection.getOutputStream().write(body);
+            if (connection.getResponseCode() == HttpURLConnection.HTTP_UNAVAILABLE) {
+                return Optional.empty();
+            }
+            try (InputStream in = connection.getInputStream()) {
+                return Optional.of(ApiJson.MAPPER.readValue(in, Wire.Reply.class));
+            }
+        } catch (ConnectException e) {
+            return Optional.empty();
+        } catch (IOException e) {
+            throw new UserError(
+                    ExitCode.UNAVAILABLE, "the " + name + " service failed to answer: " + e.getMessage(), e);
+        }
+    }
+}
