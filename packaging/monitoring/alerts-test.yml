@@ -198,3 +198,43 @@ tests:
         exp_alerts:
           - exp_labels: {severity: 'ticket'}
             exp_annotations: {summary: 'The former primary site has not confirmed its fence', runbook: 'docs/operating/monitoring.md#calxoldsiteunfenced'}
+  - interval: 1m
+    input_series:
+      - {series: 'calx_treasury_uncovered', values: 0 0 1x10}
+    alert_rule_test:
+      - {alertname: CalxLiquidityShort, eval_time: 1m, exp_alerts: []}
+      - alertname: CalxLiquidityShort
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: 'page'}
+            exp_annotations: {summary: 'Payments are due that neither cash nor lines cover', runbook: 'docs/operating/monitoring.md#calxliquidityshort'}
+  - interval: 1m
+    input_series:
+      - {series: 'calx_treasury_drawn', values: 0 0 1x10}
+    alert_rule_test:
+      - {alertname: CalxLiquidityDrawn, eval_time: 1m, exp_alerts: []}
+      - alertname: CalxLiquidityDrawn
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: 'page'}
+            exp_annotations: {summary: 'A committed liquidity line is drawn', runbook: 'docs/operating/monitoring.md#calxliquiditydrawn'}
+  - interval: 1m
+    input_series:
+      - {series: 'calx_treasury_route_down', values: 0 0 1x10}
+    alert_rule_test:
+      - {alertname: CalxPaymentRouteDown, eval_time: 1m, exp_alerts: []}
+      - alertname: CalxPaymentRouteDown
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: 'page'}
+            exp_annotations: {summary: 'A bank or lender cannot be instructed', runbook: 'docs/operating/monitoring.md#calxpaymentroutedown'}
+  - interval: 1m
+    input_series:
+      - {series: 'calx_treasury_problems', values: 0 0 1x10}
+    alert_rule_test:
+      - {alertname: CalxPaymentStuck, eval_time: 1m, exp_alerts: []}
+      - alertname: CalxPaymentStuck
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: 'ticket'}
+            exp_annotations: {summary: 'A payment or a bank file needs an operator', runbook: 'docs/operating/monitoring.md#calxpaymentstuck'}

@@ -135,3 +135,30 @@ groups:
         annotations:
           summary: 'The former primary site has not confirmed its fence'
           runbook: docs/operating/monitoring.md#calxoldsiteunfenced
+      - alert: CalxLiquidityShort
+        expr: 'calx_treasury_uncovered > 0'
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: 'Payments are due that neither cash nor lines cover'
+          runbook: docs/operating/monitoring.md#calxliquidityshort
+      - alert: CalxLiquidityDrawn
+        expr: 'calx_treasury_drawn > 0'
+        labels: {severity: page}
+        annotations:
+          summary: 'A committed liquidity line is drawn'
+          runbook: docs/operating/monitoring.md#calxliquiditydrawn
+      - alert: CalxPaymentRouteDown
+        expr: 'calx_treasury_route_down == 1'
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: 'A bank or lender cannot be instructed'
+          runbook: docs/operating/monitoring.md#calxpaymentroutedown
+      - alert: CalxPaymentStuck
+        expr: 'calx_treasury_problems > 0'
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'A payment or a bank file needs an operator'
+          runbook: docs/operating/monitoring.md#calxpaymentstuck

@@ -1,6 +1,7 @@
 package org.calx.app;
 
 import java.util.List;
+import org.calx.app.bank.TreasuryCommand;
 import org.calx.app.bridge.BridgeCommand;
 import org.calx.app.broker.BrokerCommand;
 import org.calx.app.compute.ComputeCommand;
@@ -101,6 +102,7 @@ public final class Main implements Runnable {
             MakerCommand.class,
             BrokerCommand.class,
             ServiceCommand.class,
+            TreasuryCommand.class,
             BridgeCommand.class,
             SurveilCommand.class,
             AuditCommand.class,

@@ -3,8 +3,11 @@ package org.calx.app.operate;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.calx.app.DataFolder;
+import org.calx.app.config.CalendarFile;
+import org.calx.operations.calendar.VenueCalendar;
 import org.calx.operations.manual.OperatorClient;
 import org.calx.venue.IdentityClient;
+import org.calx.venue.ProcessFiles;
 import org.calx.venue.ServiceClient;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueSender;
@@ -83,5 +86,19 @@ public final class VenueOptions {
                 .map(config -> config.toAbsolutePath().resolveSibling(".."))
                 .filter(VenueFolder::isVenue)
                 .map(VenueFolder::new));
+    }
+
+    /** The calendar in force in that folder. */
+    Optional<VenueCalendar> calendar() {
+        return venueFolder()
+                .filter(ProcessFiles::hasRules)
+                .map(ProcessFiles::calendar)
+                .map(CalendarFile::read);
+    }
+
+    /** What lifts a halt there, to be typed by an operator. */
+    public String resumeCommand() {
+        return "./calx operate resume "
+                + (file == null ? "--dir " + VenueFolder.quoted(folder) : "--config FILE with an operator's key");
     }
 }

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import org.calx.app.ExitCode;
 import org.calx.app.StoppedNodes;
 import org.calx.app.UserError;
+import org.calx.app.config.ConfigFile;
 import org.calx.cluster.DamagedFileException;
 import org.calx.cluster.StoppedNode;
 import org.calx.core.snapshot.SnapshotWriter;
@@ -19,6 +20,9 @@ import org.calx.lab.drill.Drill;
 import org.calx.lab.drill.Outcome;
 import org.calx.lab.drill.Report;
 import org.calx.lab.drill.SampleVenue;
+import org.calx.model.Currency;
+import org.calx.operations.treasury.Route;
+import org.calx.operations.treasury.Settings;
 import org.calx.table.TableFault;
 import org.calx.table.TextFile;
 import org.calx.venue.VenueFolder;
@@ -29,6 +33,8 @@ import picocli.CommandLine.Parameters;
 
 /** The subcommands of {@code calx drill}. */
 final class CrisisCommands {
+    private static final String TREASURY = "services.treasury";
+
     private CrisisCommands() {}
 
     /** {@code calx drill run}. */
@@ -60,8 +66,9 @@ final class CrisisCommands {
                                         Drill.parse(name, shipped.containsKey(name) ? shipped.get(name) : read(name)))
                                 .toList();
                 Consumer<SnapshotWriter> state = state();
-                List<Outcome> outcomes =
-                        drills.stream().map(drill -> Crisis.run(drill, state)).toList();
+                List<Outcome> outcomes = drills.stream()
+                        .map(drill -> Crisis.run(drill, state, linesMicros(drill.currency())))
+                        .toList();
                 String source = venue == null ? "the simulated sample venue" : venue.toString();
                 System.out.println(
                         json ? Report.json(source, outcomes) : "Twin of " + source + "\n" + Report.text(outcomes));
@@ -71,6 +78,22 @@ final class CrisisCommands {
             } catch (DamagedFileException e) {
                 throw new UserError(ExitCode.FAILED, "--venue: " + e.getMessage(), e);
             }
+        }
+
+        /** Only a venue's folder tells its lines. */
+        private List<Long> linesMicros(Currency currency) {
+            if (venue == null) {
+                return SampleVenue.LINES_MICROS;
+            }
+            if (!VenueFolder.isVenue(venue)) {
+                return List.of();
+            }
+            ConfigFile file = ConfigFile.readWithAnyKeys(new VenueFolder(venue).config());
+            return file.has(TREASURY) && file.yes(TREASURY + ".enabled", true)
+                    ? Settings.of(file, TREASURY + ".").lines(currency).stream()
+                            .map(Route::limitMicros)
+                            .toList()
+                    : List.of();
         }
 
         private Consumer<SnapshotWriter> state() {

@@ -165,7 +165,12 @@ public enum Privilege {
     /** Whether operators may grant it to a service, which then uses it without a second person. */
     public boolean isGrantable() {
         return switch (this) {
-            case OPEN_ACCOUNT, REGISTER_API_KEY, SET_ACCOUNT_RISK, SET_ACCOUNT_STATUS, CERTIFY_CAPACITY -> true;
+            case OPEN_ACCOUNT,
+                    REGISTER_API_KEY,
+                    SET_ACCOUNT_RISK,
+                    SET_ACCOUNT_STATUS,
+                    CERTIFY_CAPACITY,
+                    SETTLE_WITHDRAWAL -> true;
             default -> roles.contains(SenderRole.SERVICE);
         };
     }

@@ -61,8 +61,9 @@ public final class Catalogue {
     private static String compose(Move move, Part failure, Part condition) {
         return "playbook " + move.playbook() + "\nplaybook " + condition.playbook() + "\nplaybook " + failure.playbook()
                 + "\nresources 1000%\ndepth 5000\n" + failure.before() + condition.before() + move.steps()
-                + condition.after() + "manage\n"
-                + "expect calls >= 1\n" + failure.checks() + condition.checks() + buyIn(move, failure, condition);
+                + condition.after() + "manage\npayout 80%\n"
+                + "expect liquidity not unused\nexpect draw-seconds <= 30\nexpect calls >= 1\n" + failure.checks()
+                + condition.checks() + buyIn(move, failure, condition);
     }
 
     /** A rise makes a buy-in cost more than the bond, unless a frozen index hides the rise and leaves the loss with the buyer. */
@@ -129,8 +130,8 @@ public final class Catalogue {
                         "bank-outage",
                         "outage bank 48h\n",
                         "",
-                        "Get proof of payment, and consider a longer call time before liquidating solvent accounts.",
-                        blocked + "expect payments = 0\n"),
+                        "Get proof of payment, consider a longer call time before liquidating solvent accounts, and warn the lenders.",
+                        blocked + "expect payments = 0\nexpect drawn >= 1\nexpect second-route >= 1\n"),
                 new Part(
                         "chain-outage",
                         "outage chain 48h " + hedger + "\n",

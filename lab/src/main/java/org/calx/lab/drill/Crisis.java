@@ -22,10 +22,11 @@ public final class Crisis {
     final Prices prices;
     final Members members;
     final Escalation escalation;
+    final Payout payout;
     final List<String> failures = new ArrayList<>();
     private final Map<String, List<AccountView>> rankings;
 
-    private Crisis(Twin twin) {
+    private Crisis(Twin twin, List<Long> linesMicros) {
         this.twin = twin;
         tally = new Tally(twin);
         if (twin.sourceProtocol < Twin.MIN_PROTOCOL) {
@@ -35,6 +36,7 @@ public final class Crisis {
         prices = new Prices(twin, tally);
         members = new Members(twin, tally);
         escalation = new Escalation(twin, tally, prices, members);
+        payout = new Payout(twin, tally, linesMicros, failures);
         ToLongFunction<AccountView> net = account -> twin.positions(account).stream()
                 .filter(held -> !held.instrument().spec.isOption())
                 .mapToLong(Twin::valueMicros)
@@ -53,10 +55,11 @@ public final class Crisis {
      * Runs a drill on a copy of a state. A step that cannot be taken ends the drill, which then fails.
      *
      * @param state writes a core's state, and is not changed
+     * @param linesMicros the limits of the venue's committed lines in the drill's currency, cheapest first
      * @throws IllegalArgumentException if the venue has not been opened
      */
-    public static Outcome run(Drill drill, Consumer<SnapshotWriter> state) {
-        Crisis crisis = new Crisis(new Twin(state, drill.currency()));
+    public static Outcome run(Drill drill, Consumer<SnapshotWriter> state, List<Long> linesMicros) {
+        Crisis crisis = new Crisis(new Twin(state, drill.currency()), linesMicros);
         for (Drill.Step step : drill.steps()) {
             try {
                 step.action().accept(crisis);

@@ -23,7 +23,9 @@ public enum Defence {
     /** Payments of members beyond their contributions. */
     ASSESSMENTS,
     /** Variation margin gains haircutting, the last layer. */
-    GAINS_HAIRCUT;
+    GAINS_HAIRCUT,
+    /** The treasury pays every withdrawal, with the cash that it can reach and its committed lines. */
+    LIQUIDITY;
 
     /** How a defence did. One failure outweighs any number of successes. */
     public enum Result {

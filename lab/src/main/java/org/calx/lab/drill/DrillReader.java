@@ -19,6 +19,8 @@ import org.calx.model.Currency;
 /** Reads the scenario language of {@code docs/operating/drills.md}. */
 final class DrillReader {
     private static final int MAX_STEPS = 1_000;
+    private static final int MAX_LINES = 20;
+    private static final long MAX_LIMIT = 100_000_000_000L;
     private static final Pattern PERCENT = Pattern.compile("[+-]?\\d{1,5}(\\.\\d{1,4})?%?");
     private static final Pattern DURATION = Pattern.compile("(\\d{1,4})([smh])");
 
@@ -27,6 +29,7 @@ final class DrillReader {
     private final List<Drill.Step> steps = new ArrayList<>();
     private Currency currency = Currency.USD;
     private boolean hasCheck;
+    private boolean hasPayout;
 
     Drill read(String name, String text) {
         int number = 0;
@@ -90,13 +93,16 @@ final class DrillReader {
             }
             case "index" -> index();
             case "outage" -> outage();
+            case "cash" -> cash();
+            case "lines" -> lines();
+            case "payout" -> payout();
             case "call" -> crisis -> crisis.escalation.call();
             case "manage" -> crisis -> crisis.escalation.manage();
             case "expect" -> expect("line " + number + ": " + line + ", but it is ");
             default ->
                 throw new IllegalArgumentException(
                         "unknown step '" + verb
-                                + "'; use shock, squeeze, default, resources, depth, bids, assess, index, outage, call, manage, expect, playbook or currency");
+                                + "'; use shock, squeeze, default, resources, depth, bids, assess, index, outage, cash, lines, call, manage, payout, expect, playbook or currency");
         };
     }
 
@@ -107,6 +113,35 @@ final class DrillReader {
             crisis.members.isSqueezed = isSqueeze;
             crisis.prices.shock(ppm, product);
         };
+    }
+
+    private Consumer<Crisis> cash() {
+        List<Long> ppm = List.of(ppm(0, 100), ppm(0, 100));
+        if (ppm.getFirst() + ppm.getLast() > 1_000_000) {
+            throw new IllegalArgumentException("the two banks cannot have more than 100% together");
+        }
+        return crisis -> crisis.payout.cashPpm = ppm;
+    }
+
+    private Consumer<Crisis> lines() {
+        List<Long> limitsMicros = new ArrayList<>();
+        for (boolean isNone = take("none"); !isNone && (limitsMicros.isEmpty() || !words.isEmpty()); ) {
+            long limit = number();
+            if (limit < 1 || limit > MAX_LIMIT || limitsMicros.size() == MAX_LINES) {
+                throw new IllegalArgumentException("expected up to " + MAX_LINES + " limits from 1 to " + MAX_LIMIT);
+            }
+            limitsMicros.add(limit * Currency.MICROS);
+        }
+        return crisis -> crisis.payout.linesMicros = limitsMicros;
+    }
+
+    private Consumer<Crisis> payout() {
+        if (hasPayout) {
+            throw new IllegalArgumentException("a scenario has at most one payout");
+        }
+        hasPayout = true;
+        long ppm = ppm(0, 100);
+        return crisis -> crisis.payout.run(ppm);
     }
 
     private Consumer<Crisis> index() {
@@ -122,21 +157,27 @@ final class DrillReader {
     }
 
     private Consumer<Crisis> outage() {
-        String kind = next("bank, chain or site");
-        if (!List.of("bank", "chain", "site").contains(kind)) {
-            throw new IllegalArgumentException("expected bank, chain or site");
+        String kind = next("bank, chain, lender or site");
+        if (!List.of("bank", "chain", "lender", "site").contains(kind)) {
+            throw new IllegalArgumentException("expected bank, chain, lender or site");
         }
         Matcher duration = DURATION.matcher(next("a duration"));
         if (!duration.matches()) {
             throw new IllegalArgumentException("expected a duration such as 30s, 45m or 4h");
         }
         long durationNs = Duration.parse("PT" + duration.group()).toNanos();
+        if ("lender".equals(kind)) {
+            return crisis -> crisis.payout.lenderDownUntilNs = crisis.twin.nowNs() + durationNs;
+        }
         List<String> accounts = "site".equals(kind) ? List.of() : rest();
         if ("chain".equals(kind) && accounts.isEmpty()) {
             throw new IllegalArgumentException("name the accounts that pay over the chain");
         }
         return crisis -> {
             crisis.accounts(accounts).forEach(account -> crisis.members.block(account, durationNs));
+            if ("bank".equals(kind) && accounts.isEmpty()) {
+                crisis.payout.bankDownUntilNs = crisis.twin.nowNs() + durationNs;
+            }
             crisis.twin.pass("site".equals(kind) ? durationNs : 0);
         };
     }

@@ -19,5 +19,13 @@ public enum Figure {
     /** Those among them that were solvent until they paid for another's default. */
     KNOCK_ON_DEFAULTS,
     /** Debt that no layer covered, in whole units of the currency, rounded up. */
-    UNCOVERED
+    UNCOVERED,
+    /** What the treasury drew from its lines, in whole units. */
+    DRAWN,
+    /** From the release of the withdrawals to the first draw; 0 without one. */
+    DRAW_SECONDS,
+    /** Withdrawals that the second bank paid. */
+    SECOND_ROUTE,
+    /** Withdrawals that no bank paid, in whole units. */
+    UNPAID
 }

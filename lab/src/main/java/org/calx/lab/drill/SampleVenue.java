@@ -1,6 +1,7 @@
 package org.calx.lab.drill;
 
 import java.time.LocalDate;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -29,6 +30,9 @@ import org.calx.model.VenueLimits;
 
 /** The simulated venue for which the catalogue's checks are worked out. Margin is 12 % of a lot's value. */
 public final class SampleVenue {
+    /** The limits of its committed lines, cheapest first. */
+    public static final List<Long> LINES_MICROS = List.of(2_000_000 * Currency.MICROS, 1_500_000 * Currency.MICROS);
+
     private static final int DAY = (int) LocalDate.of(2026, 11, 27).toEpochDay();
     private static final int DECEMBER = DAY + 4;
     private static final int H100 = 1;

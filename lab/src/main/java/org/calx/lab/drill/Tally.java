@@ -104,7 +104,11 @@ final class Tally implements EventReader {
     }
 
     void count(Figure figure) {
-        figures.merge(figure, 1L, Long::sum);
+        add(figure, 1);
+    }
+
+    void add(Figure figure, long amount) {
+        figures.merge(figure, amount, Long::sum);
     }
 
     void note(String note) {

@@ -14,6 +14,7 @@ import org.calx.core.snapshot.SnapshotWriter;
 import org.calx.model.Currency;
 import org.calx.model.DeliveryStatus;
 import org.calx.model.OperatorCommand;
+import org.calx.service.Connection;
 import org.calx.view.AccountView;
 import org.calx.view.Detail;
 import org.calx.view.PositionView;
@@ -43,13 +44,23 @@ final class Twin {
             require("read the state", operator.requestImage());
         }
         sourceProtocol = mirror.venue().protocolVersion();
-        for (int version = sourceProtocol + 1; version <= MIN_PROTOCOL; version++) {
-            require("upgrade the protocol", operator.setProtocolVersion(version));
-        }
+        upgrade(MIN_PROTOCOL);
         // Deadlines are in venue time, which may run faster than the log or not at all.
         require(
                 "set the clock",
                 operator.order(new OperatorCommand.SetVenueClock(mirror.venue().venueTimeNs(nowNs), nowNs, 1, 1)));
+    }
+
+    /** Raises the protocol to at least this version. */
+    void upgrade(int wanted) {
+        for (int version = mirror.venue().protocolVersion() + 1; version <= wanted; version++) {
+            require("upgrade the protocol", operator.setProtocolVersion(version));
+        }
+    }
+
+    /** For a service that runs beside the twin. */
+    Connection connection() {
+        return Connection.of(exchange, exchange::feed);
     }
 
     long nowNs() {

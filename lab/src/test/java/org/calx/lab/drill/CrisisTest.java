@@ -88,6 +88,27 @@ class CrisisTest {
     }
 
     @Test
+    void liquidityHoldsWithTheLinesAndFailsWithoutThem() {
+        String outage = "outage bank 1h\npayout 50%\n";
+        Outcome held = run(outage
+                + "expect liquidity held\nexpect unpaid = 0\nexpect draw-seconds >= 20\nexpect draw-seconds <= 30");
+        assertThat(held.failures()).isEmpty();
+        assertThat(held.figures().get(Figure.SECOND_ROUTE)).isGreaterThanOrEqualTo(10);
+
+        Outcome failed = run("lines none\n" + outage + "expect liquidity failed\nexpect drawn = 0");
+        assertThat(failed.failures()).isEmpty();
+        assertThat(failed.figures().get(Figure.UNPAID))
+                .isGreaterThanOrEqualTo(held.figures().get(Figure.DRAWN));
+
+        assertThat(run("cash 100% 0%\npayout 100%\nexpect liquidity held\nexpect drawn = 0\nexpect second-route = 0")
+                        .failures())
+                .isEmpty();
+        assertThat(run("cash 0% 0%\nlines 9000000 9000000\noutage lender 1h\npayout 100%\nexpect liquidity held")
+                        .failures())
+                .isEmpty();
+    }
+
+    @Test
     void aClientTakesItsMemberDown() {
         Outcome outcome = run(Catalogue.scenarios().get("crash.member.orderly"));
 
@@ -123,8 +144,10 @@ class CrisisTest {
                         9, SenderRole.OPERATOR, SigningKey.generate().publicKey()));
         long digest = venue.stateDigest();
 
-        Outcome outcome =
-                Crisis.run(Drill.parse("keyed", Catalogue.scenarios().get("fall.largest.no-market")), venue::writeTo);
+        Outcome outcome = Crisis.run(
+                Drill.parse("keyed", Catalogue.scenarios().get("fall.largest.no-market")),
+                venue::writeTo,
+                SampleVenue.LINES_MICROS);
 
         assertThat(outcome.failures()).isEmpty();
         assertThat(venue.stateDigest()).isEqualTo(digest);
@@ -157,7 +180,7 @@ class CrisisTest {
     }
 
     private static Outcome run(String text) {
-        return Crisis.run(Drill.parse("test", text), SAMPLE);
+        return Crisis.run(Drill.parse("test", text), SAMPLE, SampleVenue.LINES_MICROS);
     }
 
     private static Outcome.Account account(Outcome outcome, String name) {

@@ -93,7 +93,10 @@ public record VenueHealth(
         return switch (process.kind()) {
             case NODE -> status.path("leads").asBoolean(false) ? "leader" : "follower";
             case GATEWAY -> status.path("url").asString("");
-            default -> status.path("role").asString("");
+            default ->
+                (status.path("role").asString("") + "  "
+                                + status.path("summary").asString(""))
+                        .strip();
         };
     }
 

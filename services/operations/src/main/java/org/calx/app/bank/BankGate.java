@@ -66,7 +66,7 @@ public final class BankGate implements DayStep.Gate {
                 .filter(statement -> statement.currency() == currency)
                 .forEach(statement -> closingMicros.put(statement.account(), statement.closingMicros()));
         long bankMicros = closingMicros.values().stream().reduce(0L, Math::addExact);
-        long booksMicros = venue.accounts().bankMicros(currency);
+        long booksMicros = Math.addExact(venue.accounts().bankMicros(currency), TreasuryItems.micros(folder, currency));
         if (bankMicros != booksMicros) {
             String bank = closingMicros.isEmpty()
                     ? "no file " + folder.resolve(date + "*") + " has a statement in it"

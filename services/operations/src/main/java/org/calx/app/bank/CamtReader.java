@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
@@ -22,6 +23,7 @@ import javax.xml.stream.XMLStreamReader;
 import org.calx.app.ExitCode;
 import org.calx.app.SafeXml;
 import org.calx.app.UserError;
+import org.calx.model.Currency;
 
 /**
  * Reads bank statements by ISO 20022, camt.053 of any version. Nothing outside the file is read for it: document types and entities are
@@ -35,6 +37,9 @@ public final class CamtReader {
     private static final int MOST_BLANKS = 256;
     private static final int MOST_DEPTH = 64;
     private static final int MOST_ELEMENTS = 20_000_000;
+
+    /** A camt.052 differs from a camt.053 in these names. */
+    private static final Map<String, String> AS_STATEMENT = Map.of("BkToCstmrAcctRpt", "BkToCstmrStmt", "Rpt", "Stmt");
 
     private final Path file;
     private final CamtFile shared;
@@ -59,8 +64,38 @@ public final class CamtReader {
      */
     public static List<BankStatement> read(Path file, BigDecimal opening, BigDecimal closing) {
         CamtReader reader = new CamtReader(file, opening, closing);
+        return parse(reader, xml -> reader.statements(xml, false));
+    }
+
+    /**
+     * As {@link BankStatement#read}, and also takes the intraday reports of camt.052.
+     *
+     * @param currency of a table without a currency column
+     */
+    public static List<BankStatement> readIntraday(Path file, Currency currency) {
+        CamtReader reader = new CamtReader(file, null, null);
+        return isXml(file)
+                ? parse(reader, xml -> reader.statements(xml, true))
+                : StatementTable.read(file, "", currency.name(), null, null);
+    }
+
+    /** The root element of any XML file, read with the same care. */
+    static XmlNode document(Path file) {
+        CamtReader reader = new CamtReader(file, null, null);
+        return parse(reader, xml -> {
+            xml.nextTag();
+            return reader.element(xml, 1);
+        });
+    }
+
+    private interface Content<T> {
+        T read(XMLStreamReader xml) throws XMLStreamException;
+    }
+
+    private static <T> T parse(CamtReader reader, Content<T> content) {
+        Path file = reader.file;
         try (InputStream bytes = new BufferedInputStream(open(file))) {
-            return reader.statements(SafeXml.inputFactory().createXMLStreamReader(reader.decoded(bytes)));
+            return content.read(SafeXml.inputFactory().createXMLStreamReader(reader.decoded(bytes)));
         } catch (XMLStreamException e) {
             int line = e.getLocation() == null ? 0 : e.getLocation().getLineNumber();
             boolean isEncoding = e.getNestedException() instanceof CharacterCodingException;
@@ -135,7 +170,7 @@ public final class CamtReader {
         return new UserError(ExitCode.USAGE, file + (line > 0 ? ", line " + line : "") + ": " + reason);
     }
 
-    private List<BankStatement> statements(XMLStreamReader xml) throws XMLStreamException {
+    private List<BankStatement> statements(XMLStreamReader xml, boolean takesReports) throws XMLStreamException {
         List<BankStatement> statements = new ArrayList<>();
         boolean isStatement = false;
         boolean hasStatement = false;
@@ -147,7 +182,8 @@ public final class CamtReader {
             if (event != XMLStreamConstants.START_ELEMENT) {
                 continue;
             }
-            switch (xml.getLocalName()) {
+            String name = xml.getLocalName();
+            switch (takesReports ? AS_STATEMENT.getOrDefault(name, name) : name) {
                 case "Document", "BizMsgEnvlp" -> {}
                 case "BkToCstmrStmt" -> isStatement = true;
                 case "Stmt" -> {

@@ -1,0 +1,73 @@
+package org.calx.operations.treasury;
+
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Set;
+import org.calx.app.config.ConfigFile;
+import org.calx.model.Privilege;
+import org.calx.service.Service;
+import org.calx.service.ServiceProvider;
+import org.calx.service.ServiceRuntime;
+import org.calx.service.method.ServiceApi;
+import org.calx.view.Detail;
+
+/** Registers the service {@code treasury}. */
+public final class TreasuryProvider implements ServiceProvider {
+    public static final String NAME = "treasury";
+
+    private final InstantSource clock;
+
+    /** On the system's clock. */
+    public TreasuryProvider() {
+        this(InstantSource.system());
+    }
+
+    /** On another clock, such as a drill's. */
+    public TreasuryProvider(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public String summary() {
+        return "pay withdrawals by several banks, and draw liquidity lines in a shortfall";
+    }
+
+    @Override
+    public Set<Privilege> privileges() {
+        return Set.of(Privilege.SETTLE_WITHDRAWAL);
+    }
+
+    @Override
+    public Detail detail() {
+        return Detail.ACCOUNTS;
+    }
+
+    @Override
+    public Set<String> configKeys() {
+        return Settings.KEYS;
+    }
+
+    /** It has none. This is where {@code calx operate apply} sees the section, so a wrong key is rejected before the service starts. */
+    @Override
+    public List<OwnAccount> accounts(ConfigFile file, String prefix) {
+        Settings.of(file, prefix);
+        return List.of();
+    }
+
+    @Override
+    public List<String> migrations() {
+        return Books.MIGRATIONS;
+    }
+
+    @Override
+    public Service create(ServiceRuntime runtime, ServiceApi api, ConfigFile config) {
+        TreasuryService service = new TreasuryService(runtime, Settings.of(config, ""), clock);
+        new TreasuryMethods(service, api).declare();
+        return service;
+    }
+}
