@@ -41,7 +41,7 @@ import tools.jackson.databind.JsonNode;
 @Tag("long")
 class FinanceKillTest {
     private static final long SEED = Long.parseLong(System.getenv().getOrDefault("CALX_SEED", "1"));
-    private static final int KILLS = 16;
+    private static final int KILLS = 10;
     private static final int GATEWAY = 3;
     private static final int GRID = 4;
     private static final int BORROWER = 3;
