@@ -64,5 +64,6 @@ export type Methods = {
   /** Offers units at a fixed price, until their next NAV or payment date. */ 'private/finance.offer_units': { params: { request_id: string; symbol: string; units: number; price: Decimal | number }; result: OfferView };
   /** Withdraws an offer of units. */ 'private/finance.cancel_offer': { params: { request_id: string; id: number }; result: OfferView };
   /** Buys offered units against cash. */ 'private/finance.buy_units': { params: { request_id: string; id: number; units: number }; result: OfferView };
+  /** Lists what an account owns, owes or is owed in this service. */ 'private/finance.get_interests': { params: { account_id: number }; result: Array<string> };
 };
 export type Channels = never;

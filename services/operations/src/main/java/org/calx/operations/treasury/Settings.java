@@ -42,12 +42,10 @@ public record Settings(
         names(file, banks).stream()
                 .sorted(Comparator.comparingInt(name -> file.whole(banks + "." + name + ".priority", 1, 100, 1)))
                 .forEach(name -> add(file, banks, name, false, routes));
-        if (file.has(prefix + "lines")) {
-            names(file, prefix + "lines").forEach(name -> add(file, prefix + "lines", name, true, routes));
-        }
+        names(file, prefix + "lines").forEach(name -> add(file, prefix + "lines", name, true, routes));
         routes.sort(Comparator.comparing(Route::isLine).thenComparingLong(Route::ratePpm));
         return new Settings(
-                text(file, prefix + "holder"),
+                routes.isEmpty() ? "" : text(file, prefix + "holder"),
                 List.copyOf(routes),
                 file.duration(
                         prefix + "answer-timeout", Duration.ofSeconds(1), Duration.ofDays(1), Duration.ofSeconds(20)),
@@ -57,7 +55,8 @@ public record Settings(
     }
 
     private static List<String> names(ConfigFile file, String section) {
-        List<String> names = file.names(section).stream().sorted().toList();
+        List<String> names =
+                file.has(section) ? file.names(section).stream().sorted().toList() : List.of();
         if (!names.stream().allMatch(name -> name.matches("[a-z][a-z0-9-]{0,31}"))) {
             throw file.wrong(section, "must have names of small letters, digits and hyphens, not " + names);
         }

@@ -246,4 +246,10 @@ public final class FinanceApi {
                 .with("id", id)
                 .with("units", units);
     }
+
+    /** Lists what an account owns, owes or is owed in this service. */
+    public static Request<List<String>> getInterests(long accountId) {
+        return Request.of("private/finance.get_interests", new TypeReference<List<String>>() {})
+                .with("account_id", accountId);
+    }
 }
