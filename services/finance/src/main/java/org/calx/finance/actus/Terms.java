@@ -80,8 +80,8 @@ record Terms(JsonNode json) {
     }
 
     static LocalDateTime parseTime(String text) {
-        LocalDateTime time = text.contains("T")
-                ? LocalDateTime.parse(text.replaceFirst("Z$", ""))
+        LocalDateTime time = text.contains(":")
+                ? LocalDateTime.parse(text.replace(' ', 'T').replaceFirst("Z$", ""))
                 : LocalDate.parse(text).atStartOfDay();
         if (time.getYear() < 1 || time.getYear() > 9_999) {
             throw new IllegalArgumentException("is not in the years 1 to 9999");

@@ -161,7 +161,7 @@ public final class ConfigFile {
 
     /** A list of texts; empty if the key is not set. */
     public List<String> texts(String key) {
-        return has(key) ? required(key, "a list of texts", () -> config.getStringList(key)) : List.of();
+        return has(key) ? required(key, "a list in square brackets", () -> config.getStringList(key)) : List.of();
     }
 
     /** A required path, relative to this file. */
