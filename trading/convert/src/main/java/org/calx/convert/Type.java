@@ -65,7 +65,8 @@ enum Type {
                     checked(text, words.contains(text), "is not one of " + words);
             };
         } catch (DateTimeException e) {
-            throw new ConversionException(this == DATE ? "is not a date" : "is not a time with an offset from UTC", e);
+            throw new ConversionException(
+                    this == DATE ? "is not a date such as 2026-12-31" : "is not a time with an offset from UTC", e);
         }
     }
 

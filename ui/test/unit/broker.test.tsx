@@ -1,0 +1,114 @@
+import { fireEvent, render, screen, within } from '@testing-library/react';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import type { Desk, Detail, Order } from '../../src/broker/api';
+import { BrokerPage } from '../../src/broker/BrokerPage';
+
+const KEY = 'operator:a-long-enough-secret';
+const order: Order = {
+  order_id: 1,
+  client: 'ann',
+  client_order_id: '<b>a/1</b>',
+  instrument: 'H100',
+  side: 'buy',
+  lots: 250,
+  strategy: 'sweep',
+  status: 'filled',
+  filled_lots: 250,
+  unknown_lots: 0,
+  average_price: 2.504,
+  reason: '',
+};
+const child = { type: 'immediate_or_cancel', status: 'done', price: 2.51, average_price: 2.5 };
+const detail: Detail = {
+  order,
+  children: [
+    { ...child, child_id: 2, venue: 'alpha', lots: 100, filled_lots: 100 },
+    { ...child, child_id: 3, venue: 'beta', lots: 120, filled_lots: 90 },
+    { ...child, child_id: 4, venue: 'alpha', lots: 60, filled_lots: 60 },
+  ],
+  decisions: [{ alternatives: [], excluded: [{ venue: 'gamma', reason: 'stale book' }] }],
+  costs: { shortfall_bps: 12.34, arrival_bps: 8, vwap_bps: -1, twap_bps: 0 },
+};
+const money = { cash: 1000, floating: 0, credit_line: 0, margin: 0, reserve: 0, available: 1000 };
+const desk: Desk = {
+  user: 'operator',
+  books: [{ instrument: 'H100', bids: [], asks: [{ venue: 'alpha', price: 2.5, net_price: 2.502, lots: 30 }] }],
+  orders: [],
+  accounts: ['house', 'ann'].map((client) => ({ ...money, client, frozen: client === 'ann' })),
+  routes: [
+    {
+      venue: 'gamma',
+      status: 'ready',
+      reason: '',
+      latency_ms: 40,
+      unknown_children: [],
+      listings: [{ instrument: 'H100', status: 'locked', reason: 'stale book', fill_rate: 1, position_lots: 0 }],
+      breaks: ['position H100 is 1 at the venue, and 0 at the broker'],
+    },
+  ],
+  venue_costs: [],
+};
+
+let sent: Record<string, unknown>[];
+
+function answer(path: string, request: RequestInit): [number, unknown] {
+  if ((request.headers as Record<string, string>).Authorization !== `Bearer ${KEY}`) {
+    return [401, { error: { message: 'the name or the secret is wrong' } }];
+  }
+  if (request.method === 'POST') {
+    sent.push(JSON.parse(request.body as string) as Record<string, unknown>);
+    return sent.at(-1)?.side === 'buy' ? [200, order] : [422, { error: { message: 'ann needs 5 USD more' } }];
+  }
+  const answers: Record<string, unknown> = {
+    '/api/desk': desk,
+    '/api/strategies': [{ name: 'sweep', parameters: [] }],
+    '/api/orders/%3Cb%3Ea%2F1%3C%2Fb%3E?client=ann': detail,
+  };
+  return [200, answers[path]];
+}
+
+beforeEach(() => {
+  sent = [];
+  sessionStorage.clear();
+  vi.stubGlobal('fetch', (path: string, request: RequestInit) => {
+    const [status, body] = answer(path, request);
+    return Promise.resolve(new Response(JSON.stringify(body), { status }));
+  });
+});
+afterEach(() => vi.unstubAllGlobals());
+
+const table = (name: string) => within(screen.getByRole('group', { name }));
+
+it("a link's key leaves the address bar, and an order shows its split and its costs", async () => {
+  location.hash = `key=${KEY}`;
+  render(<BrokerPage />);
+  fireEvent.click(await screen.findByRole('button', { name: 'Buy' }));
+  expect(location.hash).toBe('');
+  expect(sent).toMatchObject([{ client: 'ann', instrument: 'H100', lots: '250', limit_price: null }]);
+  await screen.findByText('12.3');
+  const split = screen.getAllByRole('progressbar').map((bar) => bar.parentElement?.textContent);
+  expect(split).toEqual(['alpha160', 'beta90']);
+  table('Child orders').getByText('90 / 120');
+  screen.getByText('gamma: stale book');
+});
+
+it('shows a locked route, a break, a frozen client and a rejection, also in Chinese', async () => {
+  location.hash = `key=${KEY}`;
+  render(<BrokerPage />);
+  fireEvent.click(await screen.findByRole('button', { name: 'Sell' }));
+  await screen.findByText('ann needs 5 USD more');
+  table('Routes').getByText('locked stale book');
+  table('Credit').getByText('frozen');
+  screen.getByText(/gamma: position H100 is 1/);
+  fireEvent.click(screen.getByRole('button', { name: '中文' }));
+  expect(screen.getByRole('heading', { level: 1 }).textContent).toBe('Calx · 经纪商');
+});
+
+it('a wrong secret shows the error and no desk', async () => {
+  render(<BrokerPage />);
+  fireEvent.change(screen.getByLabelText('Name'), { target: { value: 'ann' } });
+  fireEvent.change(screen.getByLabelText('Secret'), { target: { value: 'wrong' } });
+  fireEvent.submit(screen.getByLabelText('Name'));
+  await screen.findByText('the name or the secret is wrong');
+  expect(screen.queryByRole('main')).toBeNull();
+});
