@@ -45,13 +45,14 @@ final class ScalarPasses implements ScenarioPasses {
     }
 
     @Override
-    public long addOrderAndWorst(long[] totals, long[] losses, int offset, int sign, long lossAtOnce, long lots) {
+    public long addOrderAndWorst(
+            long[] totals, int at, long[] losses, int offset, int sign, long lossAtOnce, long lots) {
         long flip = sign >> 1;
         long atOnce = lossAtOnce - flip;
-        long worst = addFourAndWorst(totals, 0, losses, offset, flip, atOnce, lots);
-        worst = Math.max(worst, addFourAndWorst(totals, 4, losses, offset + 4, flip, atOnce, lots));
-        worst = Math.max(worst, addFourAndWorst(totals, 8, losses, offset + 8, flip, atOnce, lots));
-        return Math.max(worst, addFourAndWorst(totals, 12, losses, offset + 12, flip, atOnce, lots));
+        long worst = addFourAndWorst(totals, at, losses, offset, flip, atOnce, lots);
+        worst = Math.max(worst, addFourAndWorst(totals, at + 4, losses, offset + 4, flip, atOnce, lots));
+        worst = Math.max(worst, addFourAndWorst(totals, at + 8, losses, offset + 8, flip, atOnce, lots));
+        return Math.max(worst, addFourAndWorst(totals, at + 12, losses, offset + 12, flip, atOnce, lots));
     }
 
     private static long addFourAndWorst(

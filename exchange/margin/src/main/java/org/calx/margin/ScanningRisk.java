@@ -72,12 +72,13 @@ public final class ScanningRisk {
     /**
      * {@link #addOrder} and {@link #worstLoss} in one pass.
      *
-     * @param totals one vector of position losses and order losses together
+     * @param totals vectors of position losses and order losses together; this one begins at {@code at}
      */
     public static long addOrderAndWorstLoss(
-            long[] totals, long[] losses, int offset, int sign, long lossAtOnce, long lots) {
-        long atOnce = totals[AT_ONCE] += lots * Math.max(0, lossAtOnce);
-        return Math.max(Math.max(0, atOnce), PASSES.addOrderAndWorst(totals, losses, offset, sign, lossAtOnce, lots));
+            long[] totals, int at, long[] losses, int offset, int sign, long lossAtOnce, long lots) {
+        long atOnce = totals[at + AT_ONCE] += lots * Math.max(0, lossAtOnce);
+        return Math.max(
+                Math.max(0, atOnce), PASSES.addOrderAndWorst(totals, at, losses, offset, sign, lossAtOnce, lots));
     }
 
     /**

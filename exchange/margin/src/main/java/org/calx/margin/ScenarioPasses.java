@@ -26,9 +26,10 @@ public interface ScenarioPasses {
      *
      * @return its largest loss with the order, which may be a gain
      */
-    default long addOrderAndWorst(long[] totals, long[] losses, int offset, int sign, long lossAtOnce, long lots) {
-        addOrder(totals, 0, losses, offset, sign, lossAtOnce, lots);
-        return worst(ScanningRisk.NO_LOSSES, 0, totals, 0);
+    default long addOrderAndWorst(
+            long[] totals, int at, long[] losses, int offset, int sign, long lossAtOnce, long lots) {
+        addOrder(totals, at, losses, offset, sign, lossAtOnce, lots);
+        return worst(ScanningRisk.NO_LOSSES, 0, totals, at);
     }
 
     /** The largest sum of a position loss and an order loss, which may be a gain. */

@@ -49,8 +49,8 @@ class ScenarioPassesTest {
         vectors.addPosition(otherPositions, at, losses, offset, lots);
         assertThat(otherPositions).isEqualTo(positions);
         assertThat(vectors.worst(positions, at, orders, offset)).isEqualTo(scalar.worst(positions, at, orders, offset));
-        assertThat(vectors.addOrderAndWorst(otherOrders, losses, offset, sign, atOnce, lots))
-                .isEqualTo(scalar.addOrderAndWorst(orders, losses, offset, sign, atOnce, lots));
+        assertThat(vectors.addOrderAndWorst(otherOrders, at, losses, offset, sign, atOnce, lots))
+                .isEqualTo(scalar.addOrderAndWorst(orders, at, losses, offset, sign, atOnce, lots));
         assertThat(otherOrders).isEqualTo(orders);
     }
 }

@@ -68,9 +68,6 @@ final class MatchingBench implements Callable<Integer> {
     @Option(names = "--heap", description = "Heap of each process (default: ${DEFAULT-VALUE}).", defaultValue = "3g")
     private String heap;
 
-    @Option(names = "--small-pages", description = "On Linux, run both books without transparent huge pages.")
-    private boolean hasSmallPages;
-
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (forks < 1 || warmups < 0 || iterations < 1) {
@@ -115,16 +112,8 @@ final class MatchingBench implements Callable<Integer> {
     }
 
     private MatchingFork fork(String classPath, String book, Path decoded) throws IOException, InterruptedException {
-        List<String> options = new ArrayList<>(List.of("-Xms" + heap, "-Xmx" + heap, collector.flag));
-        if (asksForHugePages()) {
-            options.add("-XX:+UseTransparentHugePages");
-        }
+        List<String> options = List.of("-Xms" + heap, "-Xmx" + heap, collector.flag);
         return MatchingFork.run(options, classPath, book, decoded, warmups, iterations);
-    }
-
-    /** As a node with a large heap does. A million orders span more small pages than the processor can map at once. */
-    private boolean asksForHugePages() {
-        return !hasSmallPages && System.getProperty("os.name").equals("Linux");
     }
 
     private String peerClassPath() {
@@ -183,7 +172,6 @@ final class MatchingBench implements Callable<Integer> {
                                 .json()
                                 .put("collector", collector.name())
                                 .put("heap", heap)
-                                .put("pages", asksForHugePages() ? "huge" : "small")
                                 .put("forks", forks)
                                 .put("warmups", warmups)
                                 .put("iterations", iterations)

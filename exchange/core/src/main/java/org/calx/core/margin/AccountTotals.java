@@ -30,10 +30,7 @@ final class AccountTotals {
     private final long[] told;
     private final long[] highest;
 
-    /** The first touched one, or {@link #UNTOUCHED}. Most commands touch no other. */
-    private int firstTouched;
-
-    /** The later ones in a ring that begins and ends at {@link #HEAD}; {@link #UNTOUCHED} for the others. */
+    /** The touched ones in a ring that begins and ends at {@link #HEAD}; {@link #UNTOUCHED} for the others. */
     private final int[] nextTouched;
 
     private int lastTouched = HEAD;
@@ -88,16 +85,13 @@ final class AccountTotals {
 
     /** Whether the requirement may be another than the one last told. */
     boolean isTouched(int accountId, Currency currency) {
-        int index = index(accountId, currency);
-        return firstTouched != UNTOUCHED && (index == firstTouched || nextTouched[index] != UNTOUCHED);
+        return nextTouched[index(accountId, currency)] != UNTOUCHED;
     }
 
     /** Remembers that the account's requirement in the currency may have changed. */
     void touch(int accountId, Currency currency) {
         int index = index(accountId, currency);
-        if (firstTouched == UNTOUCHED) {
-            firstTouched = index;
-        } else if (index != firstTouched && nextTouched[index] == UNTOUCHED) {
+        if (nextTouched[index] == UNTOUCHED) {
             nextTouched[index] = HEAD;
             nextTouched[lastTouched] = index;
             lastTouched = index;
@@ -106,9 +100,6 @@ final class AccountTotals {
 
     /** Shows what was touched, in the order in which it was. */
     void forEachTouched(ObjIntConsumer<Currency> visitor) {
-        if (firstTouched != UNTOUCHED) {
-            visitor.accept(Currency.of(firstTouched & CURRENCY_MASK), firstTouched >> CURRENCY_BITS);
-        }
         for (int index = nextTouched[HEAD]; index != HEAD; index = nextTouched[index]) {
             visitor.accept(Currency.of(index & CURRENCY_MASK), index >> CURRENCY_BITS);
         }
@@ -116,46 +107,35 @@ final class AccountTotals {
 
     /** Tells of each touched requirement that is not the one last told, and forgets what was touched. Stale ones are told when revalued. */
     void tell(Requirements requirements, StaleAccounts stale, ExchangeEvents events) {
-        // The first outside the loop, which costs more to enter than most commands have to do in it.
-        if (firstTouched != UNTOUCHED) {
-            emit(takeTouched(), requirements, stale, events);
-        }
-        while (firstTouched != UNTOUCHED) {
-            emit(takeTouched(), requirements, stale, events);
-        }
-    }
-
-    private void emit(int index, Requirements requirements, StaleAccounts stale, ExchangeEvents events) {
-        int accountId = index >> CURRENCY_BITS;
-        if (stale.has(accountId)) {
-            return;
-        }
-        Currency currency = Currency.of(index & CURRENCY_MASK);
-        long requirement = requirements.countMicros(accountId, currency);
-        if (requirement != told[index]) {
-            told[index] = requirement;
-            events.requirementChanged(accountId, currency, requirement);
+        while (lastTouched != HEAD) {
+            int index = takeTouched();
+            int accountId = index >> CURRENCY_BITS;
+            if (stale.has(accountId)) {
+                continue;
+            }
+            Currency currency = Currency.of(index & CURRENCY_MASK);
+            long requirement = requirements.countMicros(accountId, currency);
+            if (requirement != told[index]) {
+                told[index] = requirement;
+                events.requirementChanged(accountId, currency, requirement);
+            }
         }
     }
 
     /** Takes what is required now as told and forgets what was touched. */
     void acknowledge(Requirements requirements) {
-        while (firstTouched != UNTOUCHED) {
+        while (lastTouched != HEAD) {
             int index = takeTouched();
             told[index] = requirements.countMicros(index >> CURRENCY_BITS, Currency.of(index & CURRENCY_MASK));
         }
     }
 
-    /** Takes the first one; the next moves up from the ring. */
+    /** Takes the first one out of the ring. */
     private int takeTouched() {
-        int index = firstTouched;
-        firstTouched = UNTOUCHED;
-        if (lastTouched != HEAD) {
-            firstTouched = nextTouched[HEAD];
-            nextTouched[HEAD] = nextTouched[firstTouched];
-            nextTouched[firstTouched] = UNTOUCHED;
-            lastTouched = firstTouched == lastTouched ? HEAD : lastTouched;
-        }
+        int index = nextTouched[HEAD];
+        nextTouched[HEAD] = nextTouched[index];
+        nextTouched[index] = UNTOUCHED;
+        lastTouched = index == lastTouched ? HEAD : lastTouched;
         return index;
     }
 

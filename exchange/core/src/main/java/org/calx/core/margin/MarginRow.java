@@ -1,10 +1,9 @@
 package org.calx.core.margin;
 
 import org.calx.core.reference.Product;
-import org.calx.margin.ScanningRisk;
 import org.calx.model.Currency;
 
-/** An account in a product: all that {@link MarginTable} has of it, so that an order finds it at one look. */
+/** An account in a product: all that {@link MarginTable} has of it but the vector, so that an order finds it at one look. */
 final class MarginRow {
     static final long UNKNOWN = -1;
 
@@ -26,18 +25,13 @@ final class MarginRow {
     long largest;
     boolean isUpperBound;
 
-    /** What its positions and orders together lose in each row of scanning risk. By a percentage only the row at once is kept. */
-    final long[] losses = new long[ScanningRisk.ROWS];
-
-    /** The worst of them, or {@link #UNKNOWN}. */
+    /** The worst loss in its vector, or {@link #UNKNOWN}. */
     long worstLoss;
 
-    // Sums over its months by a percentage, micros: of PercentMargins.
+    // Of PercentMargins, whose sums are an object of their own to keep other rows small.
     boolean isPercent;
     boolean isPercentSummed;
-    long percentLongs;
-    long percentShorts;
-    long percentBeside;
+    PercentMargins.Sums percentSums;
 
     // What it comes to, micros, unless it is stale.
     long requirement;

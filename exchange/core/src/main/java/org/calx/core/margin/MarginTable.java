@@ -25,6 +25,10 @@ final class MarginTable {
 
     private final Positions positions;
     private final MarginRows rows;
+
+    /** Each row's vector. They are not in the rows, because settlement reads every holder's row and no vector. */
+    private long[] totals = new long[INITIAL_ROWS * ScanningRisk.ROWS];
+
     private final SpreadBoxes boxes = new SpreadBoxes(INITIAL_ROWS);
     private final Reaches reaches;
     private final PriceRisks risks;
@@ -57,7 +61,10 @@ final class MarginTable {
             return row;
         }
         row = rows.add(accountId, productId);
-        boxes.makeRoomFor(row);
+        if (at(row) == totals.length) {
+            boxes.grow(2 * row);
+            totals = Arrays.copyOf(totals, at(2 * row));
+        }
         keep(rows.get(row));
         return row;
     }
@@ -117,7 +124,7 @@ final class MarginTable {
 
     /** Makes the vector zero. */
     void clearLosses(int row) {
-        Arrays.fill(rows.get(row).losses, 0);
+        Arrays.fill(totals, at(row), at(row + 1), 0);
         risks.clearLosses(row);
         policies.clear(row);
         invalidate(row);
@@ -129,7 +136,7 @@ final class MarginTable {
             risks.addPosition(row.number, losses, offset, lots);
         }
         if (!row.isPercent) {
-            ScanningRisk.addPosition(row.losses, 0, losses, offset, lots);
+            ScanningRisk.addPosition(totals, at(row.number), losses, offset, lots);
         }
         invalidate(row);
     }
@@ -143,19 +150,20 @@ final class MarginTable {
             takeOverPreview(row);
         } else {
             row.stale = true;
-            row.worstLoss = ScanningRisk.addOrderAndWorstLoss(row.losses, losses, offset, sign, lossAtOnce, lots);
+            row.worstLoss =
+                    ScanningRisk.addOrderAndWorstLoss(totals, at(row.number), losses, offset, sign, lossAtOnce, lots);
         }
         preview.forget();
     }
 
     /** The same in a row by a percentage, which has no scenarios. */
     void addAtOnce(MarginRow row, long lossAtOnce, long lots) {
-        row.losses[ScanningRisk.AT_ONCE] += lots * Math.max(0, lossAtOnce);
+        totals[at(row.number) + ScanningRisk.AT_ONCE] += lots * Math.max(0, lossAtOnce);
         invalidate(row);
     }
 
     private void takeOverPreview(MarginRow row) {
-        System.arraycopy(preview.losses, 0, row.losses, 0, ScanningRisk.ROWS);
+        System.arraycopy(preview.losses, 0, totals, at(row.number), ScanningRisk.ROWS);
         row.worstLoss = preview.worstLossMicros;
         row.requirement = preview.requirementMicros;
         row.stale = preview.requirementMicros == OrderPreview.UNKNOWN && !row.isBoxed;
@@ -165,21 +173,20 @@ final class MarginTable {
 
     /** Takes out what two orders add too much of which one cancels the other, or with a sign of −1 puts it back. */
     void addPair(int row, long[] losses, int offset, long[] pair, int sign) {
-        ScanningRisk.addPair(rows.get(row).losses, 0, losses, offset, pair, sign);
+        ScanningRisk.addPair(totals, at(row), losses, offset, pair, sign);
         invalidate(row);
     }
 
     /** Takes out what the two legs of orders in spreads add too much, or puts it back with negative lots. */
     void addSpread(int row, long[] losses, int[] offsets, int sign, long firstAtOnce, long secondAtOnce, long lots) {
-        ScanningRisk.addSpread(
-                rows.get(row).losses, 0, losses, offsets[0], offsets[1], sign, firstAtOnce, secondAtOnce, lots);
+        ScanningRisk.addSpread(totals, at(row), losses, offsets[0], offsets[1], sign, firstAtOnce, secondAtOnce, lots);
         invalidate(row);
     }
 
     /** Takes out what the orders of a quote group add beyond its cap, or with a sign of −1 puts it back. */
     void takeOut(int row, QuoteSum sum, int sign) {
         for (int s = 0; s < ScanningRisk.ROWS; s++) {
-            rows.get(row).losses[s] -= sign * sum.excessMicros(s);
+            totals[at(row) + s] -= sign * sum.excessMicros(s);
         }
         policies.options().takeOut(row, sign * sum.moreThanAtOnceMicros());
         invalidate(row);
@@ -278,9 +285,9 @@ final class MarginTable {
         }
     }
 
-    private static long worstLoss(MarginRow row) {
+    private long worstLoss(MarginRow row) {
         if (row.worstLoss == MarginRow.UNKNOWN) {
-            row.worstLoss = ScanningRisk.worstLoss(NO_LOSSES, row.losses, 0);
+            row.worstLoss = Math.max(Math.max(0, atOnceMicros(row.number)), worstScenarioMicros(row.number));
         }
         return row.worstLoss;
     }
@@ -296,12 +303,12 @@ final class MarginTable {
 
     /** What the row's orders may lose at once. */
     long atOnceMicros(int row) {
-        return rows.get(row).losses[ScanningRisk.AT_ONCE];
+        return totals[at(row) + ScanningRisk.AT_ONCE];
     }
 
     /** The row's worst loss over the scenarios alone. */
     long worstScenarioMicros(int row) {
-        return ScanningRisk.worstScenario(NO_LOSSES, 0, rows.get(row).losses, 0);
+        return ScanningRisk.worstScenario(NO_LOSSES, 0, totals, at(row));
     }
 
     /** The same with the order of {@link #scanningWithMicros}, which must have been asked just before. */
@@ -314,8 +321,8 @@ final class MarginTable {
      * {@link #noteRequirementWith} is computed again.
      */
     long scanningWithMicros(int row, long[] losses, int offset, int sign, long lossAtOnce, long lots) {
-        long scanning = ScanningRisk.worstLossWith(
-                NO_LOSSES, rows.get(row).losses, 0, losses, offset, sign, lossAtOnce, lots, preview.losses);
+        System.arraycopy(totals, at(row), preview.losses, 0, ScanningRisk.ROWS);
+        long scanning = ScanningRisk.addOrderAndWorstLoss(preview.losses, 0, losses, offset, sign, lossAtOnce, lots);
         preview.set(row, offset, sign, lossAtOnce, lots, scanning);
         boxes.forgetWith();
         risks.forgetWith();
@@ -375,6 +382,11 @@ final class MarginTable {
 
     /** What the row loses in a row of scanning risk. */
     long lossMicros(int row, int scenario) {
-        return rows.get(row).losses[scenario];
+        return totals[at(row) + scenario];
+    }
+
+    /** Where a row's vector begins. By a percentage only its loss at once is kept. */
+    private static int at(int row) {
+        return row * ScanningRisk.ROWS;
     }
 }

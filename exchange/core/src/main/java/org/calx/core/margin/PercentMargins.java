@@ -29,6 +29,13 @@ final class PercentMargins {
 
     private long[] fields = new long[STRIDE];
 
+    /** Sums over the months of a margin row, micros. */
+    static final class Sums {
+        private long longs;
+        private long shorts;
+        private long beside;
+    }
+
     PercentMargins(Instruments instruments, Accounts accounts, Positions positions, MarginTable table) {
         this.instruments = instruments;
         this.accounts = accounts;
@@ -84,6 +91,9 @@ final class PercentMargins {
 
     /** @param heldMicros the margin of the position's lots, with their sign */
     private void recount(MarginRow row, int at, int instrumentId, long heldMicros) {
+        if (!row.isPercentSummed) {
+            return;
+        }
         long asLong = Math.max(fields[at + ORDERS_AT_ONCE], fields[at + ORDERS_LONG] + heldMicros);
         long asShort = Math.max(fields[at + ORDERS_AT_ONCE], fields[at + ORDERS_SHORT] - heldMicros);
         long wasLong = fields[at + COUNTED_LONG];
@@ -92,10 +102,10 @@ final class PercentMargins {
         fields[at + COUNTED_SHORT] = asShort;
         if (isBeside(row.product, instrumentId)) {
             long more = Math.max(asLong, asShort) - Math.max(wasLong, wasShort);
-            row.percentBeside = Math.addExact(row.percentBeside, more);
+            row.percentSums.beside = Math.addExact(row.percentSums.beside, more);
         } else {
-            row.percentLongs = Math.addExact(row.percentLongs, asLong - wasLong);
-            row.percentShorts = Math.addExact(row.percentShorts, asShort - wasShort);
+            row.percentSums.longs = Math.addExact(row.percentSums.longs, asLong - wasLong);
+            row.percentSums.shorts = Math.addExact(row.percentSums.shorts, asShort - wasShort);
         }
     }
 
@@ -110,13 +120,17 @@ final class PercentMargins {
         if (!row.isPercentSummed) {
             sum(row);
         }
-        return Math.addExact(Math.max(row.percentLongs, row.percentShorts), row.percentBeside);
+        return Math.addExact(Math.max(row.percentSums.longs, row.percentSums.shorts), row.percentSums.beside);
     }
 
     private void sum(MarginRow row) {
-        row.percentLongs = 0;
-        row.percentShorts = 0;
-        row.percentBeside = 0;
+        if (row.percentSums == null) {
+            row.percentSums = new Sums();
+        }
+        row.isPercentSummed = true;
+        row.percentSums.longs = 0;
+        row.percentSums.shorts = 0;
+        row.percentSums.beside = 0;
         for (int position = row.firstPosition;
                 position != Positions.NONE;
                 position = positions.nextOfMargin(position)) {
@@ -125,7 +139,6 @@ final class PercentMargins {
             fields[at + COUNTED_SHORT] = 0;
             recount(row, position, positions.instrumentId(position));
         }
-        row.isPercentSummed = true;
     }
 
     /** What it would require with one more order. @param number of the row, which may be {@link MarginTable#NONE} */
@@ -146,8 +159,8 @@ final class PercentMargins {
         if (isBeside(instruments.row(instrumentId).product(), instrumentId)) {
             return Math.addExact(required, Math.max(asLong, asShort) - Math.max(wasLong, wasShort));
         }
-        long longs = Math.addExact(row.percentLongs, asLong - wasLong);
-        long shorts = Math.addExact(row.percentShorts, asShort - wasShort);
-        return Math.addExact(Math.max(longs, shorts), row.percentBeside);
+        long longs = Math.addExact(row.percentSums.longs, asLong - wasLong);
+        long shorts = Math.addExact(row.percentSums.shorts, asShort - wasShort);
+        return Math.addExact(Math.max(longs, shorts), row.percentSums.beside);
     }
 }

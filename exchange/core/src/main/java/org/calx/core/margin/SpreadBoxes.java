@@ -28,12 +28,9 @@ final class SpreadBoxes {
         stale = new boolean[rows];
     }
 
-    /** Makes room for the next new row. */
-    void makeRoomFor(int row) {
-        if (row < stale.length) {
-            return;
-        }
-        stale = Arrays.copyOf(stale, 2 * row);
+    /** Makes room for so many rows. */
+    void grow(int rows) {
+        stale = Arrays.copyOf(stale, rows);
         if (deltas.length != 0) {
             makeRoom();
         }
