@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Day-ahead prices from factors that are known a day ahead: the mean of lassos and neural networks, which see the prices on different
+ * Day-ahead prices from factors that are known a day ahead: the trimmed mean of lassos and neural networks, which see the prices on different
  * scales and with different memories. It is bound to one series, and passes through it once; each forecast uses only the values before it.
  */
 public final class DayAhead implements Forecaster {
@@ -89,13 +89,25 @@ public final class DayAhead implements Forecaster {
         }
         List<DayModel> models = models(prices, known);
         for (int day = Math.max(MIN_DAYS, last - days); day <= last; day++) {
-            double[] mean = new double[HOURS];
+            List<double[]> members = new ArrayList<>();
             for (DayModel model : models) {
-                double[] one = model.forecast(day);
-                Arrays.setAll(mean, hour -> mean[hour] + one[hour] / models.size());
+                members.add(model.forecast(day));
             }
+            double[] mean = new double[HOURS];
+            Arrays.setAll(mean, hour -> trimmedMean(members, hour));
             forecasts.put(firstHour + day * HOURS, mean);
         }
+    }
+
+    /** Without the highest and the lowest, since a member can go far astray after a spike. */
+    private static double trimmedMean(List<double[]> members, int hour) {
+        return members.stream()
+                .mapToDouble(member -> member[hour])
+                .sorted()
+                .skip(1)
+                .limit(members.size() - 2)
+                .average()
+                .orElseThrow();
     }
 
     /** Chosen on the year before the test period of the EPF benchmark. */
@@ -106,9 +118,9 @@ public final class DayAhead implements Forecaster {
                 new OnlineLasso(weekly, 500, 0.6),
                 new OnlineLasso(yearly, 500, 0.7),
                 new OnlineLasso(new DayRows(prices, factors, 56, 56), 45, 0.7),
-                new HourlyNetwork(new DayRows(prices, factors, 1, 28), 1),
-                new HourlyNetwork(weekly, 2),
-                new HourlyNetwork(yearly, 3),
-                new HourlyNetwork(new DayRows(prices, factors, 7, 364), 4));
+                new HourlyNetwork(new DayRows(prices, factors, 1, 28), 0.3f, 1),
+                new HourlyNetwork(weekly, 0.3f, 2),
+                new HourlyNetwork(yearly, 0.3f, 3),
+                new HourlyNetwork(yearly, 0.15f, 3));
     }
 }

@@ -16,9 +16,6 @@ final class HourlyNetwork implements DayModel {
     private static final float FIRST_RATE = 0.003f;
     private static final float DAILY_RATE = 0.0015f;
 
-    /** The width of the uniform noise on the inputs, which keeps the network from memorising days. */
-    private static final float NOISE = 0.3f;
-
     private static final double RECENT_SHARE = 0.35;
     private static final double RECENT_MEAN_DAYS = 90;
 
@@ -26,12 +23,15 @@ final class HourlyNetwork implements DayModel {
     private static final float PERSISTENCE = 0.5f;
 
     private final DayRows rows;
+    private final float noise;
     private final SplittableRandom random;
     private final Perceptron network;
     private final List<float[][]> inputs = new ArrayList<>();
     private final List<double[]> targets = new ArrayList<>();
 
-    HourlyNetwork(DayRows rows, long seed) {
+    /** @param noise the width of the uniform noise on the inputs, which keeps the network from memorising days */
+    HourlyNetwork(DayRows rows, float noise, long seed) {
+        this.noise = noise;
         this.rows = rows;
         random = new SplittableRandom(seed);
         network = new Perceptron(rows.hourly(DayRows.FIRST_DAY)[0].length, random);
@@ -55,7 +55,7 @@ final class HourlyNetwork implements DayModel {
             int hour = random.nextInt(HOURS);
             float[] row = inputs.get(past)[hour];
             for (int at = 0; at < row.length; at++) {
-                noisy[at] = at < continuous ? row[at] + NOISE * (random.nextFloat() - 0.5f) : row[at];
+                noisy[at] = at < continuous ? row[at] + noise * (random.nextFloat() - 0.5f) : row[at];
             }
             network.train(
                     noisy, (float) targets.get(past)[hour] - PERSISTENCE * row[0], isFirst ? FIRST_RATE : DAILY_RATE);

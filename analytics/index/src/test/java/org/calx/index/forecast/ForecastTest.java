@@ -143,8 +143,16 @@ class ForecastTest {
     @ValueSource(strings = {"BE", "DE", "NP", "PJM"})
     void theCombinationBeatsTheSeasonalNaiveAtEveryHourOfEveryMarket(String market) {
         double[] values = hours(market);
-        assertEveryHourIsBetter(market, values);
-        assertEveryHourIsBetter(market, Arrays.copyOf(values, values.length - 182 * 24));
+        // One for both: it keeps its forecasts, and the later half year needs 84 of the earlier one's.
+        Forecaster combination = new ShrunkCombination(
+                List.of(
+                        RidgeRegression.seasonal(24, false),
+                        RidgeRegression.seasonal(24, true),
+                        new BoostedTrees(24, Factors.NONE)),
+                24,
+                7);
+        assertEveryHourIsBetter(market, combination, Arrays.copyOf(values, values.length - 182 * 24));
+        assertEveryHourIsBetter(market, combination, values);
     }
 
     /** The prices of a market's hours, years of them: the file is read once. */
@@ -155,14 +163,7 @@ class ForecastTest {
         return markets.get(market).values();
     }
 
-    private static void assertEveryHourIsBetter(String market, double[] values) {
-        Forecaster combination = new ShrunkCombination(
-                List.of(
-                        RidgeRegression.seasonal(24, false),
-                        RidgeRegression.seasonal(24, true),
-                        new BoostedTrees(24, Factors.NONE)),
-                24,
-                7);
+    private static void assertEveryHourIsBetter(String market, Forecaster combination, double[] values) {
         WalkForward walk = WalkForward.run(values, List.of(new SeasonalNaive(24), combination), 24, 24, 182);
         double ours = 0;
         double theirs = 0;
