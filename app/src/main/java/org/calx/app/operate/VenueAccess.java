@@ -17,6 +17,7 @@ import org.calx.lab.demo.DemoKeys;
 import org.calx.lab.demo.DemoRoster;
 import org.calx.venue.Deployment;
 import org.calx.venue.SenderLock;
+import org.calx.venue.SiteState;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueSender;
 
@@ -43,6 +44,7 @@ public record VenueAccess(List<MemberAddress> members, String host, Path folder,
 
     /** One of the senders of the venue in a folder. @throws UserError if no node answers, which is quicker than a timeout */
     public static VenueAccess ofVenue(VenueFolder venue, VenueSender sender) {
+        SiteState.refuseStandby(venue);
         Deployment deployment = Deployment.inForce(venue);
         if (!deployment.isRunning()) {
             throw new UserError(

@@ -186,9 +186,14 @@ public final class SiteCommand {
 
     @Command(name = "unfence", description = "Resume a primary that was suspended for a promotion that did not happen.")
     static final class Unfence extends OnFolder {
+        @Option(
+                names = "--force",
+                description = "Go on although the other site does not answer. Be sure that it has not been promoted.")
+        private boolean force;
+
         @Override
         public Integer call() {
-            Promotion.unfence(folder());
+            Promotion.unfence(folder(), force);
             System.out.println("The fence is lifted on this machine.");
             return ExitCode.OK;
         }

@@ -119,6 +119,8 @@ public final class LogCopy implements AutoCloseable {
                 .clusterBackupResponseTimeoutNs(RESPONSE_TIMEOUT.toNanos())
                 .clusterBackupCoolDownIntervalNs(COOL_DOWN.toNanos())
                 .idleStrategySupplier(() -> new SleepingMillisIdleStrategy(4))
+                .eventsListener(new NewerSnapshots(
+                        StoredLog.read(folder.cluster(), archive).replayFrom(0)))
                 .errorHandler(this::onError)
                 .terminationHook(() -> failure = new IllegalStateException("ClusterBackup has stopped: " + lastError)));
     }

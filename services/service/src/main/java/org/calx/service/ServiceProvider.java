@@ -9,6 +9,7 @@ import org.calx.app.config.ConfigFile;
 import org.calx.model.Privilege;
 import org.calx.model.SenderRole;
 import org.calx.service.method.ServiceApi;
+import org.calx.service.store.Transaction;
 import org.calx.view.Detail;
 
 /**
@@ -62,6 +63,12 @@ public interface ServiceProvider {
     default List<String> migrations() {
         return List.of();
     }
+
+    /**
+     * Changes a store that may lack the service's last work, after a restore or a promotion with a loss. A service that acts outside the
+     * venue holds back here what it may have done already. It may be called twice, and the store may lack later migrations.
+     */
+    default void afterLoss(Transaction sql) {}
 
     /**
      * Builds the service, before it is active.

@@ -41,10 +41,7 @@ public final class SiteStart {
      * @throws UserError if this site is fenced
      */
     public boolean awaitPrimary(boolean alone) {
-        boolean isStandby = SiteState.read(folder)
-                .filter(state -> state.role() != SiteState.Role.PRIMARY)
-                .isPresent();
-        if (isStandby) {
+        if (SiteState.isStandby(folder)) {
             return follow(Sites.require(folder));
         }
         Optional<Sites> sites = Sites.read(folder);

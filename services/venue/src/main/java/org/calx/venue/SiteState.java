@@ -54,6 +54,19 @@ public record SiteState(String name, Role role, long epoch, Other other, long fo
         return read(folder).orElseGet(() -> new SiteState(sites.self().name(), Role.PRIMARY, 0, Other.IDLE, 0, "-"));
     }
 
+    /** Whether a folder is a standby's, whose copy is not a venue until its promotion has finished. */
+    public static boolean isStandby(VenueFolder folder) {
+        return read(folder).filter(state -> state.role != Role.PRIMARY).isPresent();
+    }
+
+    /** @throws UserError if the folder {@link #isStandby} */
+    public static void refuseStandby(VenueFolder folder) {
+        if (isStandby(folder)) {
+            throw new UserError(
+                    ExitCode.CONFLICT, folder.path() + " is a standby's folder; run this at the primary site");
+        }
+    }
+
     static Path file(VenueFolder folder) {
         return folder.path().resolve(FILE);
     }

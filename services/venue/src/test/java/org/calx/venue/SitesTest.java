@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +18,8 @@ import org.calx.app.ops.OpsServer;
 import org.calx.cluster.Fence;
 import org.calx.service.supervisor.FreePorts;
 import org.calx.testkit.process.Poll;
+import org.calx.venue.backup.Backup;
+import org.calx.venue.site.Promotion;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -117,6 +121,36 @@ class SitesTest {
         }
         assertThat(Fence.in(folder.nodeData(0))).contains(new Fence(Fence.Stage.STOP, 77, "00000000000000ab"));
         assertThatThrownBy(() -> start().awaitPrimary(true)).hasMessageContaining("fenced");
+    }
+
+    @Test
+    void aSuspendedPrimaryWhoseStandbyIsLostResumesOnlyByForce() throws IOException {
+        Path node = Files.createDirectories(folder.nodeData(0));
+        Fence.of(Fence.Stage.SUSPEND).write(node);
+        assertThatThrownBy(() -> Promotion.unfence(folder, false)).hasMessageContaining("--force");
+        try (var _ = answering(
+                new SiteState("west", SiteState.Role.PRIMARY, 1, SiteState.Other.IDLE, 7, "-").fields(folder))) {
+            assertThatThrownBy(() -> Promotion.unfence(folder, true)).hasMessageContaining("has been promoted");
+        }
+        Promotion.unfence(folder, true);
+        assertThat(Fence.in(node)).isEmpty();
+
+        Fence.of(Fence.Stage.STOP).write(node);
+        assertThatThrownBy(() -> Promotion.unfence(folder, true)).hasMessageContaining("has been promoted");
+    }
+
+    @Test
+    void aStandbyIsNotBackedUpAndTakesOnePromotionAtATime() throws IOException {
+        new SiteState("west", SiteState.Role.STANDBY, 0, SiteState.Other.IDLE, 0, "-").save(folder);
+        assertThatThrownBy(() -> Backup.write(folder, folder.path().resolveSibling("copy.zip")))
+                .hasMessageContaining("run this at the primary");
+
+        Path file = Files.createDirectories(folder.site()).resolve("promotion.lock");
+        try (FileChannel first = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                var _ = first.lock()) {
+            assertThatThrownBy(() -> new Promotion(folder, notices::add).run(true))
+                    .hasMessageContaining("another calx site promote");
+        }
     }
 
     private SiteStart start() {

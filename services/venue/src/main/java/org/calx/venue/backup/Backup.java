@@ -34,6 +34,7 @@ import org.calx.service.store.Snapshot;
 import org.calx.service.store.Store;
 import org.calx.service.store.StoreException;
 import org.calx.venue.RegisteredService;
+import org.calx.venue.SiteState;
 import org.calx.venue.VenueFile;
 import org.calx.venue.VenueFolder;
 import tools.jackson.databind.json.JsonMapper;
@@ -67,6 +68,7 @@ public final class Backup {
      * @throws UserError if the file exists or is inside the venue's folder, or a part of the venue cannot be read
      */
     public static Manifest write(VenueFolder folder, Path out) {
+        SiteState.refuseStandby(folder);
         if (Files.exists(out)) {
             throw new UserError(ExitCode.CONFLICT, "--out: " + out + " exists; choose a new name");
         }

@@ -178,7 +178,7 @@ public final class Restore {
             locations.put(service, location);
         }
         for (Map.Entry<String, String> store : locations.entrySet()) {
-            installStore(copyOf(unpacked, store.getKey()), store.getKey(), store.getValue());
+            installStore(copyOf(unpacked, store.getKey()), store.getKey(), store.getValue(), true);
         }
     }
 
@@ -226,11 +226,22 @@ public final class Restore {
         }
     }
 
-    /** Makes a SQLite copy a service's store. The copy may be moved. */
-    public static void installStore(Path copy, String service, String location) throws IOException {
+    /**
+     * Makes a SQLite copy a service's store. The copy may be moved.
+     *
+     * @param mayBeBehind whether the service may have worked on after the copy was taken
+     */
+    public static void installStore(Path copy, String service, String location, boolean mayBeBehind)
+            throws IOException {
         try (Store store = Store.sqlite(copy)) {
             // A standby of the original must not take this store for the one that it follows.
             ChangeLog.remove(store);
+            ServiceProvider.named(service)
+                    .filter(_ -> mayBeBehind)
+                    .ifPresent(provider -> store.transact(sql -> {
+                        provider.afterLoss(sql);
+                        return null;
+                    }));
         }
         if (!Store.isUrl(location) && !Files.exists(Path.of(location))) {
             Files.createDirectories(Path.of(location).getParent());

@@ -2,9 +2,12 @@ package org.calx.venue.site;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,6 +37,7 @@ import org.calx.venue.VenueFile;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueProcess;
 import org.calx.venue.backup.Restore;
+import tools.jackson.databind.JsonNode;
 
 /** Makes a standby the primary. If it is interrupted, running it again goes on where it was. */
 public final class Promotion {
@@ -68,11 +72,33 @@ public final class Promotion {
      * @throws UserError if it cannot be done; the message says whether the old site still runs
      */
     public PromotionReport run(boolean force) {
+        if (!SiteState.isStandby(folder)) {
+            throw new UserError(
+                    ExitCode.CONFLICT,
+                    "site " + sites.self().name() + " is no standby; promote takes the standby's folder");
+        }
+        // A second promotion that outlasted the first would cut the open venue's log back to the fork.
+        try (FileChannel lock = FileChannel.open(
+                CutStore.createPrivate(folder.site()).resolve("promotion.lock"),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE)) {
+            if (lock.tryLock() == null) {
+                throw new OverlappingFileLockException();
+            }
+            return runAlone(force);
+        } catch (OverlappingFileLockException e) {
+            throw new UserError(ExitCode.CONFLICT, "another calx site promote is at work on " + folder.path(), e);
+        } catch (IOException e) {
+            throw new UserError(ExitCode.FAILED, folder.site() + " cannot be written: " + e, e);
+        }
+    }
+
+    private PromotionReport runAlone(boolean force) {
         SiteState state = SiteState.of(folder, sites);
         OldSite old = new OldSite(folder, sites.other(), state.epoch());
         if (state.role() != SiteState.Role.PROMOTING) {
             SiteReport.requireRole(folder, sites, SiteState.Role.STANDBY);
-            checkFolder();
+            checkFolder(folder);
             boolean isFenced = suspend(old, force);
             state = state.with(SiteState.Role.PROMOTING)
                     .with(isFenced ? SiteState.Other.IDLE : SiteState.Other.UNFENCED);
@@ -93,8 +119,14 @@ public final class Promotion {
                 decision = decide(log, applied);
                 log.truncate(decision.fork());
             }
-            install(VenueFile.read(folder), applied.cut());
-            return finish(state, old, applied, decision);
+            // A fence in the copy proves nothing by itself: it may be an earlier one, which was lifted.
+            boolean isAtEnd =
+                    state.other() == SiteState.Other.IDLE && decision.fork().hasFence() && !applied.hasDiverged();
+            install(
+                    VenueFile.read(folder),
+                    applied.cut(),
+                    !isAtEnd || !applied.cut().isFinal());
+            return finish(state, old, applied, decision, isAtEnd);
         } catch (IOException | IllegalStateException e) {
             throw new UserError(
                     ExitCode.FAILED,
@@ -104,8 +136,9 @@ public final class Promotion {
     }
 
     /** Finds what would keep the venue closed while the old site is still untouched. */
-    private void checkFolder() {
-        CutStore.Applied applied = copies.applied()
+    static void checkFolder(VenueFolder folder) {
+        CutStore.Applied applied = new CutStore(folder)
+                .applied()
                 .orElseThrow(() -> new UserError(
                         ExitCode.CONFLICT,
                         "this standby has no copy of the stores and keys yet; see calx site status"));
@@ -119,21 +152,22 @@ public final class Promotion {
     /** @return whether the old site takes no commands any more */
     private boolean suspend(OldSite old, boolean force) {
         String name = "site " + old.site().name();
+        SiteReport report = SiteReport.of(folder);
+        String age = " The copy here is " + report.lagMs() / 1_000 + " s old.";
         if (!old.canBeFenced()) {
             require(
                     force,
                     name + " cannot be fenced: a majority of its nodes does not answer. It may still be trading."
-                            + " Cut it off from customers or switch it off, then run again with --force");
+                            + " Cut it off from customers or switch it off, then run again with --force." + age);
             return false;
         }
-        SiteReport report = SiteReport.of(folder);
         // One that is only slow catches up once the primary is suspended.
         boolean isFollowing = report.problem() == null
                 || Follower.BEHIND.equals(report.problem()) && report.lagMs() < CATCH_UP.toMillis() / 2;
         require(
                 force || isFollowing,
                 name + " still runs, and this standby is not up to date: " + report.problem()
-                        + ". Wait, or accept a loss with --force");
+                        + ". Wait, or accept a loss with --force." + age);
         if (!old.fence(Fence.of(Fence.Stage.SUSPEND))) {
             require(force, name + " stopped answering while it was being fenced; run again, or with --force");
             return false;
@@ -187,11 +221,11 @@ public final class Promotion {
         return folder.site().resolve("dropped.jsonl");
     }
 
-    private void install(VenueDefinition venue, Cut cut) throws IOException {
+    private void install(VenueDefinition venue, Cut cut, boolean mayBeBehind) throws IOException {
         for (RegisteredService service : venue.services()) {
             Path copy = copies.copyOf(service.name());
             if (cut.stores().containsKey(service.name()) && Files.exists(copy)) {
-                Restore.installStore(copy, service.name(), service.store().orElseThrow());
+                Restore.installStore(copy, service.name(), service.store().orElseThrow(), mayBeBehind);
                 Files.deleteIfExists(copy);
             }
         }
@@ -211,7 +245,8 @@ public final class Promotion {
         }
     }
 
-    private PromotionReport finish(SiteState state, OldSite old, CutStore.Applied applied, Decision decision) {
+    private PromotionReport finish(
+            SiteState state, OldSite old, CutStore.Applied applied, Decision decision, boolean isAtEnd) {
         LogPromotion.Fork fork = decision.fork();
         String digest = SiteReport.text(fork.digest());
         boolean isFenced = state.other() == SiteState.Other.IDLE;
@@ -236,10 +271,10 @@ public final class Promotion {
                         : Instant.EPOCH.plusNanos(fork.timestampNs()).toString(),
                 digest,
                 applied.verifiedEvent() == fork.event(),
-                fork.hasFence() && !applied.hasDiverged(),
+                isAtEnd,
                 decision.dropped(),
                 droppedFile().toString(),
-                applied.cut().isFinal()
+                isAtEnd && applied.cut().isFinal()
                         ? null
                         : Instant.ofEpochMilli(applied.asOfMs()).toString(),
                 lacks);
@@ -290,23 +325,27 @@ public final class Promotion {
     /**
      * Lets a site that was suspended for a promotion go on.
      *
+     * @param force go on although the other site does not answer
      * @throws UserError unless the other site answers that it is still the standby
      */
-    public static void unfence(VenueFolder folder) {
+    public static void unfence(VenueFolder folder, boolean force) {
         Sites sites = Sites.require(folder);
         SiteState state = SiteState.of(folder, sites);
         Fence fence = SiteState.fence(folder)
                 .orElseThrow(() -> new UserError(ExitCode.CONFLICT, "site " + state.name() + " is not fenced"));
-        boolean isStandby = SiteState.ask(folder, sites.other())
-                .filter(status -> "standby".equals(status.path("role").asString(""))
-                        && status.path("epoch").asLong(-1) == state.epoch())
+        Optional<JsonNode> answer = SiteState.ask(folder, sites.other());
+        boolean isStandby = answer.filter(
+                        status -> "standby".equals(status.path("role").asString(""))
+                                && status.path("epoch").asLong(-1) == state.epoch())
                 .isPresent();
-        if (fence.stage() == Fence.Stage.STOP || !isStandby) {
-            throw new UserError(
-                    ExitCode.CONFLICT,
-                    "site " + sites.other().name()
-                            + " has been promoted, or does not answer that it is still the standby");
+        String other = "site " + sites.other().name();
+        if (fence.stage() == Fence.Stage.STOP || answer.isPresent() && !isStandby) {
+            throw new UserError(ExitCode.CONFLICT, other + " has been promoted, or is being promoted");
         }
+        require(
+                force || isStandby,
+                other
+                        + " does not answer. If it is lost, or you are sure that it has not been promoted, run again with --force");
         folder.allNodeData().forEach(Fence.of(Fence.Stage.LIFTED)::write);
     }
 }

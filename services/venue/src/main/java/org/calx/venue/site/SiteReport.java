@@ -8,6 +8,7 @@ import java.util.function.LongSupplier;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.service.ServiceProcess;
+import org.calx.service.store.StoreException;
 import org.calx.venue.SiteState;
 import org.calx.venue.Sites;
 import org.calx.venue.VenueFolder;
@@ -56,6 +57,9 @@ public record SiteReport(
                     ? "its link does not run; start it with: calx up " + path
                     : link.get().path("problem").asString(null);
         }
+        if (problem == null && state.role() == SiteState.Role.STANDBY) {
+            problem = obstacle(folder);
+        }
         List<String> withheld = new ArrayList<>(sites.pinned().services());
         withheld.addAll(sites.pinned().paths());
         return new SiteReport(
@@ -73,6 +77,16 @@ public record SiteReport(
                         .orElse(List.of()),
                 sites.withholds() ? withheld : List.of(),
                 problem);
+    }
+
+    /** What would fail a promotion, such as a key of this site that the primary never reads; null if nothing would. */
+    private static String obstacle(VenueFolder folder) {
+        try {
+            Promotion.checkFolder(folder);
+            return null;
+        } catch (UserError | StoreException e) {
+            return "it could not be promoted: " + e.getMessage();
+        }
     }
 
     /** As text. */

@@ -224,7 +224,7 @@ class CutTest {
         assertThat(Fence.in(node))
                 .as("a late request does not soften it")
                 .contains(new Fence(Fence.Stage.STOP, 9, "-"));
-        assertThatThrownBy(() -> Promotion.unfence(east)).hasMessageContaining("promoted");
+        assertThatThrownBy(() -> Promotion.unfence(east, true)).hasMessageContaining("promoted");
     }
 
     private static void assertConsistent(Store sender, Store reader) {
