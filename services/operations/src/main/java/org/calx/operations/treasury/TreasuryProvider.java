@@ -9,6 +9,7 @@ import org.calx.service.Service;
 import org.calx.service.ServiceProvider;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.method.ServiceApi;
+import org.calx.service.store.Transaction;
 import org.calx.view.Detail;
 
 /** Registers the service {@code treasury}. */
@@ -62,6 +63,12 @@ public final class TreasuryProvider implements ServiceProvider {
     @Override
     public List<String> migrations() {
         return Books.MIGRATIONS;
+    }
+
+    /** A payment that is due here may have been made already, so nothing is instructed until an operator has compared the statements. */
+    @Override
+    public void afterLoss(Transaction sql) {
+        sql.update("UPDATE route SET suspended = ?", true);
     }
 
     @Override

@@ -75,6 +75,22 @@ class TreasuryTest {
     }
 
     @Test
+    void aStoreThatMayBeBehindInstructsNothingUntilARouteIsPutUp() {
+        long id = house.withdraw(1_000);
+        house.runtime.transact(sql -> {
+            new TreasuryProvider().afterLoss(sql);
+            return null;
+        });
+        house.restart();
+        house.pass(3);
+        assertThat(banks.executed()).isEmpty();
+
+        house.call("set_route", new SetRoute("austin", true));
+        house.pass(3);
+        assertPaidOnceBy(id, "BANKUS44");
+    }
+
+    @Test
     void aCancellationThatOvertakesTheReleaseIsNotPaid() {
         long id = house.withdraw(1_000);
         assertThat(house.send(house.gateway.cancelWithdrawal(ACCOUNT, id))).isEqualTo(RejectReason.NONE);
