@@ -14,9 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -57,6 +55,7 @@ public final class ClusterNode implements AutoCloseable {
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
     private final Object mapped = new Object();
     private final DiskRoom room;
+    private final BackgroundSnapshots background;
 
     private MediaThread media;
     private ConsensusModule consensus;
@@ -68,6 +67,7 @@ public final class ClusterNode implements AutoCloseable {
     private ClusterNode(ClusterNodeConfig config, NodeFolder folder) {
         this.config = config;
         this.folder = folder;
+        background = new BackgroundSnapshots(folder);
         room = new DiskRoom(
                 config.directory(), this::diskFreeBytes, notice -> LOGGER.log(System.Logger.Level.WARNING, notice));
     }
@@ -100,7 +100,7 @@ public final class ClusterNode implements AutoCloseable {
                 node.awaitLeading();
             }
             node.started = true;
-            node.snapshotTimer = SnapshotTimer.start(node, config, node.room);
+            node.snapshotTimer = SnapshotTimer.start(node, config, node.room, node.background);
             return node;
         } catch (RuntimeException e) {
             node.closeNow();
@@ -135,7 +135,7 @@ public final class ClusterNode implements AutoCloseable {
 
     /** The node's state between two commands. */
     public NodeState state() {
-        return await(exchange.inspect(), START_PATIENCE);
+        return exchange.inspect();
     }
 
     /** Whether this member leads the cluster. */
@@ -165,6 +165,15 @@ public final class ClusterNode implements AutoCloseable {
     }
 
     /**
+     * Has a separate process make a snapshot for this node alone, leader or not, and waits for it. No command waits.
+     *
+     * @return false if the node is not ready, has no earlier snapshot, or has logged nothing since
+     */
+    public boolean takeBackgroundSnapshot() {
+        return exchange != null && status().ready() && background.take(exchange.checkpoint());
+    }
+
+    /**
      * Removes what neither this member nor another one needs any more.
      *
      * @throws IllegalStateException if the member has not started, or is stopping
@@ -173,7 +182,7 @@ public final class ClusterNode implements AutoCloseable {
         if (!started || closing.get() || failure.get() != null) {
             throw new IllegalStateException("a node cannot be pruned while it starts or stops");
         }
-        long retainedAfter = state().retainedAfter();
+        long retainedAfter = exchange.checkpoint().retainedAfter();
         try (AeronArchive archive = LocalArchive.connect(folder)) {
             MemberLogs others = new MemberLogs(config, archive.context().aeron());
             return new Pruning(archive, retention, retainedAfter)
@@ -275,7 +284,7 @@ public final class ClusterNode implements AutoCloseable {
     public void closeNow() {
         if (closing.compareAndSet(false, true)) {
             awaitReaders();
-            CloseHelper.quietCloseAll(snapshotTimer, container, consensus, media, folder);
+            CloseHelper.quietCloseAll(snapshotTimer, background, container, consensus, media, folder);
             closed.complete(null);
         }
         closed.join();
@@ -294,7 +303,7 @@ public final class ClusterNode implements AutoCloseable {
             checkFiles();
         }
         AeronContexts contexts = new AeronContexts(config, folder, this::onError, this::fail);
-        consensus = ConsensusModule.launch(contexts.consensus());
+        consensus = ConsensusModule.launch(contexts.consensus().clusterTimeConsumerSupplier(background::dutyCycle));
         container = ClusteredServiceContainer.launch(contexts.container(clusteredService));
     }
 
@@ -374,19 +383,5 @@ public final class ClusterNode implements AutoCloseable {
                 },
                 "calx-closer");
         closer.start();
-    }
-
-    private static <T> T await(CompletableFuture<T> future, Duration patience) {
-        try {
-            return future.get(patience.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (ExecutionException e) {
-            throw new IllegalStateException(
-                    "the node cannot start: " + e.getCause().getMessage(), e.getCause());
-        } catch (TimeoutException e) {
-            throw new IllegalStateException("the node did not answer within " + patience.toSeconds() + " s", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", e);
-        }
     }
 }

@@ -1,5 +1,8 @@
 package org.calx.cluster;
 
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import io.aeron.ExclusivePublication;
 import io.aeron.FragmentAssembler;
 import io.aeron.Image;
@@ -10,7 +13,9 @@ import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.logbuffer.Header;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -23,14 +28,17 @@ import org.calx.model.CapacityUse;
  * Whatever is thrown below it stops the member.
  */
 final class ExchangeService implements ClusteredService {
+    static final long TIMER_ID = 1;
+
     private static final System.Logger LOGGER = System.getLogger(ClusterNode.class.getName());
-    private static final long TIMER_ID = 1;
+    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(60);
     private static final long NOT_SCHEDULED = Long.MAX_VALUE;
 
     private final EventOutput output;
     private final Consumer<Throwable> onFailure;
     private final ReplicatedExchange exchange;
     private final AtomicReference<CompletableFuture<NodeState>> inspection = new AtomicReference<>();
+    private final Queue<CompletableFuture<Checkpoint>> checkpoints = new ConcurrentLinkedQueue<>();
 
     private final Runnable check;
     private final CapacityWatch capacity;
@@ -51,10 +59,17 @@ final class ExchangeService implements ClusteredService {
     }
 
     /** The state between two commands, as soon as the service's thread comes to it. */
-    CompletableFuture<NodeState> inspect() {
+    NodeState inspect() {
         CompletableFuture<NodeState> mine = new CompletableFuture<>();
         CompletableFuture<NodeState> asked = inspection.compareAndExchange(null, mine);
-        return asked == null ? mine : asked;
+        return await(asked == null ? mine : asked);
+    }
+
+    /** Where the exchange is, as soon as its thread is between two commands. Unlike {@link #inspect}, it takes no digest. */
+    Checkpoint checkpoint() {
+        CompletableFuture<Checkpoint> mine = new CompletableFuture<>();
+        checkpoints.add(mine);
+        return await(mine);
     }
 
     /** How full the tables were a few seconds ago; may be asked from any thread. */
@@ -118,6 +133,7 @@ final class ExchangeService implements ClusteredService {
         logPosition = cluster.logPosition();
         if (!withinCommand) {
             capacity.poll(nowNs);
+            answerCheckpoint();
         }
         if (withinCommand || inspection.get() == null) {
             return 0;
@@ -125,6 +141,14 @@ final class ExchangeService implements ClusteredService {
         CompletableFuture<NodeState> asked = inspection.getAndSet(null);
         asked.complete(exchange.state());
         return 1;
+    }
+
+    private void answerCheckpoint() {
+        CompletableFuture<Checkpoint> asked = checkpoints.poll();
+        if (asked != null) {
+            guard(output::awaitStored);
+            asked.complete(new Checkpoint(cluster.logPosition(), exchange.lastEventSequence(), exchange.retainedAfter()));
+        }
     }
 
     /** A member that leads has replayed all of its log. */
@@ -230,5 +254,19 @@ final class ExchangeService implements ClusteredService {
         }
         onFailure.accept(failure);
         throw new AgentTerminationException(failure);
+    }
+
+    private static <T> T await(CompletableFuture<T> future) {
+        try {
+            return future.get(ANSWER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(
+                    "the node cannot start: " + e.getCause().getMessage(), e.getCause());
+        } catch (TimeoutException e) {
+            throw new IllegalStateException("the node did not answer within " + ANSWER_TIMEOUT.toSeconds() + " s", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted", e);
+        }
     }
 }

@@ -40,6 +40,11 @@ record Recording(long recordingId, long startPosition, long stopPosition, int te
         return found[0];
     }
 
+    /** The part up to a position that is recorded, which can be read while the recording goes on. */
+    Recording upTo(long position) {
+        return new Recording(recordingId, startPosition, position, termLength, segmentLength);
+    }
+
     /** Where the file that holds this position begins. */
     long segmentBase(long position) {
         return AeronArchive.segmentFileBasePosition(startPosition, position, termLength, segmentLength);

@@ -119,6 +119,11 @@ public final class ReplicatedExchange {
         return exchange.capacities();
     }
 
+    /** The least number after which a sender still needs all events, {@link Long#MAX_VALUE} if none needs any. */
+    long retainedAfter() {
+        return exchange.retainedAfter();
+    }
+
     /** What an operator is told of it. */
     NodeState state() {
         return new NodeState(

@@ -14,7 +14,7 @@ import java.util.List;
  * @param snapshots valid snapshots, the newest first
  */
 record StoredLog(long recordingId, List<StoredSnapshot> snapshots) {
-    private static final int EXCHANGE_SERVICE = 0;
+    static final int EXCHANGE_SERVICE = 0;
 
     /**
      * What the folder of the cluster's files says, without snapshots that were purged.
