@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.TreeMap;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.model.AccountRisk;
 import org.calx.model.AccountStatus;
@@ -35,30 +34,29 @@ public final class AccountView {
     public final int accountId;
     public final String name;
 
-    final QuoteWindows quoteWindows = new QuoteWindows();
-
-    private final Map<Long, OrderView> open = new LinkedHashMap<>();
-    private final ArrayDeque<OrderView> closed = new ArrayDeque<>(0);
-    private final ArrayDeque<UserTrade> trades = new ArrayDeque<>(0);
-    private final ArrayDeque<Transaction> transactions = new ArrayDeque<>(0);
-    private final ArrayDeque<Transaction> settlements = new ArrayDeque<>(0);
-    private final Map<Integer, Transaction> fundings = new TreeMap<>();
-    private final Map<Integer, PositionView> positions = new TreeMap<>();
+    private QuoteWindows quoteWindows;
+    private Map<Long, OrderView> open = Collections.emptyMap();
+    private ArrayDeque<OrderView> closed = Lazy.deque();
+    private ArrayDeque<UserTrade> trades = Lazy.deque();
+    private ArrayDeque<Transaction> transactions = Lazy.deque();
+    private ArrayDeque<Transaction> settlements = Lazy.deque();
+    private Map<Integer, Transaction> fundings = Collections.emptyMap();
+    private Map<Integer, PositionView> positions = Collections.emptyMap();
     private final long[] balanceMicros = new long[Currency.count()];
     private final long[] fundPartMicros = new long[Currency.count()];
     private final long[] requirementMicros = new long[Currency.count()];
     private final boolean[] hasMoney = new boolean[Currency.count()];
-    private final Map<Currency, MarginCallView> calls = new TreeMap<>();
+    private Map<Currency, MarginCallView> calls = Collections.emptyMap();
     private AccountRisk risk;
-    private final Map<Integer, Integer> feeTiers = new TreeMap<>();
+    private Map<Integer, Integer> feeTiers = Collections.emptyMap();
     private KillSwitchView killSwitch = KillSwitchView.LIFTED;
     private AccountStatus status = AccountStatus.ACTIVE;
-    private final ArrayDeque<long[]> massCancels = new ArrayDeque<>(0);
-    private final TreeMap<Long, List<ExchangeEvent.QuoteAnswered>> massQuotes = new TreeMap<>();
-    private final OrderTraffic traffic = new OrderTraffic();
-    private final CollateralView collateral = new CollateralView();
-    private final DeferredCash deferred = new DeferredCash();
-    private final Map<Integer, QuoteGroupView> quoteGroups = new TreeMap<>();
+    private ArrayDeque<long[]> massCancels = Lazy.deque();
+    private Map<Long, List<ExchangeEvent.QuoteAnswered>> massQuotes = Collections.emptyMap();
+    private OrderTraffic traffic;
+    private CollateralView collateral;
+    private DeferredCash deferred;
+    private Map<Integer, QuoteGroupView> quoteGroups = Collections.emptyMap();
     private long forgottenSequence;
     private final int closedKept;
     private final int tradesKept;
@@ -66,7 +64,11 @@ public final class AccountView {
 
     /** How many orders it has sent, and how many of them have traded. */
     public OrderTraffic traffic() {
-        return traffic;
+        return traffic != null ? traffic : (traffic = new OrderTraffic());
+    }
+
+    QuoteWindows quoteWindows() {
+        return quoteWindows != null ? quoteWindows : (quoteWindows = new QuoteWindows());
     }
 
     AccountView(int accountId, String name, Detail detail) {
@@ -75,7 +77,6 @@ public final class AccountView {
         keepsHistory = detail.has(Detail.HISTORY);
         closedKept = keepsHistory ? MAX_CLOSED_ORDERS : 0;
         tradesKept = keepsHistory ? MAX_TRADES : 0;
-        risk = AccountRisk.defaults(accountId);
     }
 
     void setRisk(AccountRisk newRisk) {
@@ -84,11 +85,11 @@ public final class AccountView {
 
     /** Its rating and limits: the defaults before they are set. */
     public AccountRisk risk() {
-        return risk;
+        return risk != null ? risk : AccountRisk.defaults(accountId);
     }
 
     void setFeeTier(int productId, int tier) {
-        feeTiers.put(productId, tier);
+        feeTiers = Lazy.put(feeTiers, productId, tier);
     }
 
     /** The tier by which it pays fees in a product, 0 for what the product's parameters say. */
@@ -115,13 +116,14 @@ public final class AccountView {
     }
 
     void addOpen(OrderView order) {
+        open = open instanceof LinkedHashMap ? open : new LinkedHashMap<>();
         open.put(order.orderId, order);
     }
 
     /** Moves an order to the closed ones. @return the closed order that had to leave for it, or null */
     OrderView close(OrderView order) {
         open.remove(order.orderId);
-        closed.addLast(order);
+        closed = Lazy.push(closed, order, Integer.MAX_VALUE);
         if (closed.size() <= closedKept) {
             return null;
         }
@@ -131,7 +133,7 @@ public final class AccountView {
     }
 
     void addTrade(UserTrade trade) {
-        trades.addLast(trade);
+        trades = Lazy.push(trades, trade, Integer.MAX_VALUE);
         if (trades.size() > tradesKept) {
             forgottenSequence =
                     Math.max(forgottenSequence, trades.removeFirst().trade().eventSequence());
@@ -156,20 +158,13 @@ public final class AccountView {
 
     void addTransaction(Transaction transaction) {
         if (transaction.kind == Transaction.Kind.FUNDING) {
-            fundings.put(transaction.instrument.spec.instrumentId(), transaction);
+            fundings = Lazy.put(fundings, transaction.instrument.spec.instrumentId(), transaction);
         }
         if (keepsHistory) {
-            push(transactions, transaction, MAX_TRANSACTIONS);
+            transactions = Lazy.push(transactions, transaction, MAX_TRANSACTIONS);
             if (transaction.kind == Transaction.Kind.SETTLEMENT || transaction.kind == Transaction.Kind.EXPIRY) {
-                push(settlements, transaction, MAX_SETTLEMENTS);
+                settlements = Lazy.push(settlements, transaction, MAX_SETTLEMENTS);
             }
-        }
-    }
-
-    private static void push(ArrayDeque<Transaction> list, Transaction transaction, int kept) {
-        list.addLast(transaction);
-        if (list.size() > kept) {
-            list.removeFirst();
         }
     }
 
@@ -180,7 +175,9 @@ public final class AccountView {
     }
 
     void setPosition(PositionView position) {
-        if (positions.put(position.instrument().spec.instrumentId(), position) == null) {
+        int before = positions.size();
+        positions = Lazy.put(positions, position.instrument().spec.instrumentId(), position);
+        if (positions.size() > before) {
             position.instrument().holders.add(this);
         }
     }
@@ -203,7 +200,7 @@ public final class AccountView {
         if (call == null) {
             calls.remove(currency);
         } else {
-            calls.put(currency, call);
+            calls = Lazy.put(calls, currency, call);
         }
     }
 
@@ -218,24 +215,21 @@ public final class AccountView {
     }
 
     void noteMassCancel(long eventSequence, long orders) {
-        massCancels.addLast(new long[] {eventSequence, orders});
-        if (massCancels.size() > MAX_MASS_CANCELS) {
-            massCancels.removeFirst();
-        }
+        massCancels = Lazy.push(massCancels, new long[] {eventSequence, orders}, MAX_MASS_CANCELS);
     }
 
     void setQuoteGroup(QuoteGroupView group) {
         if (group.limits().isNone()) {
             quoteGroups.remove(group.number());
         } else {
-            quoteGroups.put(group.number(), group);
+            quoteGroups = Lazy.put(quoteGroups, group.number(), group);
         }
     }
 
     void noteQuotes(long eventSequence, List<ExchangeEvent.QuoteAnswered> answers) {
-        massQuotes.put(eventSequence, answers);
+        massQuotes = Lazy.put(massQuotes, eventSequence, answers);
         if (massQuotes.size() > MAX_MASS_QUOTES) {
-            massQuotes.pollFirstEntry();
+            massQuotes.remove(massQuotes.keySet().iterator().next());
         }
     }
 
@@ -332,17 +326,17 @@ public final class AccountView {
 
     /** What it has deposited as collateral. */
     public CollateralView collateral() {
-        return collateral;
+        return collateral != null ? collateral : (collateral = new CollateralView());
     }
 
     /** What of its cash is not due yet under a product's term of payment. */
     public DeferredCash deferred() {
-        return deferred;
+        return deferred != null ? deferred : (deferred = new DeferredCash());
     }
 
     /** What covers margin: equity, and what the collateral counts for. */
     public long coverMicros(Currency currency) {
-        return Math.addExact(equityMicros(currency), collateral.countedMicros(currency));
+        return Math.addExact(equityMicros(currency), collateral == null ? 0 : collateral.countedMicros(currency));
     }
 
     /** What must be held in a currency for positions and working orders. */

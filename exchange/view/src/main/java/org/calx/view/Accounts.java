@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.model.Currency;
@@ -17,7 +16,7 @@ public final class Accounts {
     /** The ledger account against which cash from outside is booked. */
     private static final int BANK = -1;
 
-    private final Map<Integer, AccountView> byId = new TreeMap<>();
+    private final AccountTable byId = new AccountTable();
     private final Map<Integer, Long> disconnectGraceNs = new ConcurrentHashMap<>();
     private final Changes changes;
     private final Detail detail;
@@ -47,8 +46,7 @@ public final class Accounts {
             case ExchangeEvent.RequirementChanged e -> requirementChanged(e);
             case ExchangeEvent.MarginCallChanged e -> called(e);
             case ExchangeEvent.PaymentDeferred e -> defer(e);
-            case ExchangeEvent.AccountOpened e ->
-                byId.computeIfAbsent(e.accountId(), id -> new AccountView(id, e.name(), detail));
+            case ExchangeEvent.AccountOpened e -> open(e);
             case ExchangeEvent.CancelOnDisconnectSet e -> {
                 if (e.enabled()) {
                     disconnectGraceNs.put(e.accountId(), e.graceNs());
@@ -88,6 +86,13 @@ public final class Accounts {
         return true;
     }
 
+    /** A state image repeats the opening. */
+    private void open(ExchangeEvent.AccountOpened event) {
+        if (byId.get(event.accountId()) == null) {
+            byId.put(new AccountView(event.accountId(), event.name(), detail));
+        }
+    }
+
     private void defer(ExchangeEvent.PaymentDeferred event) {
         AccountView account = get(event.accountId());
         account.deferred().set(event);
@@ -100,7 +105,7 @@ public final class Accounts {
         long frozenUntilNs = before == null ? 0 : before.frozenUntilNs();
         // A state image repeats the limits, which begins no new window.
         if (!imageRuns || before == null || !before.limits().equals(event.limits())) {
-            account.quoteWindows.restart(event.quoteGroup());
+            account.quoteWindows().restart(event.quoteGroup());
         }
         account.setQuoteGroup(new QuoteGroupView(event.quoteGroup(), event.name(), event.limits(), frozenUntilNs));
     }
@@ -116,7 +121,7 @@ public final class Accounts {
 
     private void quoteGroupFrozen(ExchangeEvent.QuoteGroupFrozen event) {
         AccountView account = get(event.accountId());
-        account.quoteWindows.restart(event.quoteGroup());
+        account.quoteWindows().restart(event.quoteGroup());
         QuoteGroupView group = account.quoteGroups().get(event.quoteGroup());
         if (group != null) {
             account.setQuoteGroup(new QuoteGroupView(
@@ -188,7 +193,7 @@ public final class Accounts {
 
     /** All accounts by id. */
     public Collection<AccountView> all() {
-        return Collections.unmodifiableCollection(byId.values());
+        return Collections.unmodifiableCollection(byId);
     }
 
     /** The account, which must exist. */

@@ -11,6 +11,8 @@ import org.calx.model.Fixing;
 
 /** What the events of one command have changed: valid while a {@link ChangeListener} is told. */
 public final class Changes {
+    private static final int MAX_REUSED_ACCOUNTS = 256;
+
     final Set<InstrumentView> instruments = new LinkedHashSet<>();
     final Set<InstrumentView> valued = new LinkedHashSet<>();
     final Set<InstrumentView> arrays = new LinkedHashSet<>();
@@ -23,8 +25,8 @@ public final class Changes {
     final List<Transaction> transactions = new ArrayList<>();
     final List<QuoteRequestView> quoteRequests = new ArrayList<>();
     final Set<OrderView> orders = new LinkedHashSet<>();
-    final Set<AccountView> accounts = new LinkedHashSet<>();
-    final Map<AccountView, Map<InstrumentView, PositionView>> positions = new LinkedHashMap<>();
+    Set<AccountView> accounts = new LinkedHashSet<>();
+    Map<AccountView, Map<InstrumentView, PositionView>> positions = new LinkedHashMap<>();
     final List<SettlementView> settlements = new ArrayList<>();
     final List<Fixing> fixings = new ArrayList<>();
     boolean venue;
@@ -59,6 +61,11 @@ public final class Changes {
         transactions.clear();
         quoteRequests.clear();
         orders.clear();
+        // Clearing takes as long as the table was ever large, so one expiry would slow down every later command.
+        if (accounts.size() > MAX_REUSED_ACCOUNTS) {
+            accounts = new LinkedHashSet<>();
+            positions = new LinkedHashMap<>();
+        }
         accounts.clear();
         positions.clear();
         settlements.clear();

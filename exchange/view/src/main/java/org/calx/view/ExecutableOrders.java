@@ -96,6 +96,6 @@ public final class ExecutableOrders implements PaperBook.Owners {
     @Override
     public QuoteUsage usage(int accountId, int quoteGroup) {
         AccountView account = accounts.get(accountId);
-        return account.quoteWindows.usage(account.quoteGroups().get(quoteGroup), nowNs);
+        return account.quoteWindows().usage(account.quoteGroups().get(quoteGroup), nowNs);
     }
 }

@@ -338,7 +338,7 @@ public final class Orders {
             order.instrument.orders.trade(order, lots);
         }
         order.account.traffic().fill(order.instrument, lots);
-        order.account.quoteWindows.fill(order, lots, timestampNs);
+        order.account.quoteWindows().fill(order, lots, timestampNs);
         unlink(order);
         if (order.state == OrderState.FILLED) {
             BookPlace.leave(order);

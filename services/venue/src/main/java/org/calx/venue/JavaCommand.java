@@ -7,8 +7,8 @@ import org.calx.service.supervisor.ProcessSpec;
 
 /** Starts a venue's processes with the Java runtime and the class path of this one. */
 public record JavaCommand(String mainClass, long heapBytes) {
+    private static final long LARGE_HEAP_BYTES = 2L << 30;
     private static final List<String> OPTIONS = List.of(
-            "-XX:+UseSerialGC",
             "-XX:+UseCompactObjectHeaders",
             "-XX:-UsePerfData",
             "-XX:+ExitOnOutOfMemoryError",
@@ -23,6 +23,7 @@ public record JavaCommand(String mainClass, long heapBytes) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("-Xmx" + heapBytes);
+        command.addAll(collector(process));
         command.addAll(OPTIONS);
         // Off the order path, the optimising compiler costs more at start than it ever saves.
         if (process.kind() == Deployment.Admin.DAYS || process.kind() == Deployment.Admin.INDEX) {
@@ -36,5 +37,22 @@ public record JavaCommand(String mainClass, long heapBytes) {
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), mainClass));
         command.addAll(process.arguments());
         return new ProcessSpec(process.name(), command, process.revision());
+    }
+
+    /** The serial collector costs least on a small heap, but pauses for hundreds of milliseconds on a large one. */
+    private List<String> collector(VenueProcess process) {
+        if (heapBytes < LARGE_HEAP_BYTES) {
+            return List.of("-XX:+UseSerialGC");
+        }
+        // A gateway keeps part of what each order allocates, and G1 takes longer than 50 ms to copy that on two cores.
+        // Frequent collections keep each one short, while it competes with orders for a core.
+        if (process.kind() == Deployment.Admin.GATEWAY) {
+            return List.of("-XX:+UseZGC", "-XX:ZCollectionIntervalMinor=5");
+        }
+        List<String> options = new ArrayList<>(List.of("-XX:+UseG1GC", "-XX:MaxGCPauseMillis=15"));
+        if ("Linux".equals(System.getProperty("os.name"))) {
+            options.add("-XX:+UseTransparentHugePages");
+        }
+        return options;
     }
 }

@@ -37,7 +37,7 @@ public final class ChannelHub implements ChangeListener {
     private final VenueTopics venueTopics;
     private final DeribitTopics deribitTopics;
     private final ServiceTopics serviceTopics = new ServiceTopics();
-    private final Map<String, Topic> topics = new LinkedHashMap<>();
+    private final TopicIndex topics = new TopicIndex();
     private final Map<Subscriber, Map<String, Subscription>> subscriptions = new HashMap<>();
     private final Map<Interval, Set<Topic>> due = new HashMap<>();
     private final Map<Interval, Long> flushedNs = new HashMap<>();
@@ -107,12 +107,19 @@ public final class ChannelHub implements ChangeListener {
         subscriptions.getOrDefault(subscriber, Map.of()).forEach((channel, subscription) -> {
             if (!subscription.begun) {
                 subscription.begun = true;
-                topics.computeIfAbsent(subscription.key, unused -> find(channel, subscription.identity)
-                                .orElseThrow()
-                                .converting(subscription.conversion))
-                        .add(subscriber);
+                topic(channel, subscription).add(subscriber);
             }
         });
+    }
+
+    private Topic topic(String channel, Subscription subscription) {
+        Topic topic = topics.get(subscription.key);
+        if (topic == null) {
+            topic = find(channel, subscription.identity).orElseThrow().converting(subscription.conversion);
+            boolean isOwn = channel.startsWith(USER_PREFIX) && !UserTopics.dependsOnTime(channel);
+            topics.add(subscription.key, isOwn ? subscription.identity.accountId() : TopicIndex.ANY_ACCOUNT, topic);
+        }
+        return topic;
     }
 
     private static String key(String channel, Identity identity) {
@@ -196,7 +203,8 @@ public final class ChannelHub implements ChangeListener {
 
     @Override
     public void onChanges(Changes changes) {
-        for (Topic topic : topics.values()) {
+        for (TopicIndex.Entry entry : topics.concernedBy(changes)) {
+            Topic topic = entry.topic();
             if (!topic.accept(changes)) {
                 continue;
             }

@@ -27,6 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Reads the names of an account's channels and makes their topics. */
 final class UserTopics {
+    private static final String DUTIES = "user.calx.duties";
     private static final String MMP_PREFIX = "user.mmp_trigger.";
 
     private final MarketTopics markets;
@@ -37,11 +38,16 @@ final class UserTopics {
         this.mirror = mirror;
     }
 
+    /** Whether the channel can have news after a command that changes neither the account nor a mark. */
+    static boolean dependsOnTime(String channel) {
+        return channel.equals(DUTIES) || channel.startsWith(MMP_PREFIX);
+    }
+
     /** The topic of an account's channel; empty if there is no such channel. */
     Optional<Topic> make(String channel, AccountView account) {
         String[] parts = channel.split("\\.", -1);
         int last = parts.length - 1;
-        if (channel.equals("user.calx.duties")) {
+        if (channel.equals(DUTIES)) {
             return Optional.of(duties(channel, account));
         }
         if (last == 2 && parts[1].equals("portfolio")) {
