@@ -2532,6 +2532,23 @@
         <field name="envelope" id="1" type="eventEnvelope"/>
         <field name="instrumentId" id="2" type="int32"/>
     </sbe:message>
+    <sbe:message name="StepSettlement" id="364" sinceVersion="12" description="Settles an instrument like SettleInstrument, but pays at most 512 holders. Repeat it until SettlementPriceSet." calx:operator="true" calx:home="ClearingOrder" calx:protocol="OPEN_VENUE">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="instrumentId" id="2" type="int32"/>
+        <field name="businessDay" id="3" type="int32" description="Days since 1970-01-01."/>
+    </sbe:message>
+    <sbe:message name="SettlementStepped" id="365" sinceVersion="12" description="Some holders of an instrument that is not settled yet get their variation; their journal entries and positions follow.">
+        <field name="envelope" id="1" type="eventEnvelope"/>
+        <field name="instrumentId" id="2" type="int32"/>
+        <field name="businessDay" id="3" type="int32" description="Days since 1970-01-01."/>
+        <field name="priceMicros" id="4" type="int64" description="The settlement price, per unit."/>
+    </sbe:message>
+    <sbe:message name="StepInterest" id="366" sinceVersion="12" description="Books interest like PayInterest, but for at most 512 accounts. Repeat it until InterestPaid." calx:operator="true" calx:home="ClearingOrder" calx:protocol="OPEN_VENUE">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="currency" id="2" type="Currency"/>
+        <field name="businessDay" id="3" type="int32" description="Days since 1970-01-01."/>
+        <field name="untilDay" id="4" type="int32" description="The next business date."/>
+    </sbe:message>
     <sbe:message name="RaiseLimits" id="362" sinceVersion="12" description="Raises the capacities of a running venue." calx:operator="true" calx:home="ClearingOrder" calx:protocol="OPEN_VENUE">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="maxAccounts" id="2" type="int32"/>

@@ -37,5 +37,8 @@ public final class ClearingBounds {
     /** Most days after which delivered hours, or a product's settlements, are paid. */
     public static final int MAX_PAYMENT_DAYS = 30;
 
+    /** Accounts that one step of a settlement or of an interest payment pays. */
+    public static final int ACCOUNTS_PER_STEP = 512;
+
     private ClearingBounds() {}
 }

@@ -216,6 +216,22 @@ public sealed interface ClearingOrder extends OperatorCommand.OfClearing {
         }
     }
 
+    /** Settles an instrument for up to {@value ClearingBounds#ACCOUNTS_PER_STEP} more holders; the last step completes it. */
+    record StepSettlement(int instrumentId, int businessDay) implements ClearingOrder {
+        @Override
+        public Privilege privilege() {
+            return Privilege.SETTLE_INSTRUMENT;
+        }
+    }
+
+    /** Books interest for up to {@value ClearingBounds#ACCOUNTS_PER_STEP} more accounts; the last step completes it. */
+    record StepInterest(Currency currency, int businessDay, int untilDay) implements ClearingOrder {
+        @Override
+        public Privilege privilege() {
+            return Privilege.PAY_INTEREST;
+        }
+    }
+
     /** Raises the {@link VenueLimits} of the same names. None can be lowered. */
     record RaiseLimits(
             int maxAccounts, int maxInstruments, int maxOrders, int maxOrdersPerAccount, int maxFillsPerCommand)

@@ -286,4 +286,9 @@ public final class Listings {
                         .filter(product -> product.spec.isCalled(code))
                         .findFirst());
     }
+
+    /** How many accounts have had a position in the instrument; 0 in a mirror without accounts. */
+    public int holders(InstrumentView instrument) {
+        return instrument.holders.size();
+    }
 }

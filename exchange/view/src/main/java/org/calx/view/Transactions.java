@@ -56,6 +56,8 @@ final class Transactions {
             }
             case ExchangeEvent.SettlementPriceSet e ->
                 settle(e.instrumentId(), false, e.businessDay(), e.priceMicros(), sequence, timestampNs);
+            case ExchangeEvent.SettlementStepped e ->
+                settlement = settlement(listings.instrument(e.instrumentId()), false, e.businessDay(), e.priceMicros(), sequence, timestampNs);
             case ExchangeEvent.PositionMoved e -> moved(e, sequence, timestampNs);
             case ExchangeEvent.FundingPaid e -> funding = e;
             case ExchangeEvent.BankEntryBooked e -> bankEntry = e;
@@ -119,13 +121,22 @@ final class Transactions {
         if (instrument.isExpired() || !isFinal && instrument.settledDay() == day) {
             return;
         }
+        settlement = settlement(instrument, isFinal, day, priceMicros, sequence, timestampNs);
+        listings.add(settlement);
+        changes.settlements.add(settlement);
+        trade = null;
+        last = null;
+    }
+
+    private static SettlementView settlement(
+            InstrumentView instrument, boolean isFinal, int day, long priceMicros, long sequence, long timestampNs) {
         long indexMicros = instrument
                 .product
                 .fixings
                 .last()
                 .map(published -> published.fixing().priceMicros())
                 .orElse(0L);
-        settlement = new SettlementView(
+        return new SettlementView(
                 instrument,
                 isFinal,
                 day,
@@ -134,10 +145,6 @@ final class Transactions {
                 instrument.openInterestLots(),
                 timestampNs,
                 sequence);
-        listings.add(settlement);
-        changes.settlements.add(settlement);
-        trade = null;
-        last = null;
     }
 
     private void positionChanged(ExchangeEvent.PositionChanged event, long sequence, long timestampNs) {

@@ -389,7 +389,7 @@ public final class Clearing {
 
     /** Checks every invariant of clearing from scratch. @throws IllegalStateException if one is broken */
     public void audit() {
-        audit.check();
+        audit.check(variation);
         collateral.audit();
     }
 

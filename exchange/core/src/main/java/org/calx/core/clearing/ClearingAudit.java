@@ -35,20 +35,21 @@ final class ClearingAudit {
         this.payments = payments;
     }
 
-    void check() {
+    void check(Variation variation) {
         for (int code = 0; code < Currency.count(); code++) {
-            checkMoney(Currency.of(code));
+            checkMoney(Currency.of(code), variation.advancedMicros(Currency.of(code)));
         }
         for (int id = 1; id <= instruments.highestId(); id++) {
-            checkPositions(id);
+            VariationRun run = variation.run(id);
+            checkPositions(id, run == null ? 0 : run.movedMicros());
         }
         margins.audit();
     }
 
-    private void checkMoney(Currency currency) {
+    private void checkMoney(Currency currency, long advancedMicros) {
         Recount.check(0, ledger.sumMicros(currency), "sum of balances", currency.ordinal());
         long clearing = ledger.balanceMicros(HouseAccount.CLEARING, currency);
-        Recount.check(0, clearing, "clearing account", currency.ordinal());
+        Recount.check(-advancedMicros, clearing, "clearing account", currency.ordinal());
         long waiting = ledger.balanceMicros(HouseAccount.WITHDRAWALS, currency);
         Recount.check(payments.waitingMicros(currency), waiting, "withdrawals that wait", currency.ordinal());
         long[] unrealised = unrealisedMicros(currency);
@@ -74,7 +75,7 @@ final class ClearingAudit {
         return unrealised;
     }
 
-    private void checkPositions(int instrumentId) {
+    private void checkPositions(int instrumentId, long movedMicros) {
         long lots = 0;
         long openValue = 0;
         for (int row = positions.first(instrumentId); row != Positions.NONE; row = positions.next(row)) {
@@ -82,6 +83,6 @@ final class ClearingAudit {
             openValue += positions.openValueMicros(row);
         }
         Recount.check(0, lots, "sum of positions in instrument", instrumentId);
-        Recount.check(0, openValue, "sum of open values in instrument", instrumentId);
+        Recount.check(movedMicros, openValue, "sum of open values in instrument", instrumentId);
     }
 }

@@ -1,5 +1,11 @@
 package org.calx.core.clearing;
 
+import java.util.Map;
+import java.util.TreeMap;
+import org.calx.core.snapshot.SnapshotReader;
+import org.calx.core.snapshot.SnapshotWriter;
+import org.calx.model.ClearingBounds;
+import org.calx.model.SettlementTier;
 import org.calx.core.contract.ContractKind;
 import org.calx.core.event.ExchangeEvents;
 import org.calx.core.ledger.HouseAccount;
@@ -16,7 +22,8 @@ import org.calx.model.JournalKind;
  * between the holder's cash and {@link HouseAccount#CLEARING}.
  *
  * <p>Price, units and lots are integers, so no amount is rounded; positions and open values of an instrument sum to zero,
- * so the amounts do, and the clearing account ends where it began.
+ * so the amounts do, and the clearing account ends where it began. A settlement in steps is a {@link VariationRun}, and only its
+ * last step brings the account back.
  */
 public final class Variation {
     private final Instruments instruments;
@@ -26,6 +33,7 @@ public final class Variation {
     private final Funds funds;
     private final Ledger ledger;
     private final ExchangeEvents events;
+    private final Map<Integer, VariationRun> runs = new TreeMap<>();
 
     Variation(
             Instruments instruments,
@@ -62,7 +70,7 @@ public final class Variation {
         long before = clearingMicros(instrumentId);
         for (int row = positions.first(instrumentId); row != Positions.NONE; row = positions.next(row)) {
             if (isHeld(row)) {
-                move(row, priceMicros, JournalKind.VARIATION);
+                move(row, priceMicros, JournalKind.VARIATION, settledDay(instrumentId));
                 tell(row);
             }
         }
@@ -74,6 +82,94 @@ public final class Variation {
         Currency currency = rates.currency(instrumentId);
         for (int row = positions.first(instrumentId); row != Positions.NONE; row = positions.next(row)) {
             funds.noteSettled(positions.accountId(row), currency);
+        }
+    }
+
+    /** The instrument's settlement that has begun and not ended; null if there is none. */
+    public VariationRun run(int instrumentId) {
+        return runs.isEmpty() ? null : runs.get(instrumentId);
+    }
+
+    /** Whether more holders are left than one step pays. */
+    public boolean needsSteps(int instrumentId) {
+        VariationRun run = run(instrumentId);
+        return positions.count(instrumentId) - (run == null ? 0 : run.rows()) > ClearingBounds.ACCOUNTS_PER_STEP;
+    }
+
+    /** Begins a settlement in steps, and fixes its price. @param revalue as in {@link #settle} */
+    public void beginRun(int instrumentId, int businessDay, long priceMicros, SettlementTier tier, boolean revalue) {
+        runs.put(instrumentId, new VariationRun(businessDay, priceMicros, tier, 0, 0, 0));
+        if (revalue) {
+            margins.prices().valueAtSettlementLazily(instrumentId, priceMicros);
+        }
+    }
+
+    /** Pays the next holders of a run that {@link #needsSteps}. Emits {@code settlementStepped} first. */
+    public void step(int instrumentId) {
+        VariationRun run = runs.get(instrumentId);
+        events.settlementStepped(instrumentId, run.businessDay(), run.priceMicros());
+        long before = clearingMicros(instrumentId);
+        long movedMicros = 0;
+        int row = positions.first(instrumentId);
+        for (int passed = 0; passed < run.rows(); passed++) {
+            row = positions.next(row);
+        }
+        for (int left = ClearingBounds.ACCOUNTS_PER_STEP; left > 0; left--, row = positions.next(row)) {
+            movedMicros -= positions.openValueMicros(row);
+            settle(row, run);
+            movedMicros += positions.openValueMicros(row);
+        }
+        long paidMicros = before - clearingMicros(instrumentId);
+        runs.put(instrumentId, run.after(ClearingBounds.ACCOUNTS_PER_STEP, paidMicros, movedMicros));
+    }
+
+    /** Pays the holders that a run has not reached, and those whose position has changed since their step, as by a bust. */
+    public void endRun(int instrumentId) {
+        VariationRun run = runs.remove(instrumentId);
+        margins.prices().noteSettledLazily(instrumentId);
+        long before = clearingMicros(instrumentId) + run.paidMicros();
+        long lotMicros = rates.valueMicros(instrumentId, 1, run.priceMicros());
+        int index = 0;
+        for (int row = positions.first(instrumentId); row != Positions.NONE; row = positions.next(row)) {
+            if (index++ >= run.rows() || positions.openValueMicros(row) != positions.lots(row) * lotMicros) {
+                settle(row, run);
+            }
+        }
+        checkBalanced(instrumentId, before);
+    }
+
+    private void settle(int row, VariationRun run) {
+        if (isHeld(row)) {
+            move(row, run.priceMicros(), JournalKind.VARIATION, run.businessDay());
+            tell(row);
+        }
+        funds.noteSettled(positions.accountId(row), rates.currency(positions.instrumentId(row)));
+    }
+
+    /** What the runs have taken out of the clearing account in a currency, net. */
+    long advancedMicros(Currency currency) {
+        long sum = 0;
+        for (Map.Entry<Integer, VariationRun> run : runs.entrySet()) {
+            sum += rates.currency(run.getKey()) == currency ? run.getValue().paidMicros() : 0;
+        }
+        return sum;
+    }
+
+    /** Writes the runs. */
+    public void writeTo(SnapshotWriter writer) {
+        writer.section("variationRuns");
+        writer.writeInt(runs.size());
+        runs.forEach((instrumentId, run) -> {
+            writer.writeInt(instrumentId);
+            run.writeTo(writer);
+        });
+    }
+
+    /** Reads them; there are none yet. */
+    public void readFrom(SnapshotReader reader) {
+        reader.section("variationRuns");
+        for (int left = reader.readInt(); left > 0; left--) {
+            runs.put(reader.readInt(), VariationRun.read(reader));
         }
     }
 
@@ -94,7 +190,7 @@ public final class Variation {
             }
             long fee = Math.abs(positions.lots(row)) * feePerLot;
             if (isHeld(row)) {
-                move(row, priceMicros, JournalKind.FINAL_SETTLEMENT);
+                move(row, priceMicros, JournalKind.FINAL_SETTLEMENT, settledDay(instrumentId));
                 ledger.post(JournalKind.SETTLEMENT_FEE, positions.accountId(row), HouseAccount.FEES, currency, fee);
                 long lots = positions.lots(row);
                 margins.holdings().addPosition(row, -lots, -positions.openValueMicros(row));
@@ -117,7 +213,7 @@ public final class Variation {
             long owed = rates.valueMicros(instrumentId, positions.lots(row), fundingMicros);
             ledger.postSigned(JournalKind.FUNDING, HouseAccount.CLEARING, positions.accountId(row), currency, -owed);
             margins.noteCash(positions.accountId(row), currency);
-            defer(row, -owed);
+            defer(row, -owed, settledDay(instrumentId));
         }
         checkBalanced(instrumentId, before);
     }
@@ -135,7 +231,7 @@ public final class Variation {
     }
 
     /** Pays what the kind of contract says; the position has cost the price from now on. */
-    private void move(int row, long priceMicros, JournalKind journal) {
+    private void move(int row, long priceMicros, JournalKind journal, int businessDay) {
         int instrumentId = positions.instrumentId(row);
         ContractKind kind = instruments.kind(instrumentId);
         long worth = rates.valueMicros(instrumentId, positions.lots(row), priceMicros);
@@ -145,13 +241,16 @@ public final class Variation {
                 : kind.variationMicros(worth, openValue);
         ledger.postSigned(journal, HouseAccount.CLEARING, positions.accountId(row), rates.currency(instrumentId), paid);
         positions.addPaid(row, paid);
-        defer(row, paid);
+        defer(row, paid, businessDay);
         margins.holdings().settle(row, worth, paid);
     }
 
-    private void defer(int row, long paidMicros) {
+    private int settledDay(int instrumentId) {
+        return instruments.prices().settledDay(instrumentId);
+    }
+
+    private void defer(int row, long paidMicros, int businessDay) {
         int id = positions.instrumentId(row);
-        int businessDay = instruments.prices().settledDay(id);
         funds.terms.note(
                 positions.accountId(row), instruments.productId(id), rates.currency(id), businessDay, paidMicros);
     }

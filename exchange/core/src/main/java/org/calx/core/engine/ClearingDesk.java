@@ -1,5 +1,7 @@
 package org.calx.core.engine;
 
+import org.calx.model.ClearingOrder.StepInterest;
+import org.calx.model.ClearingOrder.StepSettlement;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import org.calx.core.clearing.ClearingTables;
@@ -112,6 +114,8 @@ final class ClearingDesk {
                         : RejectReason.UNKNOWN_PRODUCT;
             case SetHedger c -> hedgers.set(c);
             case RemoveInstrument c -> venue.delisting.remove(c.instrumentId());
+            case StepSettlement c -> throw new IllegalArgumentException("OperatorDesk settles: " + c);
+            case StepInterest c -> venue.interest.step(c);
             case RaiseLimits c -> venue.growth.raise(c);
             case ApproveFinalSettlement c -> finalFixings.approve(c);
             case StagePayoffCode c -> venue.instruments.payoffModules().stage(c, this::isListed, venue.events);

@@ -105,7 +105,7 @@ final class MarketSchedule {
         for (int id = 1; id <= venue.instruments.highestId(); id++) {
             if (venue.instruments.exists(id)
                     && venue.marketOf(id) == marketId
-                    && venue.instruments.prices().settledDay(id) == today) {
+                    && (venue.instruments.prices().settledDay(id) == today || venue.dailySettlement.isRunning(id))) {
                 return true;
             }
         }

@@ -122,6 +122,7 @@ final class OperatorDesk {
             case BeginPortfolioAuction c -> auctions.begin(c, nowNs);
             case CancelPortfolioAuction c -> auctions.cancel(c.accountId());
             case CollateralOrder c -> clearing.collateral().carryOut(c, venue.clock.venueTimeNs(nowNs));
+            case ClearingOrder.StepSettlement c -> settle(c.instrumentId(), c.businessDay(), nowNs, true);
             case ClearingOrder c -> venue.house.carryOut(c);
             case SetMarginCallTime c -> venue.calls.setTime(c.durationNs());
             case SetInterestRate c -> venue.interest.setRate(c.currency(), c.rateMillionths());
@@ -148,7 +149,7 @@ final class OperatorDesk {
             case PublishFixing c -> definitions.publishFixing(c.fixing());
             case SetMarketPhase c -> setPhase(c);
             case SetHalt c -> halts.set(c, nowNs);
-            case SettleInstrument c -> settle(c.instrumentId(), c.businessDay(), nowNs);
+            case SettleInstrument c -> settle(c.instrumentId(), c.businessDay(), nowNs, false);
             case PayFunding c -> fund(c.instrumentId(), c.businessDay());
             case ExpireInstrument c -> expire(c.instrumentId(), c.businessDay());
         };
@@ -259,7 +260,7 @@ final class OperatorDesk {
         return venue.accounts.exists(accountId) ? RejectReason.NONE : RejectReason.UNKNOWN_ACCOUNT;
     }
 
-    private RejectReason settle(int instrumentId, int businessDay, long nowNs) {
+    private RejectReason settle(int instrumentId, int businessDay, long nowNs, boolean inSteps) {
         RejectReason reason = venue.dailySettlement.check(instrumentId, businessDay);
         if (reason == RejectReason.NONE && venue.dailySettlement.isSettled(instrumentId, businessDay)) {
             reason = RejectReason.WRONG_BUSINESS_DATE;
@@ -267,7 +268,9 @@ final class OperatorDesk {
         if (reason == RejectReason.NONE) {
             long bidTicks = venue.orders.book(instrumentId).bestBidTicks();
             long askTicks = venue.orders.book(instrumentId).bestAskTicks();
-            venue.dailySettlement.settle(instrumentId, businessDay, bidTicks, askTicks, nowNs);
+            venue.dailySettlement.settle(instrumentId, businessDay, bidTicks, askTicks, nowNs, inSteps);
+        }
+        if (reason == RejectReason.NONE && !venue.dailySettlement.isRunning(instrumentId)) {
             removal.endDay(instrumentId);
             spreads.settle(instrumentId);
             if (venue.calls.areMade()
@@ -288,6 +291,9 @@ final class OperatorDesk {
 
     private RejectReason expire(int instrumentId, int businessDay) {
         RejectReason reason = venue.expiry.check(instrumentId, businessDay);
+        if (reason == RejectReason.NONE && venue.dailySettlement.isRunning(instrumentId)) {
+            reason = RejectReason.NOT_SETTLED;
+        }
         if (reason == RejectReason.NONE && venue.protocol.has(ProtocolVersion.OPEN_VENUE)) {
             reason = venue.house.finalFixings.check(instrumentId);
         }

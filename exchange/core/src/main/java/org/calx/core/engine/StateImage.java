@@ -1,5 +1,6 @@
 package org.calx.core.engine;
 
+import org.calx.core.reference.Accounts;
 import org.calx.core.event.ExchangeEvents;
 import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
@@ -12,7 +13,8 @@ import org.calx.model.ProtocolVersion;
  * and every change is told too, so a reader that puts both over what it has is right when the image ends. The orders come last.
  *
  * <p>A request while an image runs is answered by one more image right after it; further requests are answered by the
- * same one. Without requests an image begins every {@value #INTERVAL_COMMANDS} commands.
+ * same one. Without requests an image begins every {@value #INTERVAL_COMMANDS} commands, or from protocol 11 on after one
+ * command for each account id if that is more, so that images stay a small part of a large venue's events.
  */
 final class StateImage {
     /** Rows after which a slice ends. It goes over by what its last step tells: an account's positions, a product's fixings. */
@@ -30,6 +32,7 @@ final class StateImage {
     private final Protocol protocol;
     private final OrderImage orders;
     private final ImageRows rows;
+    private final Accounts accounts;
 
     private long imageId;
     private int section = IDLE;
@@ -39,6 +42,7 @@ final class StateImage {
 
     StateImage(Venue venue) {
         rows = new ImageRows(venue);
+        accounts = venue.accounts;
         events = venue.events;
         orders = venue.trading.image();
         protocol = venue.protocol;
@@ -59,13 +63,18 @@ final class StateImage {
 
     /** Tells the next slice, at the end of a command. */
     void advance() {
-        if (++commandsSinceBegin >= INTERVAL_COMMANDS || isQueued || section != IDLE) {
+        if (++commandsSinceBegin >= INTERVAL_COMMANDS && isDue() || isQueued || section != IDLE) {
             tellSlice();
         }
     }
 
+    private boolean isDue() {
+        int scaled = protocol.has(ProtocolVersion.OPEN_VENUE) ? accounts.highestId() : 0;
+        return commandsSinceBegin >= Math.max(INTERVAL_COMMANDS, scaled);
+    }
+
     private void tellSlice() {
-        isQueued |= commandsSinceBegin >= INTERVAL_COMMANDS;
+        isQueued |= isDue();
         int told = 0;
         if (section == IDLE && isQueued) {
             begin();

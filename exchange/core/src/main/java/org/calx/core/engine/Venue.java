@@ -215,6 +215,8 @@ final class Venue {
             errorTrades.writeHistoryTo(writer);
             instruments.payoffModules().writeTo(writer);
             governance.writeTo(writer);
+            clearing.variation().writeTo(writer);
+            interest.writeRunsTo(writer);
         }
         writer.writeLong(trading.lastTradeId());
     }
@@ -276,6 +278,8 @@ final class Venue {
             errorTrades.readHistoryFrom(reader);
             instruments.payoffModules().readFrom(reader);
             governance.readFrom(reader);
+            clearing.variation().readFrom(reader);
+            interest.readRunsFrom(reader);
         }
         trading.restoreLastTradeId(reader.readLong());
         trading.beginUncrossing();

@@ -76,6 +76,12 @@ public final class PriceChanges {
         value(instrumentId, priceMicros, true);
     }
 
+    /** The same for many holders: their margins become stale. */
+    public void valueAtSettlementLazily(int instrumentId, long priceMicros) {
+        events.valuationSet(instrumentId, priceMicros);
+        value(instrumentId, priceMicros, false);
+    }
+
     private void value(int instrumentId, long priceMicros, boolean now) {
         InstrumentPrices prices = instruments.prices();
         long move = priceMicros - prices.valuationMicros(instrumentId);
@@ -140,6 +146,14 @@ public final class PriceChanges {
             revaluation.beginOrders(instrumentId);
             instruments.applyPolicy(instrumentId);
             revaluation.endOrders(instrumentId);
+        }
+    }
+
+    /** The same for many holders: their margins become stale. */
+    public void noteSettledLazily(int instrumentId) {
+        if (products.policy(instruments.productId(instrumentId)).kind() == PolicyKind.PERCENT) {
+            revaluation.begin(instrumentId, false);
+            instruments.applyPolicy(instrumentId);
         }
     }
 

@@ -1,5 +1,8 @@
 package org.calx.core.reference;
 
+import org.calx.model.ClearingOrder.StepInterest;
+import org.calx.model.ClearingOrder.StepSettlement;
+import org.calx.model.Currency;
 import java.util.Collection;
 import java.util.function.Consumer;
 import org.calx.core.contract.InstrumentRow;
@@ -51,6 +54,8 @@ public final class ClearingRows {
     private static final int APPROVE_FINAL_SETTLEMENT = 15;
     private static final int REMOVE_INSTRUMENT = 30;
     private static final int RAISE_LIMITS = 31;
+    private static final int STEP_SETTLEMENT = 32;
+    private static final int STEP_INTEREST = 33;
     private static final int METER_DELIVERY_HOURS = 40;
     private static final int STAGE_PAYOFF_CODE = 41;
     private static final int LIST_PAYOFF = 42;
@@ -106,6 +111,8 @@ public final class ClearingRows {
             case SetPaymentTerm c -> write(writer, SET_PAYMENT_TERM, c.productId(), c.paymentDays());
             case SetHedger c -> write(writer, SET_HEDGER, c.accountId(), c.productId(), c.hedger() ? 1 : 0);
             case RemoveInstrument c -> write(writer, REMOVE_INSTRUMENT, c.instrumentId());
+            case StepSettlement c -> write(writer, STEP_SETTLEMENT, c.instrumentId(), c.businessDay());
+            case StepInterest c -> write(writer, STEP_INTEREST, c.currency().ordinal(), c.businessDay(), c.untilDay());
             case RaiseLimits c -> write(writer, c);
             case StagePayoffCode c -> write(writer, c);
             case ListPayoff c -> write(writer, c);
@@ -199,6 +206,8 @@ public final class ClearingRows {
             case SET_PAYMENT_TERM -> new SetPaymentTerm(small(reader), small(reader));
             case SET_HEDGER -> new SetHedger(small(reader), small(reader), small(reader) != 0);
             case REMOVE_INSTRUMENT -> new RemoveInstrument(small(reader));
+            case STEP_SETTLEMENT -> new StepSettlement(small(reader), small(reader));
+            case STEP_INTEREST -> new StepInterest(Currency.of(small(reader)), small(reader), small(reader));
             case RAISE_LIMITS ->
                 new RaiseLimits(small(reader), small(reader), small(reader), small(reader), small(reader));
             case APPROVE_FINAL_SETTLEMENT -> new ApproveFinalSettlement(small(reader), small(reader));

@@ -1,5 +1,7 @@
 package org.calx.core.settlement;
 
+import org.calx.core.clearing.Variation;
+import org.calx.core.clearing.VariationRun;
 import java.util.Map;
 import java.util.TreeMap;
 import org.calx.core.clearing.Clearing;
@@ -61,7 +63,7 @@ public final class DailySettlement {
         if (!isPrice || instruments.spreads().isSpread(id)) {
             return RejectReason.INVALID_PARAMETER;
         }
-        if (isSettled(id, order.businessDay())) {
+        if (isSettled(id, order.businessDay()) || isRunning(id)) {
             return RejectReason.WRONG_BUSINESS_DATE;
         }
         if (instruments.isExpired(id)) {
@@ -101,20 +103,55 @@ public final class DailySettlement {
      * @param bestAskTicks best offer of the book, {@code Long.MAX_VALUE} for none
      */
     public void settle(int instrumentId, int businessDay, long bestBidTicks, long bestAskTicks, long nowNs) {
+        settle(instrumentId, businessDay, bestBidTicks, bestAskTicks, nowNs, false);
+    }
+
+    /**
+     * The same, or one step of it: the first fixes the price, and the instrument is settled only after the last.
+     *
+     * @param inSteps whether to stop after one step's holders
+     */
+    public void settle(
+            int instrumentId, int businessDay, long bestBidTicks, long bestAskTicks, long nowNs, boolean inSteps) {
         if (isSettled(instrumentId, businessDay)) {
             return;
         }
-        SetSettlementPrice order = ordered.isEmpty() ? null : ordered.remove(instrumentId);
-        boolean isOrdered = order != null && order.businessDay() == businessDay;
-        SettlementTier tier =
-                isOrdered ? SettlementTier.MANUAL : prices.tier(instrumentId, bestBidTicks, bestAskTicks, nowNs);
-        long priceMicros =
-                isOrdered ? order.priceMicros() : prices.priceMicros(instrumentId, tier, bestBidTicks, bestAskTicks);
+        Variation variation = clearing.variation();
+        boolean isStep = inSteps && variation.needsSteps(instrumentId);
+        if (!isRunning(instrumentId)) {
+            SetSettlementPrice order = ordered.isEmpty() ? null : ordered.remove(instrumentId);
+            boolean isOrdered = order != null && order.businessDay() == businessDay;
+            SettlementTier tier =
+                    isOrdered ? SettlementTier.MANUAL : prices.tier(instrumentId, bestBidTicks, bestAskTicks, nowNs);
+            long priceMicros = isOrdered
+                    ? order.priceMicros()
+                    : prices.priceMicros(instrumentId, tier, bestBidTicks, bestAskTicks);
+            long staleNs = products.parameters(instruments.productId(instrumentId)).markStaleNs();
+            boolean revalue = isOrdered || !instruments.prices().hasFreshMark(instrumentId, nowNs, staleNs);
+            if (!isStep) {
+                setPrice(instrumentId, businessDay, priceMicros, tier);
+                variation.settle(instrumentId, priceMicros, revalue);
+                return;
+            }
+            variation.beginRun(instrumentId, businessDay, priceMicros, tier, revalue);
+        }
+        if (isStep) {
+            variation.step(instrumentId);
+        } else {
+            VariationRun run = variation.run(instrumentId);
+            setPrice(instrumentId, businessDay, run.priceMicros(), run.tier());
+            variation.endRun(instrumentId);
+        }
+    }
+
+    private void setPrice(int instrumentId, int businessDay, long priceMicros, SettlementTier tier) {
         instruments.prices().setSettlement(instrumentId, businessDay, priceMicros, tier);
         events.settlementPriceSet(instrumentId, businessDay, priceMicros, tier);
-        long staleNs = products.parameters(instruments.productId(instrumentId)).markStaleNs();
-        boolean revalue = isOrdered || !instruments.prices().hasFreshMark(instrumentId, nowNs, staleNs);
-        clearing.variation().settle(instrumentId, priceMicros, revalue);
+    }
+
+    /** Whether its settlement has paid some holders and not all. */
+    public boolean isRunning(int instrumentId) {
+        return clearing.variation().run(instrumentId) != null;
     }
 
     /**
@@ -126,7 +163,7 @@ public final class DailySettlement {
         for (int id = 1; id <= instruments.highestId(); id++) {
             if (instruments.exists(id)
                     && products.spec(instruments.productId(id)).marketId() == marketId
-                    && mustSettle(id, businessDay)
+                    && (mustSettle(id, businessDay) || isRunning(id))
                     && !isSettled(id, businessDay)) {
                 return false;
             }

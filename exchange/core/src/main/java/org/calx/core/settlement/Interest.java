@@ -1,5 +1,6 @@
 package org.calx.core.settlement;
 
+import org.calx.model.ClearingOrder.StepInterest;
 import java.math.BigInteger;
 import org.calx.core.clearing.Clearing;
 import org.calx.core.event.ExchangeEvents;
@@ -31,6 +32,7 @@ public final class Interest {
     private final int[] rateMillionths = new int[Currency.count()];
     private final PayInterest[] last = new PayInterest[Currency.count()];
     private final int[] lastMillionths = new int[Currency.count()];
+    private final InterestRun[] runs = new InterestRun[Currency.count()];
 
     /** Interest on the cash of these accounts, which is nothing until it is set. */
     public Interest(
@@ -52,25 +54,59 @@ public final class Interest {
         return RejectReason.NONE;
     }
 
-    /** Books every account's interest, or says why not. */
+    /** Books every account's interest, or what steps have left of it, or says why not. */
     public RejectReason pay(PayInterest command) {
-        RejectReason reason = check(command);
-        if (reason == RejectReason.NONE) {
-            Currency currency = command.currency();
-            int rate = rateMillionths[currency.ordinal()];
-            last[currency.ordinal()] = command;
-            lastMillionths[currency.ordinal()] = rate;
+        return pay(command, Integer.MAX_VALUE);
+    }
+
+    /** Books the next accounts' interest, or says why not. Only the last step emits {@code interestPaid}. */
+    public RejectReason step(StepInterest step) {
+        PayInterest terms = new PayInterest(step.currency(), step.businessDay(), step.untilDay());
+        return pay(terms, ClearingBounds.ACCOUNTS_PER_STEP);
+    }
+
+    private RejectReason pay(PayInterest command, int maxAccounts) {
+        InterestRun run = command.currency() == null ? null : runs[command.currency().ordinal()];
+        if (run == null || !run.terms.equals(command)) {
+            RejectReason reason = check(command, run);
+            if (reason != RejectReason.NONE) {
+                return reason;
+            }
+            if (run != null) {
+                book(run, Integer.MAX_VALUE);
+            }
+            run = begin(command);
+        }
+        book(run, maxAccounts);
+        return RejectReason.NONE;
+    }
+
+    private InterestRun begin(PayInterest terms) {
+        Currency currency = terms.currency();
+        InterestRun run = new InterestRun(terms, rateMillionths[currency.ordinal()], accounts.highestId());
+        for (int id = 1; id < run.balanceMicros.length; id++) {
+            run.balanceMicros[id] = clearing.balanceMicros(id, currency);
+        }
+        runs[currency.ordinal()] = run;
+        return run;
+    }
+
+    private void book(InterestRun run, int maxAccounts) {
+        Currency currency = run.terms.currency();
+        if (run.accountsLeft() <= maxAccounts) {
+            runs[currency.ordinal()] = null;
+            last[currency.ordinal()] = run.terms;
+            lastMillionths[currency.ordinal()] = run.rateMillionths;
             tellPaid(currency);
-            for (int id = 1; id <= accounts.highestId(); id++) {
-                long interest = accounts.exists(id)
-                        ? micros(clearing.balanceMicros(id, currency), rate, command.untilDay() - command.businessDay())
-                        : 0;
-                if (interest != 0) {
-                    clearing.transfers().pay(JournalKind.INTEREST, HouseAccount.INTEREST, id, currency, interest);
-                }
+        }
+        int days = run.terms.untilDay() - run.terms.businessDay();
+        for (int left = Math.min(run.accountsLeft(), maxAccounts); left > 0; left--) {
+            int id = run.nextAccountId++;
+            long interest = micros(run.balanceMicros[id], run.rateMillionths, days);
+            if (interest != 0) {
+                clearing.transfers().pay(JournalKind.INTEREST, HouseAccount.INTEREST, id, currency, interest);
             }
         }
-        return reason;
     }
 
     /** Of a balance for so many days, rounded to the micro, half away from zero: an account that owes pays what another would get. */
@@ -80,12 +116,12 @@ public final class Interest {
         return year.add(half).divide(BigInteger.valueOf(YEAR_MILLIONTHS)).longValueExact();
     }
 
-    private RejectReason check(PayInterest command) {
+    private RejectReason check(PayInterest command, InterestRun unfinished) {
         int days = command.untilDay() - command.businessDay();
         if (command.currency() == null || days < 1 || days > ClearingBounds.MAX_INTEREST_DAYS) {
             return RejectReason.INVALID_PARAMETER;
         }
-        PayInterest before = last[command.currency().ordinal()];
+        PayInterest before = unfinished != null ? unfinished.terms : last[command.currency().ordinal()];
         if (before != null && command.businessDay() < before.untilDay()) {
             return RejectReason.WRONG_BUSINESS_DATE;
         }
@@ -142,6 +178,26 @@ public final class Interest {
             lastMillionths[code] = reader.readInt();
             PayInterest paid = new PayInterest(Currency.of(code), reader.readInt(), reader.readInt());
             last[code] = paid.untilDay() == 0 ? null : paid;
+        }
+    }
+
+    /** Writes the payments that have begun and not ended. */
+    public void writeRunsTo(SnapshotWriter writer) {
+        writer.section("interestRuns");
+        for (int code = 0; code < runs.length; code++) {
+            if (runs[code] != null) {
+                writer.writeInt(code);
+                runs[code].writeTo(writer);
+            }
+        }
+        writer.writeInt(-1);
+    }
+
+    /** Reads them; there are none yet. */
+    public void readRunsFrom(SnapshotReader reader) {
+        reader.section("interestRuns");
+        for (int code = reader.readInt(); code >= 0; code = reader.readInt()) {
+            runs[code] = InterestRun.read(reader, Currency.of(code));
         }
     }
 }

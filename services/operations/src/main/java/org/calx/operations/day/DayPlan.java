@@ -90,7 +90,7 @@ public final class DayPlan {
             next.add(trading(market, days, session, now));
         } else if (isOver || steps.isSettling(market)) {
             next.addAll(work.due(market, true));
-            List<DayStep> unsettled = steps.settle(market, session.closes());
+            List<DayStep> unsettled = steps.settleInSteps(market, session.closes());
             next.addAll(unsettled);
             next.addAll(perpetuals.fund(market, session.closes()));
             next.addAll(steps.expire(market, session.closes()));

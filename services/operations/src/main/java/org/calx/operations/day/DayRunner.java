@@ -1,5 +1,6 @@
 package org.calx.operations.day;
 
+import org.calx.model.ClearingBounds;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -34,6 +35,7 @@ public final class DayRunner {
             RejectReason.INSTRUMENT_EXPIRED);
 
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long STEP_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(25);
     private static final long FIRST_PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long LONGEST_PAUSE_NS = TimeUnit.MINUTES.toNanos(1);
     private static final int MOST_AT_ONCE = 1_000;
@@ -90,6 +92,11 @@ public final class DayRunner {
             List<Sent> answered = List.copyOf(sent);
             sent.clear();
             answered.forEach(each -> onAnswer(each.step(), each.outcome().join(), nanoTime));
+            if (wasLarge(answered)) {
+                // Gateways take longer over the events than the core does, so they get time to keep up.
+                lookedNs = nanoTime + STEP_PAUSE_NS - LOOK_NS;
+                return answered.size();
+            }
         } else if (lookedNs != Long.MIN_VALUE && nanoTime - lookedNs < LOOK_NS || !venue.isReady()) {
             return 0;
         }
@@ -150,13 +157,28 @@ public final class DayRunner {
                 .toList();
     }
 
+    private static boolean wasLarge(List<Sent> answered) {
+        int holders = answered.stream().mapToInt(each -> holders(each.step())).sum();
+        return holders > ClearingBounds.ACCOUNTS_PER_STEP / 2
+                || answered.stream().anyMatch(each -> each.outcome().join().accepted() && !isComplete(each.step()));
+    }
+
+    private static int holders(DayStep step) {
+        return step.command() instanceof DayStep.Repeated repeated ? repeated.holders() : 0;
+    }
+
+    private static boolean isComplete(DayStep step) {
+        return !(step.command() instanceof DayStep.Repeated repeated) || repeated.isComplete().getAsBoolean();
+    }
+
     private static boolean isListing(List<DayStep> steps) {
         return !steps.isEmpty() && steps.getFirst().kind() == DayStep.Kind.LIST;
     }
 
-    /** The first that are due and not refused a moment ago, of one kind. */
+    /** The first that are due and not refused a moment ago, of one kind, and together no more work than one bounded command. */
     private List<DayStep> due(List<DayStep> next, Instant now, long nanoTime) {
         List<DayStep> due = new ArrayList<>();
+        int holders = 0;
         for (DayStep step : next) {
             boolean isOther = !due.isEmpty() && due.getFirst().kind() != step.kind();
             if (isOther || due.size() + sent.size() >= MOST_AT_ONCE) {
@@ -164,6 +186,10 @@ public final class DayRunner {
             }
             Refused before = refused.get(step.name());
             if (!step.due().isAfter(now) && (before == null || nanoTime - before.again() >= 0)) {
+                holders += holders(step);
+                if (holders > ClearingBounds.ACCOUNTS_PER_STEP && !due.isEmpty()) {
+                    return due;
+                }
                 due.add(step);
             }
         }
@@ -177,7 +203,9 @@ public final class DayRunner {
             if (step.kind() == DayStep.Kind.NEXT_DATE) {
                 refused.keySet().removeIf(name -> name.startsWith(step.market().code() + " "));
             }
-            listener.onDone(step, clock.apply(nanoTime));
+            if (isComplete(step)) {
+                listener.onDone(step, clock.apply(nanoTime));
+            }
             return;
         }
         RejectReason reason = isProposal ? RejectReason.SECOND_OPERATOR_NEEDED : outcome.reason();

@@ -1,5 +1,6 @@
 package org.calx.operations.day;
 
+import java.util.function.BooleanSupplier;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.concurrent.CompletableFuture;
@@ -71,6 +72,19 @@ public record DayStep(Kind kind, MarketSpec market, int businessDay, String subj
 
     /** A command that is sent only once its gate is passed. */
     public record Gated(Gate gate, Command command) implements Command {
+        @Override
+        public CompletableFuture<CommandOutcome> send(ExchangeClient client) {
+            return command.send(client);
+        }
+    }
+
+    /**
+     * A command that is sent again and again, so that orders get their turn in between.
+     *
+     * @param holders of the instrument that it settles, else 0
+     * @param isComplete whether the venue shows the whole step as done
+     */
+    record Repeated(int holders, BooleanSupplier isComplete, Command command) implements Command {
         @Override
         public CompletableFuture<CommandOutcome> send(ExchangeClient client) {
             return command.send(client);

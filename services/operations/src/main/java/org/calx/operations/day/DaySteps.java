@@ -1,5 +1,6 @@
 package org.calx.operations.day;
 
+import org.calx.model.ProtocolVersion;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -95,6 +96,19 @@ public final class DaySteps {
 
     /** Instruments that have not been settled for the market's date; those whose trading was over before it need not be. */
     public List<DayStep> settle(MarketView market, Instant due) {
+        return settle(market, due, false);
+    }
+
+    /** The same, in bounded commands if the venue has them; each is due until its instrument is settled. */
+    List<DayStep> settleInSteps(MarketView market, Instant due) {
+        return settle(market, due, hasSteps(venue));
+    }
+
+    static boolean hasSteps(VenueMirror venue) {
+        return venue.venue().protocolVersion() >= ProtocolVersion.OPEN_VENUE.number();
+    }
+
+    private List<DayStep> settle(MarketView market, Instant due, boolean inSteps) {
         int day = market.businessDay();
         return live(market)
                 .filter(instrument -> !instrument.spec.kind().hasLegs())
@@ -106,8 +120,15 @@ public final class DaySteps {
                         day,
                         instrument.spec.symbol(),
                         due,
-                        client -> client.settleInstrument(instrument.spec.instrumentId(), day)))
+                        inSteps ? step(instrument, day) : client -> client.settleInstrument(instrument.spec.instrumentId(), day)))
                 .toList();
+    }
+
+    private DayStep.Command step(InstrumentView instrument, int day) {
+        return new DayStep.Repeated(
+                venue.listings().holders(instrument),
+                () -> instrument.settledDay() >= day,
+                client -> client.stepSettlement(instrument.spec.instrumentId(), day));
     }
 
     /** Instruments that traded for the last time on the market's date or before; options after what they are on. */

@@ -28,8 +28,18 @@ final class InterestSteps {
                         day,
                         currency.name(),
                         due,
-                        client -> client.payInterest(currency, day, (int) next.toEpochDay())))
+                        command(currency, day, (int) next.toEpochDay())))
                 .toList();
+    }
+
+    private DayStep.Command command(Currency currency, int day, int untilDay) {
+        if (!DaySteps.hasSteps(venue)) {
+            return client -> client.payInterest(currency, day, untilDay);
+        }
+        return new DayStep.Repeated(
+                0,
+                () -> venue.venue().interest(currency).paidUntilDay() > day,
+                client -> client.stepInterest(currency, day, untilDay));
     }
 
     private static boolean isDue(InterestView interest, int day) {
