@@ -1,5 +1,6 @@
 package org.calx.bench.neighbour;
 
+import java.util.concurrent.TimeUnit;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -9,7 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A main class of this package as a process of its own, which tells and is told one line at a time. */
+/** A main class as a process of its own, which tells and is told one line at a time. */
 public final class Program implements AutoCloseable {
     private final Process process;
     private final BufferedReader output;
@@ -17,9 +18,16 @@ public final class Program implements AutoCloseable {
 
     /** Starts one. */
     public Program(Class<?> main, String... arguments) throws IOException {
+        this(List.of("-Xmx768m"), main, arguments);
+    }
+
+    /** Starts one with other options for heap and collector. */
+    public Program(List<String> jvmOptions, Class<?> main, String... arguments) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("-Xmx768m", "-XX:+UseCompactObjectHeaders", "-XX:+ExitOnOutOfMemoryError"));
+        command.addAll(jvmOptions);
+        command.addAll(List.of("--add-opens", "java.base/java.util.zip=ALL-UNNAMED"));
+        command.addAll(List.of("-XX:+UseCompactObjectHeaders", "-XX:+ExitOnOutOfMemoryError"));
         command.addAll(List.of("--add-exports", "java.base/jdk.internal.misc=ALL-UNNAMED"));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
         command.addAll(List.of(arguments));
@@ -51,6 +59,12 @@ public final class Program implements AutoCloseable {
     /** Tells it a line. */
     public void tell(String line) {
         input.println(line);
+    }
+
+    /** Ends its standard input, and gives it a few seconds to clean up. */
+    public void endInput() {
+        input.close();
+        process.onExit().completeOnTimeout(process, 5, TimeUnit.SECONDS).join();
     }
 
     /** Processor time that it has taken so far. */

@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /** A WebSocket to a gateway on this machine that does no more than is asked of it, and costs little. */
-final class Wire implements AutoCloseable {
+public final class Wire implements AutoCloseable {
     /** Asks for a WebSocket. */
     static final byte[] UPGRADE = ("GET /ws/api/v2 HTTP/1.1\r\nHost: localhost\r\nUpgrade: websocket\r\n"
                     + "Connection: Upgrade\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n"
@@ -29,15 +29,20 @@ final class Wire implements AutoCloseable {
     private final DataInputStream in;
     private final OutputStream out;
 
-    Wire(int port) throws IOException {
+    public Wire(int port) throws IOException {
         this(port, InetAddress.getLoopbackAddress());
     }
 
     /** One that comes from this address of this machine. */
     Wire(int port, InetAddress from) throws IOException {
+        this(port, from, 1 << Short.SIZE);
+    }
+
+    /** The same with another buffer for reading. */
+    public Wire(int port, InetAddress from, int bufferBytes) throws IOException {
         socket = new Socket(InetAddress.getLoopbackAddress(), port, from, 0);
         socket.setTcpNoDelay(true);
-        in = new DataInputStream(new BufferedInputStream(socket.getInputStream(), 1 << Short.SIZE));
+        in = new DataInputStream(new BufferedInputStream(socket.getInputStream(), bufferBytes));
         out = socket.getOutputStream();
         out.write(UPGRADE);
         String line = line();
@@ -50,6 +55,15 @@ final class Wire implements AutoCloseable {
         }
     }
 
+    /** Signs in with a key whose secret is its id. */
+    public void signIn(String key) throws IOException {
+        send(frame(0, "public/auth", "{\"grant_type\":\"client_credentials\",\"client_id\":\"%s\",\"client_secret\":\"%s\"}".formatted(key, key)));
+        String answer = read();
+        if (answer.contains("\"error\"")) {
+            throw new IOException("sign-in failed: " + answer);
+        }
+    }
+
     private String line() throws IOException {
         StringBuilder line = new StringBuilder();
         for (char next = (char) in.readByte(); next != '\n'; next = (char) in.readByte()) {
@@ -59,9 +73,8 @@ final class Wire implements AutoCloseable {
     }
 
     /** The bytes of a request's frame. */
-    static byte[] frame(int id, String method, String params) {
-        byte[] text = "{\"jsonrpc\":\"2.0\",\"id\":%d,\"method\":\"%s\",\"params\":%s}"
-                .formatted(id, method, params)
+    public static byte[] frame(int id, String method, String params) {
+        byte[] text = ("{\"jsonrpc\":\"2.0\",\"id\":" + id + ",\"method\":\"" + method + "\",\"params\":" + params + "}")
                 .getBytes(StandardCharsets.UTF_8);
         return ByteBuffer.allocate(HEAD + text.length)
                 .put((byte) FINAL_TEXT)
@@ -72,12 +85,12 @@ final class Wire implements AutoCloseable {
                 .array();
     }
 
-    void send(byte[] frames) throws IOException {
+    public void send(byte[] frames) throws IOException {
         out.write(frames);
     }
 
     /** The next message. @throws IOException if the gateway has closed */
-    String read() throws IOException {
+    public String read() throws IOException {
         int kind = in.readByte() & 0xF;
         int length = in.readByte();
         if (length == TWO_BYTES) {

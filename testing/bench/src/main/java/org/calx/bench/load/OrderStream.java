@@ -1,0 +1,134 @@
+package org.calx.bench.load;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.locks.LockSupport;
+import org.HdrHistogram.Histogram;
+import org.agrona.CloseHelper;
+import org.calx.bench.neighbour.Wire;
+
+/**
+ * Orders at a fixed rate, whatever became of those before, from the traders in turn. Every second order trades with the one before it. An
+ * order's latency counts from when it was due.
+ */
+final class OrderStream implements AutoCloseable {
+    private static final int MAX_SECONDS = 1_800;
+    private static final String ID = "\"id\":";
+    private static final String ORDER =
+            "{\"instrument_name\":\"" + LargeVenue.TRADED_SYMBOL + "\",\"amount\":1,\"price\":2.5}";
+
+    private final List<Wire> wires = new ArrayList<>();
+    private final long intervalNs;
+
+    /** By order: 0 until it is answered, and negative for an error. */
+    private final AtomicLongArray latenciesNs;
+
+    private final long startNs;
+    private int firstUnanswered;
+    private volatile int end;
+    private volatile boolean closed;
+    private volatile String failure;
+    private volatile String firstError = "";
+
+    /** The orders of a period. @param errors those answered with an error; their latencies count too */
+    record Result(Histogram latenciesNs, int errors) {}
+
+    /** Signs the traders in, and begins. */
+    OrderStream(int port, int perSecond) throws IOException {
+        intervalNs = TimeUnit.SECONDS.toNanos(1) / perSecond;
+        latenciesNs = new AtomicLongArray(perSecond * MAX_SECONDS);
+        end = latenciesNs.length();
+        for (int trader = 0; trader < LargeVenue.TRADERS; trader++) {
+            Wire wire = new Wire(port);
+            wires.add(wire);
+            wire.signIn(LargeVenue.key(trader));
+        }
+        startNs = System.nanoTime();
+        wires.forEach(wire -> Thread.startVirtualThread(() -> read(wire)));
+        Thread.ofPlatform().daemon().start(this::send);
+    }
+
+    /** The number of the next order that is due. */
+    int due() {
+        return (int) ((System.nanoTime() - startNs) / intervalNs);
+    }
+
+    void stop() {
+        end = 0;
+    }
+
+    /** Whether all orders before this one are answered. @throws IllegalStateException if a connection has failed */
+    boolean isAnswered(int order) {
+        if (failure != null) {
+            throw new IllegalStateException("a trader's connection failed: " + failure);
+        }
+        while (firstUnanswered < order && latenciesNs.get(firstUnanswered) != 0) {
+            firstUnanswered++;
+        }
+        return firstUnanswered >= order;
+    }
+
+    Result result(int from, int to) {
+        Histogram latencies = new Histogram(3);
+        int errors = 0;
+        for (int order = from; order < to; order++) {
+            latencies.recordValue(Math.abs(latenciesNs.get(order)));
+            errors += latenciesNs.get(order) < 0 ? 1 : 0;
+        }
+        return new Result(latencies, errors);
+    }
+
+    /** Empty if there was none. */
+    String firstError() {
+        return firstError;
+    }
+
+    private void send() {
+        try {
+            for (int order = 0; order < end; order++) {
+                long dueNs = startNs + order * intervalNs;
+                for (long left = dueNs - System.nanoTime(); left > 0; left = dueNs - System.nanoTime()) {
+                    LockSupport.parkNanos(left);
+                }
+                // Each trader buys and sells by turns, so its position stays small.
+                boolean buys = (order + order / wires.size()) % 2 == 0;
+                wires.get(order % wires.size()).send(Wire.frame(order, buys ? "private/buy" : "private/sell", ORDER));
+            }
+        } catch (IOException e) {
+            fail(e);
+        }
+    }
+
+    private void read(Wire wire) {
+        try {
+            while (true) {
+                String answer = wire.read();
+                int from = answer.indexOf(ID) + ID.length();
+                int order = Integer.parseInt(answer, from, answer.indexOf(',', from), 10);
+                long latencyNs = System.nanoTime() - startNs - order * intervalNs;
+                boolean isError = !answer.contains("\"result\"");
+                if (isError && firstError.isEmpty()) {
+                    firstError = answer;
+                }
+                latenciesNs.set(order, isError ? -latencyNs : latencyNs);
+            }
+        } catch (IOException | RuntimeException e) {
+            fail(e);
+        }
+    }
+
+    private void fail(Exception cause) {
+        if (!closed) {
+            failure = cause.toString();
+        }
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        CloseHelper.quietCloseAll(wires);
+    }
+}
