@@ -82,7 +82,8 @@ final class ConsensusState {
 
     private void open(SessionOpenEventDecoder event, long position) {
         long id = event.clusterSessionId();
-        sessions.put(id, new Session(event.correlationId(), position, event.responseStreamId(), event.responseChannel()));
+        sessions.put(
+                id, new Session(event.correlationId(), position, event.responseStreamId(), event.responseChannel()));
         nextSessionId = Math.max(nextSessionId, id + 1);
         timestampNs = event.timestamp();
     }

@@ -1,8 +1,5 @@
 package org.calx.cluster;
 
-import java.time.Duration;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
 import io.aeron.ExclusivePublication;
 import io.aeron.FragmentAssembler;
 import io.aeron.Image;
@@ -12,11 +9,14 @@ import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.logbuffer.Header;
+import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
@@ -147,7 +147,8 @@ final class ExchangeService implements ClusteredService {
         CompletableFuture<Checkpoint> asked = checkpoints.poll();
         if (asked != null) {
             guard(output::awaitStored);
-            asked.complete(new Checkpoint(cluster.logPosition(), exchange.lastEventSequence(), exchange.retainedAfter()));
+            asked.complete(
+                    new Checkpoint(cluster.logPosition(), exchange.lastEventSequence(), exchange.retainedAfter()));
         }
     }
 

@@ -18,7 +18,8 @@ final class SnapshotTimer implements AutoCloseable {
     }
 
     /** Begins; there are no snapshots if their interval is zero. */
-    static SnapshotTimer start(ClusterNode node, ClusterNodeConfig config, DiskRoom room, BackgroundSnapshots background) {
+    static SnapshotTimer start(
+            ClusterNode node, ClusterNodeConfig config, DiskRoom room, BackgroundSnapshots background) {
         Duration interval = config.snapshotInterval();
         ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(task -> {
             Thread thread = new Thread(task, "calx-snapshots");

@@ -44,7 +44,9 @@ class BackgroundSnapshotTest {
         try (ExchangeClient client = AeronExchangeClient.connect(first.endpoint(), 1, 1, 0)) {
             TradingDay day = new TradingDay(client, 1);
             day.open();
-            assertThat(first.takeBackgroundSnapshot()).as("without a snapshot to begin with").isFalse();
+            assertThat(first.takeBackgroundSnapshot())
+                    .as("without a snapshot to begin with")
+                    .isFalse();
             assertThat(first.takeSnapshot()).isTrue();
             day.trade(2_000);
             day.await(client.openAccount(9, "idle"));
@@ -58,7 +60,8 @@ class BackgroundSnapshotTest {
             assertThat(first.prune(NEWEST).logBytes()).isPositive();
             NodeStates.assertSame(first.state(), saved);
             day.trade(100);
-            last = day.await(client.cancelAllAfter(9, Duration.ofSeconds(1).toNanos())).eventSequence();
+            last = day.await(client.cancelAllAfter(9, Duration.ofSeconds(1).toNanos()))
+                    .eventSequence();
         } finally {
             first.closeNow();
         }
@@ -129,9 +132,14 @@ class BackgroundSnapshotTest {
             day.open();
             assertThat(node.takeSnapshot()).isTrue();
             day.trade(100);
-            long snapshotId = StoredLog.read(folder.resolve("cluster").toFile()).snapshots().getFirst().recordingId();
+            long snapshotId = StoredLog.read(folder.resolve("cluster").toFile())
+                    .snapshots()
+                    .getFirst()
+                    .recordingId();
             try (Stream<Path> files = Files.list(folder.resolve("archive"))) {
-                for (Path file : files.filter(each -> each.getFileName().toString().startsWith(snapshotId + "-")).toList()) {
+                for (Path file : files.filter(
+                                each -> each.getFileName().toString().startsWith(snapshotId + "-"))
+                        .toList()) {
                     Files.delete(file);
                 }
             }
@@ -155,7 +163,8 @@ class BackgroundSnapshotTest {
 
     private static void awaitSameState(ClusterNode node, ClusterNode other, TradingDay day) {
         day.trade(10);
-        while (!node.status().ready() || node.status().lastEventSequence() != other.status().lastEventSequence()) {
+        while (!node.status().ready()
+                || node.status().lastEventSequence() != other.status().lastEventSequence()) {
             Thread.yield();
         }
         NodeStates.assertSame(node.state(), other.state());

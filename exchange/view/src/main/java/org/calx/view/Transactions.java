@@ -57,7 +57,13 @@ final class Transactions {
             case ExchangeEvent.SettlementPriceSet e ->
                 settle(e.instrumentId(), false, e.businessDay(), e.priceMicros(), sequence, timestampNs);
             case ExchangeEvent.SettlementStepped e ->
-                settlement = settlement(listings.instrument(e.instrumentId()), false, e.businessDay(), e.priceMicros(), sequence, timestampNs);
+                settlement = settlement(
+                        listings.instrument(e.instrumentId()),
+                        false,
+                        e.businessDay(),
+                        e.priceMicros(),
+                        sequence,
+                        timestampNs);
             case ExchangeEvent.PositionMoved e -> moved(e, sequence, timestampNs);
             case ExchangeEvent.FundingPaid e -> funding = e;
             case ExchangeEvent.BankEntryBooked e -> bankEntry = e;

@@ -3,11 +3,13 @@ package org.calx.venue;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.calx.service.supervisor.ProcessSpec;
 
 /** Starts a venue's processes with the Java runtime and the class path of this one. */
 public record JavaCommand(String mainClass, long heapBytes) {
     private static final long LARGE_HEAP_BYTES = 2L << 30;
+    private static final Pattern COLLECTOR = Pattern.compile("-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah)GC");
     private static final List<String> OPTIONS = List.of(
             "-XX:+UseCompactObjectHeaders",
             "-XX:-UsePerfData",
@@ -23,14 +25,17 @@ public record JavaCommand(String mainClass, long heapBytes) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("-Xmx" + heapBytes);
-        command.addAll(collector(process));
+        String extra = System.getenv().getOrDefault("CALX_JAVA_OPTS", "").strip();
+        // Java does not start with two collectors.
+        if (!COLLECTOR.matcher(extra).find()) {
+            command.addAll(collector(process));
+        }
         command.addAll(OPTIONS);
         // Off the order path, the optimising compiler costs more at start than it ever saves.
         if (process.kind() == Deployment.Admin.DAYS || process.kind() == Deployment.Admin.INDEX) {
             command.add("-XX:TieredStopAtLevel=1");
         }
         command.add("-Dcalx.ui=" + System.getProperty("calx.ui", ""));
-        String extra = System.getenv().getOrDefault("CALX_JAVA_OPTS", "").strip();
         if (!extra.isEmpty()) {
             command.addAll(List.of(extra.split("\\s+")));
         }

@@ -30,7 +30,9 @@ final class ConnectionsBench implements Callable<Integer> {
                 .put("bench", "connections")
                 .put("case", users + " users, figures for each")
                 .put("ours", figures)
-                .put("conditions", conditions.json().put("jvm", String.join(" ", JVM)).put("scope", "loopback, no TLS")));
+                .put(
+                        "conditions",
+                        conditions.json().put("jvm", String.join(" ", JVM)).put("scope", "loopback, no TLS")));
         return 0;
     }
 }

@@ -44,14 +44,17 @@ final class LoadBench implements Callable<Integer> {
     @Option(names = "--phases", split = ",", description = "Of ${COMPLETION-CANDIDATES} (default: all).")
     private List<Phase> phases = List.of(Phase.values());
 
-    @Option(names = "--blocking", description = "Snapshot, settle and pay interest in one command each, for comparison.")
+    @Option(
+            names = "--blocking",
+            description = "Snapshot, settle and pay interest in one command each, for comparison.")
     private boolean blocking;
 
     @Option(names = "--state", description = "A folder in which the built venue is kept for later runs.")
     private Path state;
 
     @Option(names = "--node-jvm", split = " ", description = "The node's JVM options (default: as calx up with 4g).")
-    private List<String> nodeJvm = List.of("-Xmx4g", "-XX:+UseG1GC", "-XX:MaxGCPauseMillis=15", "-XX:+UseTransparentHugePages");
+    private List<String> nodeJvm =
+            List.of("-Xmx4g", "-XX:+UseG1GC", "-XX:MaxGCPauseMillis=15", "-XX:+UseTransparentHugePages");
 
     @Option(names = "--gateway-jvm", split = " ", description = "The same of the gateway.")
     private List<String> gatewayJvm = List.of("-Xmx4g", "-XX:+UseZGC", "-XX:ZCollectionIntervalMinor=5");
@@ -72,7 +75,13 @@ final class LoadBench implements Callable<Integer> {
             Path folder = scratch.resolve("node");
             copy(built(state == null ? scratch : state), folder);
             LoadRun.Settings settings = new LoadRun.Settings(
-                    rate, Duration.ofSeconds(warmupSeconds), Duration.ofSeconds(seconds), chosen, blocking, nodeJvm, gatewayJvm);
+                    rate,
+                    Duration.ofSeconds(warmupSeconds),
+                    Duration.ofSeconds(seconds),
+                    chosen,
+                    blocking,
+                    nodeJvm,
+                    gatewayJvm);
             print(LoadRun.run(folder, settings, LoadBench::print), conditions);
         } finally {
             Folders.remove(scratch);
@@ -102,20 +111,20 @@ final class LoadBench implements Callable<Integer> {
     }
 
     private static void print(LoadRun.Measured phase) {
-            Histogram latencies = phase.latenciesNs();
-            System.out.println(new JsonLine()
-                    .put("bench", "load")
-                    .put("case", phase.phase().name())
-                    .put("unit", "ms")
-                    .put("seconds", phase.seconds())
-                    .put("orders", latencies.getTotalCount())
-                    .put("errors", phase.errors())
-                    .put("p50", latencies.getValueAtPercentile(50) / NS_PER_MS)
-                    .put("p99", latencies.getValueAtPercentile(99) / NS_PER_MS)
-                    .put("max", latencies.getMaxValue() / NS_PER_MS)
-                    .put("nodeCores", phase.nodeCores())
-                    .put("gatewayCores", phase.gatewayCores())
-                    .put("clientCores", phase.clientCores()));
+        Histogram latencies = phase.latenciesNs();
+        System.out.println(new JsonLine()
+                .put("bench", "load")
+                .put("case", phase.phase().name())
+                .put("unit", "ms")
+                .put("seconds", phase.seconds())
+                .put("orders", latencies.getTotalCount())
+                .put("errors", phase.errors())
+                .put("p50", latencies.getValueAtPercentile(50) / NS_PER_MS)
+                .put("p99", latencies.getValueAtPercentile(99) / NS_PER_MS)
+                .put("max", latencies.getMaxValue() / NS_PER_MS)
+                .put("nodeCores", phase.nodeCores())
+                .put("gatewayCores", phase.gatewayCores())
+                .put("clientCores", phase.clientCores()));
     }
 
     private void print(LoadRun.Report report, Conditions conditions) {
@@ -130,7 +139,10 @@ final class LoadBench implements Callable<Integer> {
                         conditions
                                 .json()
                                 .put("jobs", blocking ? "blocking" : "in steps and in the background")
-                                .put("nodeJvm", String.join(" ", nodeJvm)).put("gatewayJvm", String.join(" ", gatewayJvm))
-                                .put("latency", "from when an order was due; one node, gateway and clients on one machine")));
+                                .put("nodeJvm", String.join(" ", nodeJvm))
+                                .put("gatewayJvm", String.join(" ", gatewayJvm))
+                                .put(
+                                        "latency",
+                                        "from when an order was due; one node, gateway and clients on one machine")));
     }
 }

@@ -2,10 +2,6 @@ package org.calx.core.clearing;
 
 import java.util.Map;
 import java.util.TreeMap;
-import org.calx.core.snapshot.SnapshotReader;
-import org.calx.core.snapshot.SnapshotWriter;
-import org.calx.model.ClearingBounds;
-import org.calx.model.SettlementTier;
 import org.calx.core.contract.ContractKind;
 import org.calx.core.event.ExchangeEvents;
 import org.calx.core.ledger.HouseAccount;
@@ -14,8 +10,12 @@ import org.calx.core.margin.ContractRates;
 import org.calx.core.margin.Margins;
 import org.calx.core.position.Positions;
 import org.calx.core.reference.Instruments;
+import org.calx.core.snapshot.SnapshotReader;
+import org.calx.core.snapshot.SnapshotWriter;
+import org.calx.model.ClearingBounds;
 import org.calx.model.Currency;
 import org.calx.model.JournalKind;
+import org.calx.model.SettlementTier;
 
 /**
  * Variation margin: the difference between what a position is worth at a settlement price and what it has cost moves

@@ -1,7 +1,5 @@
 package org.calx.core.engine;
 
-import org.calx.model.ClearingOrder.StepInterest;
-import org.calx.model.ClearingOrder.StepSettlement;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import org.calx.core.clearing.ClearingTables;
@@ -39,6 +37,8 @@ import org.calx.model.ClearingOrder.SetHedger;
 import org.calx.model.ClearingOrder.SetPaymentTerm;
 import org.calx.model.ClearingOrder.SetSettlementPrice;
 import org.calx.model.ClearingOrder.StagePayoffCode;
+import org.calx.model.ClearingOrder.StepInterest;
+import org.calx.model.ClearingOrder.StepSettlement;
 import org.calx.model.ClearingOrder.TearUp;
 import org.calx.model.ClearingOrder.WaiveDayStep;
 import org.calx.model.Digest;

@@ -1,7 +1,7 @@
 package org.calx.core.engine;
 
-import org.calx.core.reference.Accounts;
 import org.calx.core.event.ExchangeEvents;
+import org.calx.core.reference.Accounts;
 import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
 import org.calx.core.trading.OrderImage;

@@ -1,8 +1,5 @@
 package org.calx.core.reference;
 
-import org.calx.model.ClearingOrder.StepInterest;
-import org.calx.model.ClearingOrder.StepSettlement;
-import org.calx.model.Currency;
 import java.util.Collection;
 import java.util.function.Consumer;
 import org.calx.core.contract.InstrumentRow;
@@ -28,8 +25,11 @@ import org.calx.model.ClearingOrder.SetHedger;
 import org.calx.model.ClearingOrder.SetPaymentTerm;
 import org.calx.model.ClearingOrder.SetSettlementPrice;
 import org.calx.model.ClearingOrder.StagePayoffCode;
+import org.calx.model.ClearingOrder.StepInterest;
+import org.calx.model.ClearingOrder.StepSettlement;
 import org.calx.model.ClearingOrder.TearUp;
 import org.calx.model.ClearingOrder.WaiveDayStep;
+import org.calx.model.Currency;
 import org.calx.model.DayEndStep;
 import org.calx.model.ExerciseStyle;
 import org.calx.model.OptionType;

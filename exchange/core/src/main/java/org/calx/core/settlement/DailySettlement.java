@@ -1,10 +1,10 @@
 package org.calx.core.settlement;
 
-import org.calx.core.clearing.Variation;
-import org.calx.core.clearing.VariationRun;
 import java.util.Map;
 import java.util.TreeMap;
 import org.calx.core.clearing.Clearing;
+import org.calx.core.clearing.Variation;
+import org.calx.core.clearing.VariationRun;
 import org.calx.core.contract.NumericBounds;
 import org.calx.core.event.ExchangeEvents;
 import org.calx.core.reference.ClearingRows;
@@ -126,7 +126,8 @@ public final class DailySettlement {
             long priceMicros = isOrdered
                     ? order.priceMicros()
                     : prices.priceMicros(instrumentId, tier, bestBidTicks, bestAskTicks);
-            long staleNs = products.parameters(instruments.productId(instrumentId)).markStaleNs();
+            long staleNs =
+                    products.parameters(instruments.productId(instrumentId)).markStaleNs();
             boolean revalue = isOrdered || !instruments.prices().hasFreshMark(instrumentId, nowNs, staleNs);
             if (!isStep) {
                 setPrice(instrumentId, businessDay, priceMicros, tier);

@@ -1,6 +1,5 @@
 package org.calx.core.settlement;
 
-import org.calx.model.ClearingOrder.StepInterest;
 import java.math.BigInteger;
 import org.calx.core.clearing.Clearing;
 import org.calx.core.event.ExchangeEvents;
@@ -10,6 +9,7 @@ import org.calx.core.reference.Markets;
 import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
 import org.calx.model.ClearingBounds;
+import org.calx.model.ClearingOrder.StepInterest;
 import org.calx.model.Currency;
 import org.calx.model.JournalKind;
 import org.calx.model.MarketPhase;
@@ -66,7 +66,8 @@ public final class Interest {
     }
 
     private RejectReason pay(PayInterest command, int maxAccounts) {
-        InterestRun run = command.currency() == null ? null : runs[command.currency().ordinal()];
+        InterestRun run =
+                command.currency() == null ? null : runs[command.currency().ordinal()];
         if (run == null || !run.terms.equals(command)) {
             RejectReason reason = check(command, run);
             if (reason != RejectReason.NONE) {
@@ -121,7 +122,8 @@ public final class Interest {
         if (command.currency() == null || days < 1 || days > ClearingBounds.MAX_INTEREST_DAYS) {
             return RejectReason.INVALID_PARAMETER;
         }
-        PayInterest before = unfinished != null ? unfinished.terms : last[command.currency().ordinal()];
+        PayInterest before =
+                unfinished != null ? unfinished.terms : last[command.currency().ordinal()];
         if (before != null && command.businessDay() < before.untilDay()) {
             return RejectReason.WRONG_BUSINESS_DATE;
         }

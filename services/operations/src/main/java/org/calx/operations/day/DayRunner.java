@@ -1,6 +1,5 @@
 package org.calx.operations.day;
 
-import org.calx.model.ClearingBounds;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -13,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
+import org.calx.model.ClearingBounds;
 import org.calx.model.RejectReason;
 import org.calx.view.MarketView;
 import org.calx.view.VenueMirror;
@@ -168,7 +168,8 @@ public final class DayRunner {
     }
 
     private static boolean isComplete(DayStep step) {
-        return !(step.command() instanceof DayStep.Repeated repeated) || repeated.isComplete().getAsBoolean();
+        return !(step.command() instanceof DayStep.Repeated repeated)
+                || repeated.isComplete().getAsBoolean();
     }
 
     private static boolean isListing(List<DayStep> steps) {

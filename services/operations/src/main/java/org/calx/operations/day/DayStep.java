@@ -1,9 +1,9 @@
 package org.calx.operations.day;
 
-import java.util.function.BooleanSupplier;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
 import org.calx.model.MarketSpec;

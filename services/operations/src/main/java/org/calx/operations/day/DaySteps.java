@@ -1,6 +1,5 @@
 package org.calx.operations.day;
 
-import org.calx.model.ProtocolVersion;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -12,6 +11,7 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 import org.calx.model.InstrumentSpec;
 import org.calx.model.MarketPhase;
+import org.calx.model.ProtocolVersion;
 import org.calx.operations.calendar.ProductMonths;
 import org.calx.operations.calendar.ProductMonths.NewMonth;
 import org.calx.view.FreeInstrumentIds;
@@ -120,7 +120,9 @@ public final class DaySteps {
                         day,
                         instrument.spec.symbol(),
                         due,
-                        inSteps ? step(instrument, day) : client -> client.settleInstrument(instrument.spec.instrumentId(), day)))
+                        inSteps
+                                ? step(instrument, day)
+                                : client -> client.settleInstrument(instrument.spec.instrumentId(), day)))
                 .toList();
     }
 

@@ -23,12 +23,8 @@ final class InterestSteps {
         return Arrays.stream(Currency.values())
                 .filter(currency -> isDue(venue.venue().interest(currency), day))
                 .map(currency -> new DayStep(
-                        DayStep.Kind.INTEREST,
-                        market.spec,
-                        day,
-                        currency.name(),
-                        due,
-                        command(currency, day, (int) next.toEpochDay())))
+                        DayStep.Kind.INTEREST, market.spec, day, currency.name(), due, command(currency, day, (int)
+                                next.toEpochDay())))
                 .toList();
     }
 

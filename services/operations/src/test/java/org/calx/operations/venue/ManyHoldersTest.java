@@ -1,6 +1,5 @@
 package org.calx.operations.venue;
 
-import org.calx.model.MarketPhase;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -13,6 +12,7 @@ import org.calx.api.event.ExchangeEvent;
 import org.calx.margin.ScenarioArray;
 import org.calx.model.Currency;
 import org.calx.model.JournalKind;
+import org.calx.model.MarketPhase;
 import org.calx.model.Side;
 import org.calx.model.VenueLimits;
 import org.junit.jupiter.api.Test;
@@ -23,7 +23,10 @@ class ManyHoldersTest {
 
     @Test
     void aDayEndsInStepsWithPausesEvenIfTheRunnerRestartsBetweenThem() {
-        RunVenue venue = new RunVenue(Instant.parse("2026-12-27T12:00:00Z"), LocalDate.of(2026, 12, 28), new VenueLimits(HOLDERS, 16, 64, 16, 16, 4_096, 16));
+        RunVenue venue = new RunVenue(
+                Instant.parse("2026-12-27T12:00:00Z"),
+                LocalDate.of(2026, 12, 28),
+                new VenueLimits(HOLDERS, 16, 64, 16, 16, 4_096, 16));
         venue.startRunner();
         venue.runUntil("2026-12-28T12:00:00Z");
         venue.done(venue.operator.setInterestRate(Currency.USD, 40_000));
@@ -32,7 +35,8 @@ class ManyHoldersTest {
         for (int id = 1; id <= HOLDERS; id++) {
             venue.done(venue.operator.openAccount(id, "account " + id));
             venue.done(venue.operator.deposit(id, Currency.USD, 1_000_000_000L));
-            venue.done(venue.operator.submitOrder(OrderRequest.limit(id, 1, id % 2 == 0 ? Side.BUY : Side.SELL, 251, 1)));
+            venue.done(
+                    venue.operator.submitOrder(OrderRequest.limit(id, 1, id % 2 == 0 ? Side.BUY : Side.SELL, 251, 1)));
         }
         List<Integer> opened = new ArrayList<>();
         List<JournalKind> paid = new ArrayList<>();
@@ -43,7 +47,8 @@ class ManyHoldersTest {
                 opened.add(now.businessDay());
             }
         });
-        venue.done(venue.operator.setSettlementPrice(1, (int) LocalDate.of(2026, 12, 28).toEpochDay(), 2_600_000));
+        venue.done(venue.operator.setSettlementPrice(
+                1, (int) LocalDate.of(2026, 12, 28).toEpochDay(), 2_600_000));
         venue.startRunner();
 
         venue.runUntil("2026-12-28T22:00:00Z");
@@ -51,7 +56,9 @@ class ManyHoldersTest {
             venue.pass(Duration.ofMillis(10));
             venue.steps();
         }
-        assertThat(paid).as("before the first pause is over, after %s", venue.steps()).hasSize(512);
+        assertThat(paid)
+                .as("before the first pause is over, after %s", venue.steps())
+                .hasSize(512);
         for (int i = 0; i < 10; i++) {
             venue.startRunner();
             venue.pass(Duration.ofMillis(30));

@@ -61,10 +61,12 @@ class SteppedSettlementTest {
         stepped.step();
         busted.forEach(stepped::bust);
         stepped.step();
-        assertThat(stepped.mirror.listings().instrument(instrumentId).settledDay()).isLessThan(DAY);
+        assertThat(stepped.mirror.listings().instrument(instrumentId).settledDay())
+                .isLessThan(DAY);
         stepped.step();
 
-        assertThat(stepped.mirror.listings().instrument(instrumentId).settledDay()).isEqualTo(DAY);
+        assertThat(stepped.mirror.listings().instrument(instrumentId).settledDay())
+                .isEqualTo(DAY);
         assertThat(stepped.accounts()).isEqualTo(whole.accounts());
         assertThat(stepped.venue.answer(stepped.operator.stepSettlement(instrumentId, DAY)))
                 .isEqualTo(RejectReason.WRONG_BUSINESS_DATE);
@@ -78,7 +80,9 @@ class SteppedSettlementTest {
         holders.venue.done(holders.operator.settleInstrument(FUTURE, DAY));
 
         for (ExchangeEvent.Trade trade : holders.trades) {
-            Transaction paid = holders.account(trade.aggressorAccountId()).settlementsNewestFirst().next();
+            Transaction paid = holders.account(trade.aggressorAccountId())
+                    .settlementsNewestFirst()
+                    .next();
             long gainMicros = (PRICE_MICROS - trade.priceTicks() * 10_000) * UNITS * trade.quantityLots();
             assertThat(paid.cashMicros()).as("the seller's variation").isEqualTo(-gainMicros);
             assertThat(paid.settlement().priceMicros()).isEqualTo(PRICE_MICROS);
@@ -116,13 +120,16 @@ class SteppedSettlementTest {
         ExchangeClient operator = holders.operator;
         venue.done(operator.settleInstrument(OPTION, DAY));
         venue.done(operator.setInterestRate(Currency.USD, 360_000));
-        List<Long> before = holders.mirror.accounts().all().stream().map(each -> each.balanceMicros(Currency.USD)).toList();
+        List<Long> before = holders.mirror.accounts().all().stream()
+                .map(each -> each.balanceMicros(Currency.USD))
+                .toList();
 
         venue.done(operator.stepInterest(Currency.USD, DAY, DAY + 1));
         venue.done(operator.deposit(ACCOUNTS, Currency.USD, DEPOSIT_MICROS));
         venue.done(operator.setInterestRate(Currency.USD, 1));
         venue.restart();
-        assertThat(venue.answer(operator.stepInterest(Currency.USD, DAY, DAY + 2))).isEqualTo(RejectReason.WRONG_BUSINESS_DATE);
+        assertThat(venue.answer(operator.stepInterest(Currency.USD, DAY, DAY + 2)))
+                .isEqualTo(RejectReason.WRONG_BUSINESS_DATE);
         venue.done(operator.stepInterest(Currency.USD, DAY, DAY + 1));
         assertThat(holders.mirror.venue().interest(Currency.USD).paidUntilDay()).isLessThan(DAY);
         venue.done(operator.stepInterest(Currency.USD, DAY, DAY + 1));
@@ -132,7 +139,8 @@ class SteppedSettlementTest {
             assertThat(holders.account(id).balanceMicros(Currency.USD))
                     .isEqualTo(before.get(id - 1) * 1_001 / 1_000 + (id == ACCOUNTS ? DEPOSIT_MICROS : 0));
         }
-        assertThat(venue.answer(operator.stepInterest(Currency.USD, DAY, DAY + 1))).isEqualTo(RejectReason.WRONG_BUSINESS_DATE);
+        assertThat(venue.answer(operator.stepInterest(Currency.USD, DAY, DAY + 1)))
+                .isEqualTo(RejectReason.WRONG_BUSINESS_DATE);
     }
 
     /** A closed market in which every account holds one instrument, with a settlement price set by hand. */
@@ -169,14 +177,33 @@ class SteppedSettlementTest {
                 venue.done(operator.setProtocolVersion(version));
             }
             venue.done(operator.defineMarket(new MarketSpec(1, "COMPUTE", DAY)));
-            venue.done(operator.defineProduct(new ProductSpec(1, "H100", ProductClass.COMPUTE, 1, Currency.USD, 10_000, "GPU-hour")));
-            venue.done(operator.setProductParameters(new ProductParameters(1, 0, 0, 0, 50, 20, 500, 1_000, 0, 10, 10, 1L << 60)));
+            venue.done(operator.defineProduct(
+                    new ProductSpec(1, "H100", ProductClass.COMPUTE, 1, Currency.USD, 10_000, "GPU-hour")));
+            venue.done(operator.setProductParameters(
+                    new ProductParameters(1, 0, 0, 0, 50, 20, 500, 1_000, 0, 10, 10, 1L << 60)));
             MarginPolicy usual = MarginPolicy.defaults(1);
             venue.done(operator.setMarginPolicy(new MarginPolicy(
-                    1, policy, 0, usual.shortOptionMethod(), usual.scenarios(), 1_000, false, usual.lockedBps(), List.of())));
+                    1,
+                    policy,
+                    0,
+                    usual.shortOptionMethod(),
+                    usual.scenarios(),
+                    1_000,
+                    false,
+                    usual.lockedBps(),
+                    List.of())));
             list(new InstrumentSpec(FUTURE, "F", 1, DAY, DAY, DAY, UNITS, 2_500_000));
             if (instrumentId == OPTION) {
-                list(new InstrumentSpec(OPTION, "C", 1, DAY, DAY, DAY, UNITS, 200_000, new OptionTerms(FUTURE, OptionType.CALL, 2_500_000)));
+                list(new InstrumentSpec(
+                        OPTION,
+                        "C",
+                        1,
+                        DAY,
+                        DAY,
+                        DAY,
+                        UNITS,
+                        200_000,
+                        new OptionTerms(FUTURE, OptionType.CALL, 2_500_000)));
             }
             venue.done(operator.setMarketPhase(1, DAY, MarketPhase.OPEN));
         }
@@ -194,11 +221,12 @@ class SteppedSettlementTest {
             long ticks = instrumentId == FUTURE ? 250 : 20;
             long[] lots = random.longs(ACCOUNTS / 2, 1, 10).toArray();
             for (int id = 1; id <= ACCOUNTS / 2; id++) {
-                venue.done(operator.submitOrder(OrderRequest.limit(id, instrumentId, Side.BUY, ticks - id / 100, lots[id - 1])));
+                venue.done(operator.submitOrder(
+                        OrderRequest.limit(id, instrumentId, Side.BUY, ticks - id / 100, lots[id - 1])));
             }
             for (int id = 1; id <= ACCOUNTS / 2; id++) {
-                venue.done(operator.submitOrder(
-                        OrderRequest.limit(ACCOUNTS / 2 + id, instrumentId, Side.SELL, ticks - id / 100, lots[id - 1])));
+                venue.done(operator.submitOrder(OrderRequest.limit(
+                        ACCOUNTS / 2 + id, instrumentId, Side.SELL, ticks - id / 100, lots[id - 1])));
             }
         }
 
@@ -210,8 +238,16 @@ class SteppedSettlementTest {
         void bust(int index) {
             ExchangeEvent.Trade trade = trades.get(index);
             venue.done(operator.bustTrade(new ErrorTrade(
-                    trade.tradeId(), instrumentId, trade.priceTicks(), trade.quantityLots(), trade.restingAccountId(),
-                    trade.aggressorAccountId(), 0, 0, DAY, tradedNs.get(index))));
+                    trade.tradeId(),
+                    instrumentId,
+                    trade.priceTicks(),
+                    trade.quantityLots(),
+                    trade.restingAccountId(),
+                    trade.aggressorAccountId(),
+                    0,
+                    0,
+                    DAY,
+                    tradedNs.get(index))));
             venue.restart();
         }
 
@@ -231,7 +267,8 @@ class SteppedSettlementTest {
                                     each.equityMicros(Currency.USD),
                                     each.requirementMicros(Currency.USD),
                                     each.positions().stream()
-                                            .map(held -> List.of(held.lots(), held.openValueMicros(), held.realisedMicros()))
+                                            .map(held ->
+                                                    List.of(held.lots(), held.openValueMicros(), held.realisedMicros()))
                                             .toList())
                             .toString())
                     .toList();

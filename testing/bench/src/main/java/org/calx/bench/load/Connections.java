@@ -45,7 +45,8 @@ public final class Connections {
     }
 
     /** @return each figure by a name that has its unit */
-    public static Map<String, Double> measure(int users, List<String> jvmOptions) throws IOException, InterruptedException {
+    public static Map<String, Double> measure(int users, List<String> jvmOptions)
+            throws IOException, InterruptedException {
         try (Program gateway = new Program(jvmOptions, LocalGateway.class, Integer.toString(users))) {
             Connections run = new Connections(gateway, users);
             try {
@@ -59,7 +60,8 @@ public final class Connections {
     private Map<String, Double> measure() throws IOException, InterruptedException {
         int first = wires.length / 4;
         stage("connection", first, this::connect);
-        figures.put("idleMicrosPerSecond", cpuMicros(() -> Thread.sleep(IDLE_TIME)) / IDLE_TIME.toSeconds() / wires.length);
+        figures.put(
+                "idleMicrosPerSecond", cpuMicros(() -> Thread.sleep(IDLE_TIME)) / IDLE_TIME.toSeconds() / wires.length);
         stage("book", first, user -> subscribe(wires[user], "public/subscribe", BOOK));
         stage("threeOwnChannels", first, user -> subscribe(wires[user], "private/subscribe", OWN));
         for (String change : List.of("book", "mark")) {

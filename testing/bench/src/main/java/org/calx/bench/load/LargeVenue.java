@@ -1,10 +1,10 @@
 package org.calx.bench.load;
 
-import java.util.function.Consumer;
-import java.util.concurrent.CompletableFuture;
-import org.calx.api.client.CommandOutcome;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.OrderRequest;
 import org.calx.cluster.ClusterNode;
@@ -124,12 +124,18 @@ public record LargeVenue(int accounts, int holders) {
     }
 
     /** A market with one product of the same id, and its futures. */
-    static void define(ExchangeClient client, Consumer<CompletableFuture<CommandOutcome>> sent, int id, String code, int firstFuture, int lastFuture) {
+    static void define(
+            ExchangeClient client,
+            Consumer<CompletableFuture<CommandOutcome>> sent,
+            int id,
+            String code,
+            int firstFuture,
+            int lastFuture) {
         sent.accept(client.defineMarket(new MarketSpec(id, code, DAY)));
         sent.accept(client.defineProduct(
                 new ProductSpec(id, code, ProductClass.COMPUTE, id, Currency.USD, TICK_MICROS, "GPU-hour")));
-        sent.accept(client.setProductParameters(
-                new ProductParameters(id, 750_000, 1_500_000, 400_000, 20, 5, 1_000, 25_000, 10_000_000, 10, 10, 1L << 60)));
+        sent.accept(client.setProductParameters(new ProductParameters(
+                id, 750_000, 1_500_000, 400_000, 20, 5, 1_000, 25_000, 10_000_000, 10, 10, 1L << 60)));
         long[] losses = new long[16];
         for (int scenario = 0; scenario < losses.length; scenario++) {
             losses[scenario] = (scenario - 8) * 27_375_000L;

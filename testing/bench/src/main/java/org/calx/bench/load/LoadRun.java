@@ -1,14 +1,14 @@
 package org.calx.bench.load;
 
-import java.util.HashSet;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.function.Consumer;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.HdrHistogram.Histogram;
 import org.calx.api.client.CommandOutcome;
@@ -50,10 +50,23 @@ public final class LoadRun {
      * @param blocking whether snapshot, settlements and interest are one command each, as on a small venue
      */
     public record Settings(
-            int rate, Duration warmup, Duration phaseTime, Set<Phase> phases, boolean blocking, List<String> nodeJvm, List<String> gatewayJvm) {}
+            int rate,
+            Duration warmup,
+            Duration phaseTime,
+            Set<Phase> phases,
+            boolean blocking,
+            List<String> nodeJvm,
+            List<String> gatewayJvm) {}
 
     /** The orders that were due in a phase, and the cores that each process used, without the snapshot's. */
-    public record Measured(Phase phase, double seconds, Histogram latenciesNs, int errors, double nodeCores, double gatewayCores, double clientCores) {}
+    public record Measured(
+            Phase phase,
+            double seconds,
+            Histogram latenciesNs,
+            int errors,
+            double nodeCores,
+            double gatewayCores,
+            double clientCores) {}
 
     /** What a run has found; the heaps are live bytes at its end. */
     public record Report(String firstError, long nodeHeapBytes, long gatewayHeapBytes) {}
@@ -104,12 +117,14 @@ public final class LoadRun {
                 results.accept(measure(phase, orders, gateway));
             }
             orders.stop();
-            return new Report(orders.firstError(), Long.parseLong(ask(node, "heap")), Long.parseLong(ask(gateway, "heap")));
+            return new Report(
+                    orders.firstError(), Long.parseLong(ask(node, "heap")), Long.parseLong(ask(gateway, "heap")));
         }
     }
 
     private Measured measure(Phase phase, OrderStream orders, Program gateway) throws IOException {
-        List<ProcessHandle> processes = List.of(node.process().toHandle(), gateway.process().toHandle(), ProcessHandle.current());
+        List<ProcessHandle> processes =
+                List.of(node.process().toHandle(), gateway.process().toHandle(), ProcessHandle.current());
         double[] before = cpuSeconds(processes);
         int from = orders.due();
         perform(phase);
@@ -119,13 +134,20 @@ public final class LoadRun {
         operator.pollUntil(() -> orders.isAnswered(to));
         OrderStream.Result result = orders.result(from, to);
         double seconds = (to - from) / (double) settings.rate;
-        return new Measured(phase, seconds, result.latenciesNs(), result.errors(),
-                (after[0] - before[0]) / seconds, (after[1] - before[1]) / seconds, (after[2] - before[2]) / seconds);
+        return new Measured(
+                phase,
+                seconds,
+                result.latenciesNs(),
+                result.errors(),
+                (after[0] - before[0]) / seconds,
+                (after[1] - before[1]) / seconds,
+                (after[2] - before[2]) / seconds);
     }
 
     private static double[] cpuSeconds(List<ProcessHandle> processes) {
         return processes.stream()
-                .mapToDouble(process -> process.info().totalCpuDuration().orElse(Duration.ZERO).toMillis() / 1e3)
+                .mapToDouble(process ->
+                        process.info().totalCpuDuration().orElse(Duration.ZERO).toMillis() / 1e3)
                 .toArray();
     }
 
@@ -143,16 +165,20 @@ public final class LoadRun {
                 }
             }
             case SETTLEMENT -> settle();
-            case INTEREST -> repeat(INTEREST_JOB, () -> settings.blocking
-                    ? client.payInterest(Currency.USD, LargeVenue.DAY, LargeVenue.DAY + 1)
-                    : client.stepInterest(Currency.USD, LargeVenue.DAY, LargeVenue.DAY + 1));
+            case INTEREST ->
+                repeat(
+                        INTEREST_JOB,
+                        () -> settings.blocking
+                                ? client.payInterest(Currency.USD, LargeVenue.DAY, LargeVenue.DAY + 1)
+                                : client.stepInterest(Currency.USD, LargeVenue.DAY, LargeVenue.DAY + 1));
         }
     }
 
     private void mark() {
         Duration pause = Duration.ofSeconds(1).dividedBy(LargeVenue.HELD_FUTURES);
         for (int i = 0; i < settings.phaseTime.dividedBy(pause); i++) {
-            operator.send(client.setMark(1 + i % LargeVenue.HELD_FUTURES, LargeVenue.MARK_MICROS + 1_000L * (1 + i % 19)));
+            operator.send(
+                    client.setMark(1 + i % LargeVenue.HELD_FUTURES, LargeVenue.MARK_MICROS + 1_000L * (1 + i % 19)));
             operator.pollFor(pause);
         }
         operator.awaitAll();
@@ -160,8 +186,7 @@ public final class LoadRun {
 
     private void settle() {
         client.addReader((sequence, timestampNs, lastOfCommand, event) -> {
-            if (event instanceof ExchangeEvent.SettlementPriceSet set && set.businessDay() == LargeVenue.DAY
-) {
+            if (event instanceof ExchangeEvent.SettlementPriceSet set && set.businessDay() == LargeVenue.DAY) {
                 done.add(set.instrumentId());
             } else if (event instanceof ExchangeEvent.InterestPaid) {
                 done.add(INTEREST_JOB);
@@ -172,9 +197,11 @@ public final class LoadRun {
             int future = id;
             // Another price than the trades', so that every holder is paid.
             operator.await(client.setSettlementPrice(future, LargeVenue.DAY, LargeVenue.MARK_MICROS + 20_000));
-            repeat(future, () -> settings.blocking
-                    ? client.settleInstrument(future, LargeVenue.DAY)
-                    : client.stepSettlement(future, LargeVenue.DAY));
+            repeat(
+                    future,
+                    () -> settings.blocking
+                            ? client.settleInstrument(future, LargeVenue.DAY)
+                            : client.stepSettlement(future, LargeVenue.DAY));
         }
     }
 

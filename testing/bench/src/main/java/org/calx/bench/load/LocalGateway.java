@@ -74,9 +74,10 @@ public final class LocalGateway implements AutoCloseable {
 
     private String change(String what, int accountId) {
         changes++;
-        done("book".equals(what)
-                ? operator.submitOrder(OrderRequest.limit(accountId, 1, Side.BUY, 240, 1))
-                : operator.setMark(1, LargeVenue.MARK_MICROS + 1_000L * (changes % 10)));
+        done(
+                "book".equals(what)
+                        ? operator.submitOrder(OrderRequest.limit(accountId, 1, Side.BUY, 240, 1))
+                        : operator.setMark(1, LargeVenue.MARK_MICROS + 1_000L * (changes % 10)));
         return "done";
     }
 
@@ -110,7 +111,8 @@ public final class LocalGateway implements AutoCloseable {
             operator.poll();
         }
         if (!command.join().accepted()) {
-            throw new IllegalStateException("a command was rejected: " + command.join().reason());
+            throw new IllegalStateException(
+                    "a command was rejected: " + command.join().reason());
         }
     }
 

@@ -1,6 +1,5 @@
 package org.calx.bench.load;
 
-import org.calx.cluster.ClientDriver;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
@@ -11,6 +10,7 @@ import org.calx.api.client.AeronEndpoint;
 import org.calx.api.client.AeronExchangeClient;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
+import org.calx.cluster.ClientDriver;
 
 /** The operator's client of the log. Every command must be accepted. */
 final class Operator implements AutoCloseable {
@@ -48,7 +48,8 @@ final class Operator implements AutoCloseable {
     void await(CompletableFuture<CommandOutcome> command) {
         pollUntil(command::isDone);
         if (!command.join().accepted()) {
-            throw new IllegalStateException("a command was rejected: " + command.join().reason());
+            throw new IllegalStateException(
+                    "a command was rejected: " + command.join().reason());
         }
     }
 

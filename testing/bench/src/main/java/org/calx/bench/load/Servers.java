@@ -1,28 +1,28 @@
 package org.calx.bench.load;
 
-import org.calx.cluster.ClientDriver;
-import org.calx.cluster.ClusterNodeConfig;
-import org.calx.cluster.IdleMode;
-import org.calx.cluster.MemberAddress;
-import java.util.List;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
-import java.net.SocketException;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.locks.LockSupport;
-import java.util.stream.IntStream;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.lang.management.ManagementFactory;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.calx.api.client.AeronEndpoint;
 import org.calx.api.client.AeronExchangeClient;
 import org.calx.api.client.ExchangeClient;
+import org.calx.cluster.ClientDriver;
 import org.calx.cluster.ClusterNode;
+import org.calx.cluster.ClusterNodeConfig;
+import org.calx.cluster.IdleMode;
+import org.calx.cluster.MemberAddress;
 import org.calx.gateway.GatewayConfig;
 import org.calx.gateway.GatewayServer;
 import org.calx.gateway.auth.MemoryKeyStore;
@@ -97,7 +97,8 @@ public final class Servers {
 
     private static void serve(ClusterNode node) throws IOException {
         System.out.println("started");
-        answer(line -> Boolean.toString("background".equals(line) ? node.takeBackgroundSnapshot() : node.takeSnapshot()));
+        answer(line ->
+                Boolean.toString("background".equals(line) ? node.takeBackgroundSnapshot() : node.takeSnapshot()));
     }
 
     private static void gateway(AeronEndpoint endpoint) throws IOException, InterruptedException {
@@ -122,7 +123,8 @@ public final class Servers {
         for (String line = input.readLine(); line != null; line = input.readLine()) {
             if ("heap".equals(line)) {
                 System.gc();
-                System.out.println(ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
+                System.out.println(
+                        ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
             } else {
                 System.out.println(others.apply(line));
             }

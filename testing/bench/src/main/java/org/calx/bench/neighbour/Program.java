@@ -1,6 +1,5 @@
 package org.calx.bench.neighbour;
 
-import java.util.concurrent.TimeUnit;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -9,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** A main class as a process of its own, which tells and is told one line at a time. */
 public final class Program implements AutoCloseable {

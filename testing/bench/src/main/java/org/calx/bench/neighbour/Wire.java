@@ -57,7 +57,11 @@ public final class Wire implements AutoCloseable {
 
     /** Signs in with a key whose secret is its id. */
     public void signIn(String key) throws IOException {
-        send(frame(0, "public/auth", "{\"grant_type\":\"client_credentials\",\"client_id\":\"%s\",\"client_secret\":\"%s\"}".formatted(key, key)));
+        send(frame(
+                0,
+                "public/auth",
+                "{\"grant_type\":\"client_credentials\",\"client_id\":\"%s\",\"client_secret\":\"%s\"}"
+                        .formatted(key, key)));
         String answer = read();
         if (answer.contains("\"error\"")) {
             throw new IOException("sign-in failed: " + answer);
@@ -74,7 +78,8 @@ public final class Wire implements AutoCloseable {
 
     /** The bytes of a request's frame. */
     public static byte[] frame(int id, String method, String params) {
-        byte[] text = ("{\"jsonrpc\":\"2.0\",\"id\":" + id + ",\"method\":\"" + method + "\",\"params\":" + params + "}")
+        byte[] text = ("{\"jsonrpc\":\"2.0\",\"id\":" + id + ",\"method\":\"" + method + "\",\"params\":" + params
+                        + "}")
                 .getBytes(StandardCharsets.UTF_8);
         return ByteBuffer.allocate(HEAD + text.length)
                 .put((byte) FINAL_TEXT)
