@@ -271,18 +271,22 @@ final class Venue {
             house.readFrom(reader);
         }
         if (protocol.has(ProtocolVersion.OPEN_VENUE)) {
-            trading.uncrossing().readFrom(reader);
-            house.finalFixings.readFrom(reader);
-            house.holds.readFrom(reader);
-            access.readFrom(reader);
-            errorTrades.readHistoryFrom(reader);
-            instruments.payoffModules().readFrom(reader);
-            governance.readFrom(reader);
-            clearing.variation().readFrom(reader);
-            interest.readRunsFrom(reader);
+            readSinceOpenVenue(reader);
         }
         trading.restoreLastTradeId(reader.readLong());
         trading.beginUncrossing();
+    }
+
+    private void readSinceOpenVenue(SnapshotReader reader) {
+        trading.uncrossing().readFrom(reader);
+        house.finalFixings.readFrom(reader);
+        house.holds.readFrom(reader);
+        access.readFrom(reader);
+        errorTrades.readHistoryFrom(reader);
+        instruments.payoffModules().readFrom(reader);
+        governance.readFrom(reader);
+        clearing.variation().readFrom(reader);
+        interest.readRunsFrom(reader);
     }
 
     private void writeProtections(SnapshotWriter writer) {
