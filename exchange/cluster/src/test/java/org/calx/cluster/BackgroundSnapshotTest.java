@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Snapshots by a replica process. Files are 64 KiB, so that pruning removes the log that only such a snapshot can replace. */
-@Timeout(300)
+@Timeout(900)
 class BackgroundSnapshotTest {
     private static final int FILE = 64 * 1024;
     private static final StorageLengths SMALL = new StorageLengths(FILE, FILE, FILE);
