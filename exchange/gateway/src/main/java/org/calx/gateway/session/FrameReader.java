@@ -73,6 +73,8 @@ public final class FrameReader implements ServerConnection {
             connection.close(WsCloseCodes.NOT_CONSISTENT, "not UTF-8");
         } catch (DataReader.InsufficientDataAvailableException e) {
             LOG.log(System.Logger.Level.DEBUG, "the other end is gone without a word", e);
+        } catch (InterruptedException e) {
+            LOG.log(System.Logger.Level.DEBUG, "a closing connection was cut off", e);
         } finally {
             connection.stop();
         }
