@@ -5,10 +5,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import org.agrona.BufferUtil;
 import org.agrona.MutableDirectBuffer;
-import org.agrona.UnsafeApi;
 import org.calx.api.codec.MassQuoteEncoder.QuotesEncoder;
 import org.calx.model.MassQuote;
 import org.calx.model.Quote;
@@ -19,7 +16,6 @@ import org.calx.model.Quote;
 public final class QuoteBatch {
     private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final boolean IS_LITTLE_ENDIAN = ByteOrder.nativeOrder() == ByteOrder.LITTLE_ENDIAN;
     private static final int LENGTH = QuotesEncoder.sbeBlockLength();
     private static final int INSTRUMENT_ID = QuotesEncoder.instrumentIdEncodingOffset();
     private static final int BID_TICKS = QuotesEncoder.bidTicksEncodingOffset();
@@ -62,14 +58,7 @@ public final class QuoteBatch {
         if (isFull()) {
             throw new IllegalStateException("more than " + MassQuote.MAX_QUOTES + " quotes");
         }
-        put(
-                entries,
-                Objects.checkIndex(size++, MassQuote.MAX_QUOTES) * LENGTH,
-                instrumentId,
-                bidTicks,
-                bidLots,
-                askTicks,
-                askLots);
+        put(entries, size++ * LENGTH, instrumentId, bidTicks, bidLots, askTicks, askLots);
     }
 
     /** Adds a row. @throws IllegalStateException if it is full */
@@ -96,7 +85,6 @@ public final class QuoteBatch {
 
     /** Which rows change cannot be foreseen, so there is no branch: the next row is written over one that does not. @return where they end */
     private static int putChanged(int[] cells, int from, int to, byte[] entries, int start) {
-        Objects.checkFromIndexSize(start, (to - from) * LENGTH, entries.length);
         int at = start;
         for (int place = from; place < to; place++) {
             long bidLots = cells[place + QuoteColumns.BID_LOTS] & AS_LOTS;
@@ -115,18 +103,12 @@ public final class QuoteBatch {
         return at;
     }
 
-    /** The caller checks the bounds: a check for each field would take longer than the stores. */
     private static void put(byte[] entries, int at, int id, long bidTicks, long bidLots, long askTicks, long askLots) {
-        long address = BufferUtil.ARRAY_BASE_OFFSET + at;
-        UnsafeApi.putInt(entries, address + INSTRUMENT_ID, IS_LITTLE_ENDIAN ? id : Integer.reverseBytes(id));
-        putLong(entries, address + BID_TICKS, bidTicks);
-        putLong(entries, address + BID_LOTS, bidLots);
-        putLong(entries, address + ASK_TICKS, askTicks);
-        putLong(entries, address + ASK_LOTS, askLots);
-    }
-
-    private static void putLong(byte[] entries, long address, long value) {
-        UnsafeApi.putLong(entries, address, IS_LITTLE_ENDIAN ? value : Long.reverseBytes(value));
+        INTS.set(entries, at + INSTRUMENT_ID, id);
+        LONGS.set(entries, at + BID_TICKS, bidTicks);
+        LONGS.set(entries, at + BID_LOTS, bidLots);
+        LONGS.set(entries, at + ASK_TICKS, askTicks);
+        LONGS.set(entries, at + ASK_LOTS, askLots);
     }
 
     /** Writes the entries of the command's group. @return their length in bytes */
