@@ -149,6 +149,7 @@ public final class FixAcceptor implements GatewayExtension {
     private void post(Runnable task) {
         context.loop().post(() -> {
             if (!isStopped) {
+                context.loop().stayAwake();
                 task.run();
             }
         });

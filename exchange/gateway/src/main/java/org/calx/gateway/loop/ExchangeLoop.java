@@ -23,6 +23,9 @@ public final class ExchangeLoop implements AutoCloseable {
     /** Most questions that wait. */
     public static final int MAX_TASKS = 16_384;
 
+    /** How long {@link #stayAwake} lasts: longer than a round trip to an idle local node. */
+    public static final long AWAKE_NS = 400_000;
+
     private static final System.Logger LOG = System.getLogger(ExchangeLoop.class.getName());
     private static final long IDLE_NS = 200_000;
     /** Nothing wakes the loop for an event, so it naps briefly while the result of a fresh command is likely to come. */
@@ -48,6 +51,7 @@ public final class ExchangeLoop implements AutoCloseable {
     private Runnable tick = () -> {};
     private volatile boolean running = true;
     private volatile long roundNs = System.nanoTime();
+    private long awakeUntilNs = System.nanoTime();
     private boolean isBetweenCommands = true;
 
     /** A loop that does not run yet. It is the client's first reader, so that notes go before what other readers hear. */
@@ -102,6 +106,11 @@ public final class ExchangeLoop implements AutoCloseable {
         LockSupport.unpark(thread);
     }
 
+    /** Makes the loop poll without sleeping for a moment, which trades CPU time for a faster result. Only on the loop's thread. */
+    public void stayAwake() {
+        awakeUntilNs = roundNs + AWAKE_NS;
+    }
+
     /** How many questions wait. */
     public int waiting() {
         return tasks.size();
@@ -129,6 +138,8 @@ public final class ExchangeLoop implements AutoCloseable {
                 tick.run();
                 if (work + tasksRun > 0) {
                     workNs = roundNs;
+                } else if (roundNs - awakeUntilNs < 0) {
+                    Thread.yield();
                 } else if (roundNs - workNs > QUIET_AFTER_NS) {
                     LockSupport.parkNanos(QUIET_IDLE_NS);
                 } else {

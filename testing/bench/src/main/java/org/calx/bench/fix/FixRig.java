@@ -17,6 +17,7 @@ import org.calx.fix.FixSettings;
 import org.calx.gateway.GatewayConfig;
 import org.calx.gateway.GatewayServer;
 import org.calx.gateway.auth.MemoryKeyStore;
+import org.calx.gateway.loop.ExchangeLoop;
 import org.calx.gateway.rate.Rate;
 import org.calx.model.ApiKey;
 import org.calx.model.ProtocolVersion;
@@ -78,9 +79,16 @@ public final class FixRig implements AutoCloseable {
         return latencyNs;
     }
 
+    /** Waits as the gateway's loop does after a FIX request. */
     private CommandOutcome await(CompletableFuture<CommandOutcome> command) {
+        long startNs = System.nanoTime();
         while (!command.isDone()) {
-            if (operator.poll() == 0) {
+            if (operator.poll() > 0) {
+                continue;
+            }
+            if (System.nanoTime() - startNs < ExchangeLoop.AWAKE_NS) {
+                Thread.yield();
+            } else {
                 LockSupport.parkNanos(NAP_NS);
             }
         }
