@@ -19,7 +19,7 @@ import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.config.HostPort;
 
-/** The primary's end of the link: HTTPS for whoever has the sites' key. */
+/** The primary's end of the link: HTTPS for clients with the sites' key. */
 final class LinkServer implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger("org.calx.venue");
     private static final int BUFFER_BYTES = 1 << 16;
