@@ -59,7 +59,7 @@ public final class Follower {
         state = SiteState.of(folder, sites);
     }
 
-    /** Follows until the process is told to end or the site is promoted. @return the exit code */
+    /** Follows until shutdown or until the site is promoted. @return the exit code */
     public static int run(VenueFolder folder) throws IOException {
         Sites sites = Sites.require(folder);
         SiteReport.requireRole(folder, sites, SiteState.Role.STANDBY);

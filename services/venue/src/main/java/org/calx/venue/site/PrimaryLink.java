@@ -56,7 +56,7 @@ public final class PrimaryLink {
         state = SiteState.of(folder, sites);
     }
 
-    /** Runs until the process is told to end. @return the exit code */
+    /** Runs until shutdown. @return the exit code */
     public static int run(VenueFolder folder) throws Exception {
         Sites sites = Sites.require(folder);
         SiteReport.requireRole(folder, sites, SiteState.Role.PRIMARY);

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A main class as a process of its own, which tells and is told one line at a time. */
+/** A main class as a process of its own, which reads and prints one line at a time. */
 public final class Program implements AutoCloseable {
     private final Process process;
     private final BufferedReader output;
