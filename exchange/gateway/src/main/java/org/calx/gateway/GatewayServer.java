@@ -93,7 +93,7 @@ public final class GatewayServer implements AutoCloseable {
         OperatorNotes notes = new OperatorNotes(config.notes());
         hub = new ChannelHub(mirror, notes, System::nanoTime, limits.maxSubscriptions());
         mirror.setListener(this::onChanges);
-        mirror.setImageRequest(() -> loop.post(client::requestImage));
+        mirror.setImageRequest(() -> requestImage(client, mirror));
         client.addReader(mirror);
         guards = new Guards(client, config.clock().instant().getEpochSecond(), System::nanoTime);
         client.addReader(guards);
@@ -128,6 +128,19 @@ public final class GatewayServer implements AutoCloseable {
         address = config.host();
         tls = config.tls();
         server = webServer(config, entrance, new ApiRoutes(methods.names(), services::declarations));
+    }
+
+    /** An image advances only with commands, so the request is repeated until the view is complete. */
+    private void requestImage(ExchangeClient client, VenueMirror mirror) {
+        loop.post(() -> {
+            if (!mirror.isReady()) {
+                client.requestImage().thenAccept(outcome -> {
+                    if (outcome.accepted()) {
+                        requestImage(client, mirror);
+                    }
+                });
+            }
+        });
     }
 
     private void onChanges(Changes changes) {

@@ -15,10 +15,19 @@ import org.calx.model.ProtocolVersion;
  * <p>A request while an image runs is answered by one more image right after it; further requests are answered by the
  * same one. Without requests an image begins every {@value #INTERVAL_COMMANDS} commands, or from protocol 11 on after one
  * command for each account id if that is more, so that images stay a small part of a large venue's events.
+ *
+ * <p>A large venue's image has millions of rows, which in full slices would crowd out the orders' own events. It goes on in
+ * small slices unless another image is queued, as it is when a waiting reader repeats its request.
  */
 final class StateImage {
     /** Rows after which a slice ends. It goes over by what its last step tells: an account's positions, a product's fixings. */
     static final int ROWS_PER_COMMAND = 64;
+
+    /** The highest account id above which a venue is large. */
+    static final int LARGE_VENUE_ACCOUNTS = 100_000;
+
+    /** Rows after which a small slice ends. */
+    static final int ROWS_PER_SMALL_SLICE = 8;
 
     /** Commands from the begin of an image to the next that nobody asked for. */
     static final int INTERVAL_COMMANDS = 100_000;
@@ -80,7 +89,9 @@ final class StateImage {
             begin();
         }
         int placesLeft = protocol.has(ProtocolVersion.OPEN_VENUE) ? PLACES_PER_COMMAND : Integer.MAX_VALUE;
-        while (section != IDLE && told < ROWS_PER_COMMAND && placesLeft-- > 0) {
+        boolean isLarge = protocol.has(ProtocolVersion.OPEN_VENUE) && accounts.highestId() > LARGE_VENUE_ACCOUNTS;
+        int maxRows = isLarge && !isQueued ? ROWS_PER_SMALL_SLICE : ROWS_PER_COMMAND;
+        while (section != IDLE && told < maxRows && placesLeft-- > 0) {
             told += step();
         }
     }

@@ -3,6 +3,8 @@ package org.calx.core.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.calx.model.ClearingOrder;
+import org.calx.model.OperatorCommand;
 import org.calx.model.Side;
 import org.calx.model.VenueLimits;
 import org.junit.jupiter.api.Test;
@@ -66,6 +68,33 @@ class StateImageTest {
         }
         assertThat(orders).isEqualTo(300);
         assertThat(slices).isGreaterThan(300 / StateImage.ROWS_PER_COMMAND);
+    }
+
+    @Test
+    void aLargeVenueEmitsSmallSlicesUntilAReaderRepeatsItsRequest() {
+        int lastAccountId = StateImage.LARGE_VENUE_ACCOUNTS + 1;
+        TestVenue venue = new TestVenue(LIMITS, ACCOUNTS, INSTRUMENTS);
+        venue.goToNewestVersion();
+        venue.exchange.operate(venue.next(), new ClearingOrder.RaiseLimits(lastAccountId, 4, 512, 100, 10));
+        venue.exchange.operate(venue.next(), new OperatorCommand.OpenAccount(lastAccountId, "last"));
+        for (int i = 0; i < 300; i++) {
+            venue.submit(1 + i % ACCOUNTS, 1, Side.BUY, 200 - i % 7, 1);
+        }
+        venue.exchange.requestImage(venue.next());
+        while (imageOrders(venue) == 0) {
+            venue.exchange.cancelOrder(venue.next(), 1, 99);
+        }
+
+        venue.exchange.cancelOrder(venue.next(), 1, 99);
+        assertThat(imageOrders(venue)).isEqualTo(StateImage.ROWS_PER_SMALL_SLICE);
+        venue.exchange.requestImage(venue.next());
+        assertThat(imageOrders(venue)).isEqualTo(StateImage.ROWS_PER_COMMAND);
+    }
+
+    private static long imageOrders(TestVenue venue) {
+        return venue.takeEvents().stream()
+                .filter(line -> line.startsWith("imageOrder "))
+                .count();
     }
 
     @Test

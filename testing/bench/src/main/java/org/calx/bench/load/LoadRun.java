@@ -39,7 +39,7 @@ public final class LoadRun {
         /** The held market closes and all its futures are settled; the margin calls follow. */
         SETTLEMENT,
         INTEREST,
-        /** A state image runs in the event stream, as when another gateway starts. */
+        /** A state image runs in the event stream, as it does periodically. */
         IMAGE
     }
 
@@ -79,11 +79,18 @@ public final class LoadRun {
     /** The futures that are settled, and {@link #INTEREST_JOB} once that is paid. */
     private final Set<Integer> done = new HashSet<>();
 
+    private boolean isImageRunning;
+
     private LoadRun(Settings settings, Program node, Operator operator) {
         this.settings = settings;
         this.node = node;
         this.operator = operator;
         client = operator.client();
+        client.addReader((_, _, _, event) -> {
+            if (event instanceof ExchangeEvent.ImageBegin || event instanceof ExchangeEvent.ImageEnd) {
+                isImageRunning = event instanceof ExchangeEvent.ImageBegin;
+            }
+        });
     }
 
     /** Starts node and gateway, measures, and stops them. */
@@ -103,8 +110,8 @@ public final class LoadRun {
     }
 
     private Report measure(Program gateway, Consumer<Measured> results) throws IOException {
-        // The gateway begins at a state image, which advances with each command.
-        while (!hasLine(gateway)) {
+        // The gateway begins at a state image and leaves another one queued. Both advance with each command.
+        while (!hasLine(gateway) || isImageRunning) {
             for (int i = 0; i < IMAGE_COMMANDS_AT_ONCE; i++) {
                 operator.send(client.setMark(LargeVenue.HELD_FUTURES + 1, LargeVenue.MARK_MICROS));
             }
