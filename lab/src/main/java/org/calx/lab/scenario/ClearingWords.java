@@ -20,8 +20,11 @@ import org.calx.model.ClearingOrder.RemoveInstrument;
 import org.calx.model.ClearingOrder.SetHedger;
 import org.calx.model.ClearingOrder.SetPaymentTerm;
 import org.calx.model.ClearingOrder.SetSettlementPrice;
+import org.calx.model.ClearingOrder.StepInterest;
+import org.calx.model.ClearingOrder.StepSettlement;
 import org.calx.model.ClearingOrder.TearUp;
 import org.calx.model.ClearingOrder.WaiveDayStep;
+import org.calx.model.Currency;
 import org.calx.model.DayEndStep;
 import org.calx.model.ExerciseStyle;
 import org.calx.model.InstrumentSpec;
@@ -77,12 +80,16 @@ final class ClearingWords {
                     case "remove" -> removal(words);
                     case "raise-limits" -> limits(words);
                     case "approve-final" -> new ApproveFinalSettlement(instrument(words), named(words, "fixings"));
+                    case "step-settlement" -> new StepSettlement(instrument(words), day(words));
+                    case "step-interest" -> interest(words);
                     default -> payoffOrder;
                 };
         ProtocolVersion since = payoffOrder != null
                         || order instanceof ApproveFinalSettlement
                         || order instanceof RemoveInstrument
                         || order instanceof RaiseLimits
+                        || order instanceof StepSettlement
+                        || order instanceof StepInterest
                 ? ProtocolVersion.OPEN_VENUE
                 : ProtocolVersion.MEMBERS_AND_DELIVERY;
         if (order != null && !isRefusedAsLater(exchange, header, since)) {
@@ -90,6 +97,13 @@ final class ClearingWords {
             exchange.operate(header, order);
         }
         return order != null;
+    }
+
+    private StepInterest interest(Words words) {
+        Currency currency = specs.currency(words);
+        int day = day(words);
+        words.expect("until");
+        return new StepInterest(currency, day, words.nextDay("the next business date"));
     }
 
     /** The same of an account's. */

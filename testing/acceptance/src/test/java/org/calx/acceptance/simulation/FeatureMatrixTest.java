@@ -12,6 +12,7 @@ import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 import org.calx.acceptance.simulation.RandomOrders.Feature;
 import org.calx.api.event.ExchangeEvent;
+import org.calx.model.ClearingBounds;
 import org.calx.model.HaltSubject;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -61,6 +62,26 @@ class FeatureMatrixTest {
     @Tag("long")
     void newSeedsKeepThePromisesToo() {
         forSeeds(RandomGenerator.getDefault().nextInt(Integer.MAX_VALUE), 1_000, FeatureMatrixTest::compareHaltLevels);
+    }
+
+    @Test
+    void settlementAndInterestInStepsMixWithEverythingElse() {
+        forSeeds(FIRST_SEED, SEEDS / 40, FeatureMatrixTest::runWithCrowd);
+    }
+
+    @Test
+    @Tag("long")
+    void stepsDoSoWithNewSeedsToo() {
+        forSeeds(RandomGenerator.getDefault().nextInt(Integer.MAX_VALUE), 40, FeatureMatrixTest::runWithCrowd);
+    }
+
+    private static void runWithCrowd(long seed) {
+        // Either side of the number at which a third step is needed.
+        int holders = 2 * ClearingBounds.ACCOUNTS_PER_STEP - 2 * (int) (seed % 4);
+        RandomTradingDays days = new RandomTradingDays(seed, HaltSubject.PRODUCT, holders);
+        do {
+            days.run(2 * STEPS);
+        } while (days.venue.events.stream().noneMatch(ExchangeEvent.SettlementStepped.class::isInstance));
     }
 
     private static void forSeeds(long first, int count, LongConsumer test) {

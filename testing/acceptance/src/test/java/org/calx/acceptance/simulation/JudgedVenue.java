@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.calx.acceptance.simulator.judge.Judge;
+import org.calx.acceptance.simulator.load.RecentTrades;
 import org.calx.acceptance.simulator.load.Request;
 import org.calx.acceptance.simulator.load.Sent;
 import org.calx.acceptance.simulator.log.LogEntry;
@@ -44,6 +45,9 @@ final class JudgedVenue implements CommandLog {
     /** What a gateway shows. */
     final VenueMirror mirror = new VenueMirror(Detail.ORDERS);
 
+    /** What an operator may correct. */
+    final RecentTrades trades = new RecentTrades();
+
     /** All events so far. */
     final List<ExchangeEvent> events = new ArrayList<>();
 
@@ -72,6 +76,7 @@ final class JudgedVenue implements CommandLog {
 
         decoder.decode(buffer, 0, length, 0, (sequence, timestampNs, lastOfCommand, event) -> {
             events.add(event);
+            trades.see(event, timestampNs);
             unread.add(reader -> reader.onEvent(sequence, timestampNs, lastOfCommand, event));
             mirror.onEvent(sequence, timestampNs, lastOfCommand, event);
         });

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.calx.acceptance.simulation.RandomOrders.Feature;
 import org.calx.acceptance.simulator.judge.ViewCheck;
 import org.calx.acceptance.simulator.load.Request;
@@ -68,12 +69,18 @@ final class RandomTradingDays {
     private final RandomOrders orders;
     private final HaltSubject wholeHalt;
     private final int[] traded;
+    private final Crowd crowd;
     private MarketPhase phase = MarketPhase.CLOSED;
     private int today = FIRST_DAY;
     private long arrayVersion = 1;
 
     /** @param wholeHalt by what everything is halted: its one market or its one product */
     RandomTradingDays(long seed, HaltSubject wholeHalt) {
+        this(seed, wholeHalt, 0);
+    }
+
+    /** @param holders further accounts with a position in the first month; with any, days end in steps */
+    RandomTradingDays(long seed, HaltSubject wholeHalt, int holders) {
         this.wholeHalt = wholeHalt;
         chance = new Chance(seed);
         orders = new RandomOrders(chance);
@@ -81,11 +88,12 @@ final class RandomTradingDays {
         traded = chance.of(new int[] {1}, new int[] {PERPETUAL}, new int[] {1, 2, 5}, new int[] {1, 2, 5}, new int[] {
             1, 2, 3, 4, 5, 6, 7
         });
-        open();
+        open(holders);
+        crowd = holders == 0 ? null : new Crowd(venue, chance, ACCOUNTS + 1, holders, this::step);
     }
 
-    private void open() {
-        done(new Request.OpenVenue(new VenueLimits(ACCOUNTS, 8, 256, 60, chance.of(4, 12, 50), 64, 16)));
+    private void open(int holders) {
+        done(new Request.OpenVenue(new VenueLimits(ACCOUNTS + holders, 8, 256, 60, chance.of(4, 12, 50), 64, 16)));
         for (int version = 2; version <= ProtocolVersion.newest().number(); version++) {
             done(new Request.SetProtocolVersion(version));
         }
@@ -148,6 +156,9 @@ final class RandomTradingDays {
     /** Takes so many random steps, and compares a gateway's accounts with the model's. */
     RandomTradingDays run(int steps) {
         for (int i = 0; i < steps; i++) {
+            if (crowd != null) {
+                crowd.goOnWithInterest();
+            }
             int roll = chance.below(100);
             if (roll < 4) {
                 nextPhase();
@@ -313,8 +324,10 @@ final class RandomTradingDays {
 
     private void endDay() {
         setPhase(MarketPhase.CLOSED);
-        for (int id = 1; id <= PERPETUAL; id++) {
-            done(new Request.Settle(id, today));
+        if (crowd == null) {
+            IntStream.rangeClosed(1, PERPETUAL).forEach(id -> done(new Request.Settle(id, today)));
+        } else {
+            crowd.endDay(PERPETUAL, today);
         }
         done(new Request.PublishFixing(new Fixing(1, today, randomMicros(), 5, FixingStatus.FINAL)));
         done(new Request.PayFunding(PERPETUAL, today));

@@ -26,6 +26,7 @@ final class ModelledEvents {
             ExchangeEvent.RiskArraySet.class,
             ExchangeEvent.FixingPublished.class,
             ExchangeEvent.SettlementPriceSet.class,
+            ExchangeEvent.SettlementStepped.class,
             ExchangeEvent.InstrumentExpired.class,
             ExchangeEvent.InstrumentRemoved.class,
             ExchangeEvent.LimitsRaised.class,

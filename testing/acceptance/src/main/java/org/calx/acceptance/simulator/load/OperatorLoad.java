@@ -11,6 +11,7 @@ import org.calx.acceptance.simulator.world.SimulatedClock;
 import org.calx.api.client.CommandOutcome;
 import org.calx.model.ClearingOrder.ApproveFinalSettlement;
 import org.calx.model.ClearingOrder.RemoveInstrument;
+import org.calx.model.ClearingOrder.StepSettlement;
 import org.calx.model.Currency;
 import org.calx.model.FixingStatus;
 import org.calx.model.HaltSubject;
@@ -208,7 +209,10 @@ public final class OperatorLoad implements Load {
         Listings listings = new Listings(calendar, marks, chance, today);
         int days = chance.between(1, 3);
         for (InstrumentSpec spec : List.copyOf(calendar.live())) {
-            settlements.add(new Request.Settle(spec.instrumentId(), today));
+            settlements.add(
+                    fees.hasBegun() && (today + spec.instrumentId()) % 2 == 0
+                            ? new Request.OfHouse(new StepSettlement(spec.instrumentId(), today))
+                            : new Request.Settle(spec.instrumentId(), today));
             if (spec.lastTradingDay() == today) {
                 listings.expire(spec);
                 if (fees.hasBegun() && chance.perMille(200)) {

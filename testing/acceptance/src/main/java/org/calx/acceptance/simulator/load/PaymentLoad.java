@@ -5,6 +5,7 @@ import java.util.stream.IntStream;
 import org.agrona.concurrent.NanoClock;
 import org.calx.acceptance.simulator.world.Chance;
 import org.calx.api.client.CommandOutcome;
+import org.calx.model.ClearingOrder.StepInterest;
 import org.calx.model.Currency;
 
 /** Accounts that ask for money, and an operator who books what the bank says. */
@@ -57,7 +58,9 @@ final class PaymentLoad {
 
     /** Interest for the nights up to the next day, now and then at another rate from then on. */
     List<Request> endOfDay(int today) {
-        Request pays = new Request.PayInterest(Currency.USD, today, today + 1);
+        Request pays = today % 2 == 0
+                ? new Request.OfHouse(new StepInterest(Currency.USD, today, today + 1))
+                : new Request.PayInterest(Currency.USD, today, today + 1);
         return chance.perMille(500)
                 ? List.of(pays, new Request.SetInterestRate(Currency.USD, chance.between(-50_000, 200_000)))
                 : List.of(pays);

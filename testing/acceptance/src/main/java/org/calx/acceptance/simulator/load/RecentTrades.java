@@ -21,7 +21,7 @@ public final class RecentTrades {
     }
 
     /** One of the last few, or of the last many, which may have been settled since; null before the first. */
-    ErrorTrade pick(Chance chance) {
+    public ErrorTrade pick(Chance chance) {
         int among = Math.min(trades.size(), chance.perMille(500) ? 5 : 200);
         return among == 0 ? null : trades.get(trades.size() - 1 - chance.below(among));
     }

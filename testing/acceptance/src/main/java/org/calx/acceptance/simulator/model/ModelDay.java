@@ -12,7 +12,6 @@ import org.calx.model.MarketPhase;
 import org.calx.model.OptionTerms;
 import org.calx.model.OptionType;
 import org.calx.model.RejectReason;
-import org.calx.model.SettlementTier;
 import org.calx.model.TimeInForce;
 
 /** A market's day: phases, fixings, daily settlement, expiry. */
@@ -110,7 +109,7 @@ final class ModelDay {
 
     private RejectReason checkStep(ModelMarket market, MarketPhase to) {
         boolean settled = state.instruments.values().stream()
-                .anyMatch(i -> i.product.market == market && i.settledDay == market.businessDay);
+                .anyMatch(i -> i.product.market == market && (i.settledDay == market.businessDay || i.run != null));
         boolean allowed =
                 switch (market.phase) {
                     case CLOSED ->
@@ -159,40 +158,6 @@ final class ModelDay {
         return RejectReason.NONE;
     }
 
-    RejectReason settle(int instrumentId, int businessDay) {
-        ModelInstrument instrument = state.instruments.get(instrumentId);
-        RejectReason reason = checkSettlement(instrument, businessDay);
-        if (reason == RejectReason.NONE && instrument.isSpread()) {
-            return RejectReason.INVALID_PARAMETER;
-        }
-        if (reason == RejectReason.NONE && instrument.settledDay == businessDay) {
-            reason = RejectReason.WRONG_BUSINESS_DATE;
-        }
-        if (reason != RejectReason.NONE) {
-            return reason;
-        }
-        SettlementTier tier = ModelSettlementPrice.tier(instrument, state.nowNs);
-        long priceMicros = ModelSettlementPrice.priceMicros(instrument, tier);
-        record(instrument, businessDay, priceMicros);
-        state.say(new ExchangeEvent.SettlementPriceSet(instrumentId, businessDay, priceMicros, tier));
-        for (ModelPosition position : instrument.positions.values()) {
-            if (position.lots != 0 || position.openValueMicros != 0) {
-                payVariation(instrument, position, priceMicros, JournalKind.VARIATION);
-                sayPosition(instrument, position);
-            }
-        }
-        if (!instrument.hasFreshMark(state.nowNs)) {
-            instrument.valuationMicros = priceMicros;
-            state.say(new ExchangeEvent.ValuationSet(instrumentId, priceMicros));
-        }
-        endOrders(instrument, true, CancelReason.END_OF_DAY);
-        for (ModelInstrument spread : instrument.spreads) {
-            endOrders(spread, true, CancelReason.END_OF_DAY);
-            spread.countedTicks = spread.countedTicks(spread.second.settlementMicros);
-        }
-        return RejectReason.NONE;
-    }
-
     static RejectReason checkSettlement(ModelInstrument instrument, int businessDay) {
         if (instrument == null) {
             return RejectReason.UNKNOWN_INSTRUMENT;
@@ -220,6 +185,9 @@ final class ModelDay {
         RejectReason reason = checkSettlement(instrument, businessDay);
         if (reason == RejectReason.NONE && businessDay < instrument.spec.lastTradingDay()) {
             reason = RejectReason.WRONG_BUSINESS_DATE;
+        }
+        if (reason == RejectReason.NONE && instrument.run != null) {
+            reason = RejectReason.NOT_SETTLED;
         }
         if (reason == RejectReason.NONE && house.endsBy(instrument) != null) {
             return expireEarly(instrument, house.endsBy(instrument), businessDay);
@@ -337,14 +305,14 @@ final class ModelDay {
         instrument.product.live.remove(instrument);
     }
 
-    private static void record(ModelInstrument instrument, int businessDay, long priceMicros) {
+    static void record(ModelInstrument instrument, int businessDay, long priceMicros) {
         instrument.settlementMicros = priceMicros;
         instrument.settledDay = businessDay;
         instrument.closingLots = 0;
         instrument.closingTicksLots = 0;
     }
 
-    private void payVariation(ModelInstrument instrument, ModelPosition position, long priceMicros, JournalKind kind) {
+    void payVariation(ModelInstrument instrument, ModelPosition position, long priceMicros, JournalKind kind) {
         long worth = instrument.valueMicros(position.lots, priceMicros);
         long paid = worth - position.openValueMicros;
         if (instrument.isOption()) {
@@ -356,12 +324,12 @@ final class ModelDay {
         position.openValueMicros = worth;
     }
 
-    private void sayPosition(ModelInstrument instrument, ModelPosition position) {
+    void sayPosition(ModelInstrument instrument, ModelPosition position) {
         state.say(new ExchangeEvent.PositionChanged(
                 position.accountId, instrument.spec.instrumentId(), position.lots, position.openValueMicros));
     }
 
-    private void endOrders(ModelInstrument instrument, boolean dayOrdersOnly, CancelReason reason) {
+    void endOrders(ModelInstrument instrument, boolean dayOrdersOnly, CancelReason reason) {
         List<ModelOrder> all = new ArrayList<>(instrument.bids);
         all.addAll(instrument.asks);
         all.addAll(ModelStops.inOrder(instrument));

@@ -55,6 +55,9 @@ final class ModelInstrument {
     long settlementMicros;
     int settledDay = NEVER;
 
+    /** Null unless its settlement is between two steps. */
+    ModelSettlement.Run run;
+
     /** Price of its last trade. */
     long lastTicks;
 

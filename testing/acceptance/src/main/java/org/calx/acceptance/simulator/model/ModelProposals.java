@@ -98,7 +98,9 @@ final class ModelProposals {
             case Request.ActivateParameters unused -> Privilege.ACTIVATE_PARAMETERS;
             case Request.OfHouse(var order) ->
                 switch (order) {
-                    case ClearingOrder.RemoveInstrument unused -> null;
+                    case ClearingOrder.RemoveInstrument _,
+                            ClearingOrder.StepSettlement _,
+                            ClearingOrder.StepInterest _ -> null;
                     case ClearingOrder.RaiseLimits unused -> Privilege.RAISE_LIMITS;
                     case ClearingOrder.ListForward _, ClearingOrder.ListFutureOption _, ClearingOrder.MeterDelivery _ ->
                         null;

@@ -4,6 +4,8 @@ import java.util.Deque;
 import java.util.List;
 import org.calx.acceptance.simulator.load.Request;
 import org.calx.api.event.ExchangeEvent;
+import org.calx.model.ClearingOrder.StepInterest;
+import org.calx.model.ClearingOrder.StepSettlement;
 import org.calx.model.Currency;
 import org.calx.model.Fixing;
 import org.calx.model.RejectReason;
@@ -285,6 +287,9 @@ public final class ModelVenue {
             case Request.SetRiskRules r -> operator.set(r);
             case Request.BustTrade r -> errors.bust(r.trade());
             case Request.AdjustTrade r -> errors.adjust(r.trade(), r.newPriceTicks());
+            case Request.OfHouse(StepSettlement(int id, int date)) ->
+                new ModelSettlement(state, day).settle(id, date, true);
+            case Request.OfHouse(StepInterest step) -> interest.step(step);
             case Request.OfHouse r -> new ModelCapacity(state, house, parameters, blocks).carryOut(r.order());
             case Request.OfDefault r -> ofDefault(r);
             case Request.SetInterestRate r -> interest.set(r);
@@ -317,7 +322,7 @@ public final class ModelVenue {
             case Request.PublishFixing r -> publish(r.fixing());
             case Request.SetPhase r -> day.setPhase(r.marketId(), r.businessDay(), r.phase(), stops);
             case Request.SetHalt r -> halts.set(r, auctions, matching);
-            case Request.Settle r -> day.settle(r.instrumentId(), r.businessDay());
+            case Request.Settle r -> new ModelSettlement(state, day).settle(r.instrumentId(), r.businessDay(), false);
             case Request.PayFunding r -> day.fund(r.instrumentId(), r.businessDay());
             case Request.Expire r -> day.expire(r.instrumentId(), r.businessDay());
             default -> RejectReason.NONE;
