@@ -3,6 +3,8 @@ package org.calx.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.RecordingLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -126,6 +128,48 @@ class LogCopyTest {
         }
         members.close();
         assertOpens(standby, promote(standby, tape.lastSequence(), _ -> true).event());
+    }
+
+    @Test
+    @Tag("long")
+    void aCopyFetchesABackgroundSnapshotAndItsNodeStartsFromIt() throws IOException {
+        List<MemberAddress> members = List.of(new MemberAddress("localhost", ThreeMembers.freePort()));
+        Path data = folder.resolve("primary");
+        ClusterNodeConfig config =
+                ClusterNodeConfig.single(data).withMembers(0, members).withIdle(IdleMode.SPARING);
+        ClusterNode first = keep(ClusterNode.start(config));
+        open(members);
+        assertThat(first.takeSnapshot()).isTrue();
+        first.closeNow();
+        copy(data, standby);
+        ClusterNode node = keep(ClusterNode.start(config));
+        day.trade(50);
+        long cut = tape.lastSequence();
+        try (LogCopy copy = follow(members)) {
+            advance(copy, () -> copy.lastEvent() == cut);
+            day.trade(20);
+            await(node::takeBackgroundSnapshot);
+            day.trade(10);
+            await(() -> newestSnapshot(standby) == newestSnapshot(data));
+            advance(copy, () -> copy.lastEvent() == tape.lastSequence());
+        }
+        Path early = copy(standby, folder.resolve("early"));
+
+        assertThat(promote(standby, tape.lastSequence(), _ -> true).digest())
+                .isEqualTo(node.state().stateDigest());
+        assertThat(newestSnapshot(standby)).isEqualTo(newestSnapshot(data));
+        assertOpens(standby, tape.lastSequence());
+
+        promote(early, cut, _ -> false);
+        assertThat(newestSnapshot(early)).isLessThan(newestSnapshot(data));
+        assertOpens(early, cut);
+    }
+
+    /** Its log position. */
+    private static long newestSnapshot(Path data) {
+        try (RecordingLog log = new RecordingLog(data.resolve("cluster").toFile(), false)) {
+            return log.getLatestSnapshot(ConsensusModule.Configuration.SERVICE_ID).logPosition;
+        }
     }
 
     private void changeLeader(ThreeMembers members) {
