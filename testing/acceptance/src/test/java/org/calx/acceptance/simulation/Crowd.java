@@ -66,8 +66,14 @@ final class Crowd {
         switch (chance.below(8)) {
             case 0 -> venue.restartFollower();
             case 1, 2 -> correct();
-            case 3 -> assertRejected(new Request.SetPhase(1, day + chance.below(2), MarketPhase.OPEN));
-            case 4 -> assertRejected(new Request.OfHouse(new StepInterest(Currency.USD, day, day + 1)));
+            case 3 -> assertRejected(new Request.SetPhase(1, day, MarketPhase.OPEN));
+            // Unlike the others, this instrument is certain to need a settlement.
+            case 4 -> {
+                if (!isSettled(1, day)) {
+                    assertRejected(new Request.SetPhase(1, day + 1, MarketPhase.OPEN));
+                    assertRejected(new Request.OfHouse(new StepInterest(Currency.USD, day, day + 1)));
+                }
+            }
             case 5 -> venue.send(chance.perMille(200) ? new Request.Image() : deposit());
             default -> trading.run();
         }

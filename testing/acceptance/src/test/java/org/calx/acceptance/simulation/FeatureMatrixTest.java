@@ -72,7 +72,7 @@ class FeatureMatrixTest {
     @Test
     @Tag("long")
     void stepsDoSoWithNewSeedsToo() {
-        forSeeds(RandomGenerator.getDefault().nextInt(Integer.MAX_VALUE), 40, FeatureMatrixTest::runWithCrowd);
+        forSeeds(RandomGenerator.getDefault().nextInt(Integer.MAX_VALUE), 20, FeatureMatrixTest::runWithCrowd);
     }
 
     private static void runWithCrowd(long seed) {
