@@ -137,7 +137,7 @@ public final class DrillSite implements AutoCloseable {
                 .toList();
         List<String> command = new ArrayList<>(prefix);
         command.addAll(new JavaCommand(mainClass, HEAP_BYTES)
-                .of(new VenueProcess(name, Deployment.Admin.SITE, 0, words, "", ""))
+                .of(new VenueProcess(name, Deployment.Admin.NODE, 0, words, "", ""))
                 .command());
         try {
             return new ProcessBuilder(command)

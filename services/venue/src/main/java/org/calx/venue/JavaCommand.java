@@ -32,7 +32,9 @@ public record JavaCommand(String mainClass, long heapBytes) {
         }
         command.addAll(OPTIONS);
         // Off the order path, the optimising compiler costs more at start than it ever saves.
-        if (process.kind() == Deployment.Admin.DAYS || process.kind() == Deployment.Admin.INDEX) {
+        if (process.kind() == Deployment.Admin.DAYS
+                || process.kind() == Deployment.Admin.INDEX
+                || process.kind() == Deployment.Admin.SITE) {
             command.add("-XX:TieredStopAtLevel=1");
         }
         command.add("-Dcalx.ui=" + System.getProperty("calx.ui", ""));

@@ -58,6 +58,7 @@ public final class RunningVenue implements AutoCloseable {
                         "the venue in " + folder.path() + " is already running; see calx status "
                                 + VenueFolder.quoted(folder.path())));
         try {
+            VenueProcess.setGatewaysOff(folder, false);
             localNodes.forEach(this::requireFreePorts);
             requireLog();
             deployment.save(folder);
@@ -120,8 +121,8 @@ public final class RunningVenue implements AutoCloseable {
 
     /** As {@link #startAll}, without the gateways and the market maker that needs one. */
     public boolean startWithoutGateways() {
-        boolean isReady = start(
-                process -> process.kind() != Deployment.Admin.GATEWAY && process.kind() != Deployment.Admin.MAKER);
+        VenueProcess.setGatewaysOff(folder, true);
+        boolean isReady = start(process -> !process.needsGateway());
         isStarting = false;
         return isReady;
     }

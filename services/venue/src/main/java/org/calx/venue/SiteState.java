@@ -133,6 +133,13 @@ public record SiteState(String name, Role role, long epoch, Other other, long fo
 
     /** Why a fenced folder does not run. */
     static UserError fenced(VenueFolder folder) {
+        if (fence(folder).filter(fence -> fence.stage() == Fence.Stage.SUSPEND).isPresent()) {
+            return new UserError(
+                    ExitCode.CONFLICT,
+                    "this site is fenced for a promotion; if that did not happen, resume with: calx site unfence "
+                            + VenueFolder.quoted(folder.path()) + "; otherwise see: calx site lost "
+                            + VenueFolder.quoted(folder.path()));
+        }
         return new UserError(
                 ExitCode.CONFLICT,
                 "this site is fenced, because the other one has taken over or has begun to; list what that one lacks with: calx site lost "

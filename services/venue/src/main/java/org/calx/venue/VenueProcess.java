@@ -1,6 +1,9 @@
 package org.calx.venue;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import org.agrona.IoUtil;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -15,6 +18,26 @@ import tools.jackson.databind.json.JsonMapper;
 public record VenueProcess(
         String name, Deployment.Admin kind, int node, List<String> arguments, String admin, String revision) {
     private static final String FILE = "processes.json";
+    private static final String GATEWAYS_OFF = "no-gateway";
+
+    /** Whether {@code calx up --no-gateway} leaves it out. */
+    public boolean needsGateway() {
+        return kind == Deployment.Admin.GATEWAY || kind == Deployment.Admin.MAKER;
+    }
+
+    /** Whether this machine's venue was last started with {@code --no-gateway}. */
+    public static boolean areGatewaysOff(VenueFolder folder) {
+        return Files.exists(folder.run().resolve(GATEWAYS_OFF));
+    }
+
+    static void setGatewaysOff(VenueFolder folder, boolean off) {
+        Path file = folder.run().resolve(GATEWAYS_OFF);
+        if (off) {
+            VenueFolder.write(file, "");
+        } else {
+            IoUtil.deleteIfExists(file.toFile());
+        }
+    }
 
     /** The processes that {@code calx up} keeps running, on all machines; none before it has run. */
     public static List<VenueProcess> all(VenueFolder folder) {

@@ -178,7 +178,13 @@ public final class Follower {
                     }
                 },
                 Thread::startVirtualThread);
-        waitFor(cut::isDone);
+        // The replica works meanwhile, unless it has to stop at a mark that is not known yet.
+        while (!cut.isDone()) {
+            checkRole();
+            if (request.wantsMark() || !log.advance(cut::isDone)) {
+                LockSupport.parkNanos(IDLE_NS);
+            }
+        }
         if (cut.isCompletedExceptionally()) {
             throw new Retry(
                     "site " + sites.other().name() + " at " + sites.other().link() + " gives no copy: "

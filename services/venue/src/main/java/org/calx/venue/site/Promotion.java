@@ -295,15 +295,20 @@ public final class Promotion {
                 Supervisor.pidFile(folder.run(), Supervisor.NAME).running().isEmpty();
         BooleanSupplier isOpen = () -> {
             List<VenueProcess> processes = VenueProcess.all(folder);
+            boolean gatewaysOff = VenueProcess.areGatewaysOff(folder);
             return processes.stream().anyMatch(process -> process.kind() == Deployment.Admin.GATEWAY)
                     && processes.stream()
                             .filter(process -> process.kind() != Deployment.Admin.MAKER)
+                            .filter(process -> !(gatewaysOff && process.needsGateway()))
                             .allMatch(process -> AdminClient.isReady(process.admin()));
         };
         // Between following and opening, the supervisor is gone for a moment.
         await(OPENING, () -> isOpen.getAsBoolean() || !await(LOG_ONLY, () -> !isDown.getAsBoolean()));
         if (isOpen.getAsBoolean()) {
-            return Optional.empty();
+            return VenueProcess.areGatewaysOff(folder)
+                    ? Optional.of(
+                            "The venue runs without a gateway. To let customers in, stop it and run: calx up " + path)
+                    : Optional.empty();
         }
         return Optional.of(
                 isDown.getAsBoolean()

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.cluster.Fence;
 import org.calx.service.ServiceProcess;
 import org.calx.service.store.StoreException;
 import org.calx.venue.SiteState;
@@ -42,13 +43,17 @@ public record SiteReport(
     public static SiteReport of(VenueFolder folder) {
         Sites sites = Sites.require(folder);
         SiteState state = SiteState.of(folder, sites);
-        boolean isFenced = SiteState.fence(folder).isPresent();
+        Optional<Fence> fence = SiteState.fence(folder);
+        boolean isFenced = fence.isPresent();
         Optional<JsonNode> link = SiteState.ask(folder, sites.self());
         Optional<CutStore.Applied> copy =
                 new CutStore(folder).applied().filter(_ -> state.role() != SiteState.Role.PRIMARY);
         String path = VenueFolder.quoted(folder.path());
         String problem;
-        if (isFenced) {
+        if (isFenced && fence.get().stage() == Fence.Stage.SUSPEND) {
+            problem = "this site is suspended for a promotion; if that has stopped, resume with: calx site unfence "
+                    + path;
+        } else if (isFenced) {
             problem = "this site takes no commands; see: calx site lost " + path;
         } else if (state.role() == SiteState.Role.PROMOTING) {
             problem = "the promotion has not finished; if it was interrupted, run again: calx site promote " + path;
