@@ -224,7 +224,8 @@ class FirstWeekTest {
                     .matcher(text)
                     .results()
                     .map(MatchResult::group)
-                    .filter(name -> !name.startsWith("calx_bridge_")) // This venue has no chain.
+                    // This venue has no chain, treasury or second site.
+                    .filter(name -> !name.matches("calx_(bridge|treasury|site)_.*"))
                     .toList();
             assertThat(names).isNotEmpty().allSatisfy(name -> assertThat(scraped.indexOf("\n" + name))
                     .as(name)
