@@ -235,6 +235,18 @@ class RentedCoreTest {
     }
 
     @Test
+    void aVolumeOutlivesItsJobsUntilItIsDeleted() throws IOException {
+        String file = "resources: {cores: 1}\nvolumes: {%1$s: notes}\ncommand: echo %1$s >> %1$s/seen; cat %1$s/seen";
+
+        assertThat(run(file.formatted("here"), Map.of())).as("%s%s", out, err).isZero();
+        assertThat(run(file.formatted("there"), Map.of())).isZero();
+
+        assertThat(out.toString(UTF_8)).isEqualTo("here\nthere\n");
+        commands().volumes(Optional.of("notes"));
+        assertThat(out.toString(UTF_8)).endsWith("No volumes.\n");
+    }
+
+    @Test
     void aJobRunsInItsBuyersPrivateImage() throws IOException {
         assumeTrue(
                 Stream.of("podman", "runc")
@@ -263,7 +275,7 @@ class RentedCoreTest {
     @Test
     void aKeyThatCannotBeHonouredIsNamedBeforeAnythingIsRented() {
         assertThatThrownBy(() -> run("run: ls\nfile_mounts:\n  /data: s3://bucket\n", Map.of()))
-                .hasMessageContaining("job.yaml: line 2: SkyPilot's key file_mounts is not supported");
+                .hasMessageContaining("job.yaml: line 3: the path /data is not supported");
         assertThatThrownBy(() -> run("resources: {cores: 1}\ncommand: ls\nenv:\n  HF_TOKEN:\n", Map.of()))
                 .hasMessageContaining("pass --env HF_TOKEN");
         assertThat(rpc.exchange("pieces/" + "0".repeat(64), "1.folders.true.9999999999.00", null)

@@ -44,7 +44,7 @@ public final class Plans {
     /** Stores what a cluster's agent supports, if that has changed. */
     public void setFeatures(Cluster cluster, Collection<String> features) {
         Set<String> known = new TreeSet<>(features);
-        known.removeIf(feature -> !feature.matches("[a-z-]{1,30}"));
+        known.removeIf(feature -> !feature.matches("[a-z0-9-]{1,30}"));
         if (!known.equals(cluster.features)) {
             grid.transact(() -> grid.changed(cluster).features = known);
         }
@@ -60,7 +60,20 @@ public final class Plans {
                         Optional.ofNullable(job.image),
                         Optional.ofNullable(job.archive),
                         job.outputs,
-                        Optional.ofNullable(job.outputsArchive)))
+                        Optional.ofNullable(job.outputsArchive),
+                        job.inputs,
+                        Optional.ofNullable(job.outputsTo),
+                        job.volumes.entrySet().stream()
+                                .map(mount -> new Syncing.Mount(
+                                        mount.getValue(),
+                                        mount.getKey(),
+                                        Optional.ofNullable(grid.accounts
+                                                .get(job.accountId)
+                                                .volumes
+                                                .get(mount.getValue())
+                                                .archive())))
+                                .toList(),
+                        job.units))
                 .toList();
     }
 

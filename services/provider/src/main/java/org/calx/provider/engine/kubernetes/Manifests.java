@@ -6,8 +6,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.calx.provider.ToolException;
 import org.calx.provider.engine.Job;
 import org.calx.provider.engine.JobKey;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -20,7 +22,7 @@ final class Manifests {
     static final String CANCELLED = "calx.org/cancelled";
 
     private static final JsonMapper JSON = JsonMapper.shared();
-    private static final long FIRST_UID = 1_950_000_000;
+    private static final int FIRST_UID = 1_950_000_000;
     private static final String POD = """
             {"restartPolicy": "Never", "serviceAccountName": "tenant", "automountServiceAccountToken": false,
              "enableServiceLinks": false, "terminationGracePeriodSeconds": 30,
@@ -52,6 +54,10 @@ final class Manifests {
         return "calx-" + leaseId;
     }
 
+    static int uid(long leaseId) {
+        return FIRST_UID + (int) (leaseId % 100_000_000);
+    }
+
     /** A namespace that admits only unprivileged pods, its quota, and a network policy that shuts out everything else. */
     static String lease(long leaseId, Map<String, Long> limits) {
         ObjectNode namespace = object("v1", "Namespace", namespace(leaseId), leaseId);
@@ -80,7 +86,7 @@ final class Manifests {
         pod.withObject("/metadata/labels").put(JOB, job.name());
         ObjectNode spec = (ObjectNode) JSON.readTree(POD);
         pod.set("spec", spec);
-        long uid = FIRST_UID + job.leaseId() % 100_000_000;
+        int uid = uid(job.leaseId());
         spec.withObject("/securityContext").put("runAsUser", uid).put("runAsGroup", uid);
         spec.withArray("/affinity/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution/nodeSelectorTerms")
                 .addObject()
@@ -158,13 +164,34 @@ final class Manifests {
         return List.of(service, policy);
     }
 
+    /** Gives each pod with GPUs its share of the InfiniBand devices that its node advertises as {@code rdma/NAME}. */
+    static void addRdma(List<ObjectNode> pods, List<JsonNode> nodes, String gpuResource) {
+        for (ObjectNode pod : pods) {
+            ObjectNode limits = pod.withObject("/spec/containers/0/resources/limits");
+            JsonNode name = pod.at("/spec/affinity").findValue("values").get(0);
+            JsonNode offered = nodes.stream()
+                    .filter(node -> node.at("/metadata/name").equals(name))
+                    .findFirst()
+                    .orElseThrow(() -> new ToolException("the cluster has no node " + name))
+                    .at("/status/allocatable");
+            offered.forEachEntry((resource, count) -> {
+                if (resource.startsWith("rdma/") && Pods.quantity(count) > 0 && limits.has(gpuResource)) {
+                    long share = Pods.quantity(count)
+                            * Pods.quantity(limits.get(gpuResource))
+                            / Math.max(1, Pods.quantity(offered.path(gpuResource)));
+                    limits.put(resource, Long.toString(Math.max(1, share)));
+                }
+            });
+        }
+    }
+
     static String list(List<ObjectNode> objects) {
         ObjectNode list = JSON.createObjectNode().put("apiVersion", "v1").put("kind", "List");
         list.putArray("items").addAll(objects);
         return list.toString();
     }
 
-    private static ObjectNode object(String apiVersion, String kind, String name, long leaseId) {
+    static ObjectNode object(String apiVersion, String kind, String name, long leaseId) {
         ObjectNode object =
                 JSON.createObjectNode().put("apiVersion", apiVersion).put("kind", kind);
         object.withObject("/metadata").put("name", name).put("namespace", namespace(leaseId));
