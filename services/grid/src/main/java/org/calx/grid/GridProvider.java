@@ -59,7 +59,7 @@ public final class GridProvider implements ServiceProvider {
 
     @Override
     public Detail detail() {
-        return Detail.ACCOUNTS;
+        return Detail.ORDERS;
     }
 
     @Override
