@@ -59,6 +59,8 @@ import picocli.CommandLine.Spec;
             SellerCommands.ContestCommand.class,
             SellerCommands.IssueCommand.class,
             SellerCommands.CertificatesCommand.class,
+            CarbonCommands.CreditsCommand.class,
+            CarbonCommands.OffsetCommand.class,
             SellerCommands.TradesCommand.class,
             ScheduleCommand.class,
             TrainCommand.class,

@@ -207,8 +207,8 @@ record CreditMethods(FinanceService service, Methods methods) {
     }
 
     private void receivables() {
-        Methods.Result<ReceivableView> receivable =
-                new Methods.Result<>(Examples.RECEIVABLE, (books, id) -> books.get(Receivable.class, id)
+        Methods.Result<ReceivableView> receivable = new Methods.Result<>(
+                Examples.RECEIVABLE, (books, id) -> books.get(Receivable.class, id, each -> !each.isOfLease())
                         .view());
         methods.query(
                 READ,
@@ -225,6 +225,7 @@ record CreditMethods(FinanceService service, Methods methods) {
                 Examples.RECEIVABLE,
                 (books, account, _) ->
                         books.visible(Receivable.class, account, each -> each.state == DealState.OFFERED).stream()
+                                .filter(each -> !each.isOfLease())
                                 .map(Receivable::view)
                                 .toList());
         methods.command(

@@ -11,6 +11,9 @@ public final class Account extends Document {
     /** The monthly limit; null for none. */
     public Long budgetMicros;
 
+    /** The monthly limits of its users, by their numbers. */
+    public Map<Integer, Long> userBudgetsMicros = new TreeMap<>();
+
     /** What the exchange holds as its bond. */
     public long bondMicros;
 
