@@ -1,6 +1,6 @@
 package org.calx.app.venue;
 
-import org.calx.cluster.Poll;
+import org.calx.testkit.process.Poll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
