@@ -17,6 +17,8 @@ export type Complete = { lease_id: number; until_s: number };
 export type ConversionPage = { conversions: Array<ConversionView>; continuation?: string };
 export type ConversionSum = { quote_id: number; instrument_name: string; side: "buy" | "sell"; lots: number; provider: string; region: string; grade: "a" | "b" | "c"; simulated: boolean; start_s: number; end_s: number; index: Decimal; basis: Decimal; price: Decimal; rent: Decimal; hedge_price?: Decimal; futures_gain?: Decimal; all_in_price?: Decimal; all_in_total?: Decimal };
 export type ConversionView = { conversion_id: number; state: "pending" | "done" | "rejected"; lease_id: number; reason?: string; sum: ConversionSum };
+export type Credit = { issuer: string; serial: string; project: string; vintage: number; tonnes: number };
+export type CreditView = { issuer: string; project: string; vintage: number; own: boolean; grams: number; price?: Decimal; lease_id?: number };
 export type CurveMonth = { month: string; lease_price?: Decimal; gpu_hours: number; future_price?: Decimal; simulated: boolean };
 export type Demand = { model: string; gpus: number; hours: Decimal; max_price?: Decimal; tier?: "spot" | "standard" | "guaranteed"; start_s?: number; grade?: "a" | "b" | "c"; region?: string; flexible_hours?: number };
 export type Details = { job_id: number; image?: string; folder?: string; outputs: Array<string>; checkpoint?: string; inputs: Record<string, string>; outputs_to?: string; volumes: Array<Mount>; units: number };
@@ -28,6 +30,7 @@ export type GridPrice = { model: string; price: Decimal; dynamic: boolean; spot_
 export type Holding = { region: string; active_wh: number; offered_wh: number; retired_wh: number };
 export type Info = { agent_id: number; currency: string; release_fee_percent: number; dispute_window_s: number; now_s: number };
 export type Interval = { lease_id: number; node: string; from_s: number; to_s: number; units: number; energy_j?: number };
+export type Invoice = { reference: string; month: string; complete: boolean; seller: Party; buyer: Party; currency: string; rate: Decimal; lines: Array<Line>; net: Decimal; tax: Decimal; gross: Decimal };
 export type JobAck = { log_offset: number };
 export type JobId = { job_id: number };
 export type JobOrder = { job_id: number; attempt: number; lease_id: number; name: string; setup: string; command: string; env: Record<string, string>; folder_bytes: number; folder_sha256: string; time_limit_s: number };
@@ -40,6 +43,7 @@ export type LeaseOrder = { order_id: number; side: "buy" | "sell"; state: "pendi
 export type LeaseOrderPage = { orders: Array<LeaseOrder>; continuation?: string };
 export type LeasePage = { leases: Array<LeaseView>; continuation?: string };
 export type LeaseView = { lease_id: number; state: "pending" | "reserved" | "running" | "ended" | "settled" | "rejected"; tier: "spot" | "standard" | "guaranteed"; model: string; gpus: number; provider: string; region: string; simulated: boolean; nodes: Array<Slot>; start_s: number; end_s: number; price: Decimal; held: Decimal; billed: Decimal; release_fee: Decimal; used_s: number; energy_wh?: number; carbon_g?: number; green_wh: number; disputed: boolean; extending: boolean; resale_price?: Decimal; delivery_id?: number; notes: Array<Note> };
+export type Line = { item: string; quantity?: Decimal; unit?: string; unit_price?: Decimal; net: Decimal; tax: Decimal; gross: Decimal };
 export type Logs = { job: JobView; data: string; offset: number };
 export type Matched = { retired_wh: number; buying_wh: number; cost: Decimal };
 export type Mount = { volume: string; path: string; archive?: string };
@@ -48,8 +52,10 @@ export type NodeSpec = { name: string; model: string; units: number; memory_mib?
 export type NodeView = { name: string; model: string; units: number; leased_units: number; grade: "a" | "b" | "c"; grade_expires_s: number; state: "healthy" | "tenant_fault" | "draining" | "failed"; reason?: string; temperature_c?: number; power_w?: number; utilisation_percent?: number; health_index: number; failure_risk_percent: number; anomalies: Array<"overheating" | "cooling_degraded" | "stale_exporter" | "mining_like"> };
 export type Note = { time_s: number; text: string };
 export type Offer = { model: string; grade: "a" | "b" | "c"; standard_units: Decimal; region: string; provider: string; interconnect: string; simulated: boolean; capacity: number; available: number; price: Decimal; spot_price?: Decimal; guaranteed_price?: Decimal; carbon?: number; green_price?: Decimal };
+export type Offset = { emissions_g: number; retired_g: number; buying_g: number; cost: Decimal };
 export type Outcome = { accepted: number; rejected: Array<Rejection> };
 export type Outputs = { archive: string; bytes: number; ticket: string };
+export type Party = { name: string; tax_id?: string; address?: string; phone?: string; bank?: string; bank_account?: string };
 export type Plan = { leases: Array<Assignment>; jobs: Array<JobOrder> };
 export type Quote = { provider: string; region: string; grade: "a" | "b" | "c"; simulated: boolean; nodes: number; start_s: number; end_s: number; price: Decimal; total: Decimal };
 export type ReceivedLease = { lease_id: number; model: string; gpus: number; region: string; start_s: number; end_s: number; from_account: number; reference: string };
@@ -59,6 +65,7 @@ export type Report = { sequence: number; intervals: Array<Interval>; complete: A
 export type ReportPage = { reports: Array<SignedReport>; continuation?: string };
 export type Session = { lease_id: number; public_key: string; ticket: string };
 export type Signed = { statement: string; signature: string };
+export type SignedLease = { statement: string; signature: string };
 export type SignedNode = { node: NodeSpec; signature: string };
 export type SignedReport = { sequence: number; text: string; signature: string; public_key: string };
 export type Slot = { node: string; units: number };
@@ -68,6 +75,7 @@ export type TaskPlan = { folder?: string; is_beside_file: boolean; takes_tar: bo
 export type Ticket = { ticket: string };
 export type Update = { revision: number; now_s: number; plan?: Plan };
 export type Uploaded = { offset: number };
+export type UserSpending = { user_id: number; budget?: Decimal; billed: Decimal; held: Decimal };
 export type VolumeView = { name: string; bytes: number; job_id: number; is_in_use: boolean };
 export type Methods = {
   /** Joins a cluster to the account that created the token. */ 'public/grid.agent_join': { params: { token: string; secret: string; public_key: string; name: string; region: string; engine: string; interconnect: string; simulated: boolean }; result: Joined };
@@ -101,6 +109,7 @@ export type Methods = {
   /** Sets the monthly budget. */ 'private/grid.set_budget': { params: { amount?: Decimal | number }; result: Spending };
   /** Returns the charges that were booked in a month, in the FOCUS format. */ 'private/grid.get_bill': { params: { month?: string; count?: number; continuation?: string }; result: Bill };
   /** Retires certificates against a lease's energy, and buys those that are missing. */ 'private/grid.match_energy': { params: { lease_id: number; max_price?: Decimal | number }; result: Matched };
+  /** Returns the data of a month's VAT invoice for rented machines. */ 'private/grid.get_invoice': { params: { month: string; buyer: Party }; result: Invoice };
   /** Checks a job file, and returns what to upload and the quote of its machines. */ 'private/grid.plan_job': { params: { file: string; lease_id?: number; hours?: Decimal | number; env?: Record<string, string>; secrets?: Record<string, string> }; result: TaskPlan };
   /** Runs a job file on a lease, or on machines that are rented for it. */ 'private/grid.run_job': { params: { request_id: string; file: string; lease_id?: number; hours?: Decimal | number; env?: Record<string, string>; secrets?: Record<string, string>; max_price?: Decimal | number; archive?: string; folder_sha256?: string }; result: JobView };
   /** Returns a ticket for uploading jobs' folders. */ 'private/grid.get_upload_ticket': { params: Record<string, never>; result: Ticket };
@@ -163,6 +172,12 @@ export type Methods = {
   /** Closes futures at the index and leases at the index plus a basis, both or neither. */ 'private/grid.convert': { params: { request_id: string; quote_id: number; lots: number }; result: ConversionView };
   /** Returns a conversion. */ 'private/grid.get_conversion': { params: { conversion_id: number }; result: ConversionView };
   /** Lists the account's conversions, each with its sum. */ 'private/grid.get_conversions': { params: { count?: number; continuation?: string }; result: ConversionPage };
+  /** Lists the monthly budgets and spending of the account's users. */ 'private/grid.get_budgets': { params: Record<string, never>; result: Array<UserSpending> };
+  /** Gives carbon credits to an account. */ 'private/grid.import_credits': { params: { account_id: number; credits: Array<Credit> }; result: Outcome };
+  /** Offers the account's carbon credits of a project. */ 'private/grid.offer_credits': { params: { project: string; price?: Decimal | number }; result: string };
+  /** Lists the carbon credits on offer, and the account's own, up to 1,000 rows. */ 'private/grid.get_credits': { params: Record<string, never>; result: Array<CreditView> };
+  /** Retires carbon credits against a lease's emissions, and buys those that are missing. */ 'private/grid.offset_emissions': { params: { lease_id: number; project?: string; max_price?: Decimal | number }; result: Offset };
+  /** Returns a signed statement of a lease's rent, for the finance service. */ 'private/grid.get_lease_statement': { params: { lease_id: number }; result: SignedLease };
 };
 export type Channels = never
   | { name: `grid.book.${string}`; data: BookDepth }

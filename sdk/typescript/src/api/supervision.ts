@@ -55,6 +55,7 @@ export type Methods = {
   /** Adds or replaces a document of the application. */ 'private/supervision.add_document': { params: { kind: "identity" | "address" | "registration" | "ownership" | "source_of_funds"; content: string; offset?: number }; result: Customer };
   /** Returns the account's application, status and warnings. */ 'private/supervision.get_standing': { params: Record<string, never>; result: Standing };
   /** The webhook by which an outside KYC vendor decides an application. */ 'public/supervision.kyc_decision': { params: { account_id: number; revision: number; state: "submitted" | "needs_information" | "approved" | "rejected"; reason: string; signature: string }; result: string };
+  /** Says that the documents are complete. */ 'private/supervision.complete_application': { params: Record<string, never>; result: Customer };
   /** Lists applications. */ 'private/supervision.get_customers': { params: { state?: "submitted" | "needs_information" | "approved" | "rejected"; continuation?: string }; result: CustomerList };
   /** Returns a customer's document in base64. */ 'private/supervision.get_document': { params: { account_id: number; kind: "identity" | "address" | "registration" | "ownership" | "source_of_funds"; revision?: number }; result: string };
   /** Approves or rejects an application, or asks for more. */ 'private/supervision.decide_application': { params: { account_id: number; revision: number; state: "submitted" | "needs_information" | "approved" | "rejected"; reason: string }; result: Customer };

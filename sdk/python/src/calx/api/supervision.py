@@ -65,6 +65,7 @@ def submit_application(*, application: Mapping[str, Any]) -> Request[Customer]: 
 def add_document(*, kind: str, content: str, offset: int | None = None) -> Request[Customer]: "Adds or replaces a document of the application."; return Request("private/supervision.add_document", locals())
 def get_standing() -> Request[Standing]: "Returns the account's application, status and warnings."; return Request("private/supervision.get_standing", locals())
 def kyc_decision(*, account_id: int, revision: int, state: str, reason: str, signature: str) -> Request[str]: "The webhook by which an outside KYC vendor decides an application."; return Request("public/supervision.kyc_decision", locals())
+def complete_application() -> Request[Customer]: "Says that the documents are complete."; return Request("private/supervision.complete_application", locals())
 def get_customers(*, state: str | None = None, continuation: str | None = None) -> Request[CustomerList]: "Lists applications."; return Request("private/supervision.get_customers", locals())
 def get_document(*, account_id: int, kind: str, revision: int | None = None) -> Request[str]: "Returns a customer's document in base64."; return Request("private/supervision.get_document", locals())
 def decide_application(*, account_id: int, revision: int, state: str, reason: str) -> Request[Customer]: "Approves or rejects an application, or asks for more."; return Request("private/supervision.decide_application", locals())

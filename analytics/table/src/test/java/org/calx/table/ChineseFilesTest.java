@@ -53,8 +53,8 @@ class ChineseFilesTest {
 
     @Test
     void knowsAModelByItsNamesAndTakesAnOperatorsOwn() throws IOException {
-        Accelerators all = Accelerators.builtIn()
-                .with(Files.writeString(temp.resolve("own.csv"), "model,names\nMLU590,思元590\n"));
+        Accelerators all =
+                Accelerators.builtIn().with(Files.writeString(temp.resolve("own.csv"), "model,names\nMLU590,思元590\n"));
         assertThat(new String[] {all.name("昇腾910B"), all.name("910B"), all.name("Ascend 910B")})
                 .containsOnly("ASCEND910B");
         assertThat(all.name("思元590")).isEqualTo("MLU590");

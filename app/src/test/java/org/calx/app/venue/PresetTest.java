@@ -1,6 +1,5 @@
 package org.calx.app.venue;
 
-import org.calx.testkit.process.Poll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
@@ -12,6 +11,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.calx.testkit.process.Poll;
 import org.calx.testkit.venue.Calx;
 import org.calx.venue.VenueFile;
 import org.calx.venue.VenueFolder;
@@ -44,20 +44,34 @@ class PresetTest {
 
     @Test
     void aPriceAboveTheZonesCapIsRejected() throws IOException {
-        assertThat(Calx.run("init", temp.resolve("v"), "--preset", "china", "--prices", power(1_501)).err())
+        assertThat(Calx.run("init", temp.resolve("v"), "--preset", "china", "--prices", power(1_501))
+                        .err())
                 .contains("above the cap of power zone SD");
     }
 
     @Test
     void thePresetListsItsPricesInYuan() throws IOException {
         Path folder = temp.resolve("v");
-        Calx.output("init", folder, "--preset", "china", "--start", "2026-07-09T00:00:00Z",
-                "--prices", power(400), "--prices", quotes("上海,H800,1,CNY,gpu-hour,8"));
+        Calx.output(
+                "init",
+                folder,
+                "--preset",
+                "china",
+                "--start",
+                "2026-07-09T00:00:00Z",
+                "--prices",
+                power(400),
+                "--prices",
+                quotes("上海,H800,1,CNY,gpu-hour,8"));
         assertThat(Files.readString(folder.resolve("venue.conf")))
                 .contains("H800 { count = 6, units = 730, reference-price = 8.00 }")
                 .contains("SDBASE { count = 3, units = hours, reference-price = 400.00 }")
                 .doesNotContain("USD", "EUR");
-        assertThat(VenueFile.read(VenueFolder.of(folder)).calendar().markets().get("COMPUTE").next(LocalDate.of(2026, 2, 13)))
+        assertThat(VenueFile.read(VenueFolder.of(folder))
+                        .calendar()
+                        .markets()
+                        .get("COMPUTE")
+                        .next(LocalDate.of(2026, 2, 13)))
                 .as("the day after the Spring Festival")
                 .isEqualTo(LocalDate.of(2026, 2, 24));
     }
@@ -66,11 +80,25 @@ class PresetTest {
     @Tag("long")
     void theDemoBillsVatAndKeepsALoanHedged() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        var demo = Calx.start(out, out, "demo", "--preset", "china", "--dir", temp.resolve("v"), "--http", 0,
-                "--day", "2s", "--prices", power(400));
+        var demo = Calx.start(
+                out,
+                out,
+                "demo",
+                "--preset",
+                "china",
+                "--dir",
+                temp.resolve("v"),
+                "--http",
+                0,
+                "--day",
+                "2s",
+                "--prices",
+                power(400));
         try {
-            Poll.slowlyUntil("the rehearsal's end",
-                    () -> demo.exit().isDone() || out.toString(StandardCharsets.UTF_8).contains("has ended"));
+            Poll.slowlyUntil(
+                    "the rehearsal's end",
+                    () -> demo.exit().isDone()
+                            || out.toString(StandardCharsets.UTF_8).contains("has ended"));
         } finally {
             demo.stop();
             demo.exit().join();

@@ -57,11 +57,11 @@ final class Benchmarks {
     }
 
     /** The benchmark on which a product settles. */
-String of(String code) {
-return stated.containsKey(code) ? stated.get(code).benchmark() : code;
-}
+    String of(String code) {
+        return stated.containsKey(code) ? stated.get(code).benchmark() : code;
+    }
 
-private boolean isPower(String place) {
+    private boolean isPower(String place) {
         return "power".equals(file.text(place + ".class", ""));
     }
 

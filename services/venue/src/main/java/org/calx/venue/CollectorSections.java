@@ -17,7 +17,7 @@ final class CollectorSections {
     /** @throws org.calx.app.UserError naming the key that is wrong */
     static void check(ConfigFile file, List<ProductDefinition> products) {
         Benchmarks stated = new Benchmarks(file);
-Set<String> benchmarks = products.stream()
+        Set<String> benchmarks = products.stream()
                 .map(product -> stated.of(product.code()))
                 .collect(Collectors.toCollection(TreeSet::new));
         for (CollectorSettings collector : CollectorSettings.readAll(file, SECTION)) {

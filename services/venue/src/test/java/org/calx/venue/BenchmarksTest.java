@@ -28,10 +28,12 @@ class BenchmarksTest {
 
     @Test
     void aPeakLotHasThePeakHoursOfItsZone() throws IOException {
-        append("products.P = ${products.DEBASE} { benchmark = DEPEAK }, markets.POWER.months.P { count = 1, units = hours }");
+        append(
+                "products.P = ${products.DEBASE} { benchmark = DEPEAK }, markets.POWER.months.P { count = 1, units = hours }");
         assertThat(decemberUnits()).as("23 weekdays of 12 hours").isEqualTo(276);
 
-        append("power-zones.DE { currency = EUR, time-zone = UTC, peak { hours = [\"17:00-22:00\"], days = [sunday] } }");
+        append(
+                "power-zones.DE { currency = EUR, time-zone = UTC, peak { hours = [\"17:00-22:00\"], days = [sunday] } }");
         assertThat(decemberUnits()).as("4 Sundays of 5 hours").isEqualTo(20);
     }
 
@@ -41,12 +43,14 @@ class BenchmarksTest {
         assertThatThrownBy(() -> VenueFile.read(venue.folder)).hasMessageContaining("is in CNY", "convert = true");
     }
 
-    
-
     private int decemberUnits() {
         ProductSpec spec = new ProductSpec(1, "P", ProductClass.POWER, 2, Currency.EUR, 10_000, "MWh");
-        return VenueFile.read(venue.folder).calendar().products().get("P")
-                .contract(new ProductMonths.NewMonth(1, spec, YearMonth.of(2026, 12), LocalDate.of(2026, 12, 1), 90_000_000))
+        return VenueFile.read(venue.folder)
+                .calendar()
+                .products()
+                .get("P")
+                .contract(new ProductMonths.NewMonth(
+                        1, spec, YearMonth.of(2026, 12), LocalDate.of(2026, 12, 1), 90_000_000))
                 .unitsPerLot();
     }
 

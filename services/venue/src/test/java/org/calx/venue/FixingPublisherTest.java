@@ -1,8 +1,5 @@
 package org.calx.venue;
 
-import org.calx.table.internal.Underlying;
-import org.calx.index.venue.DueFixings;
-import java.time.ZoneOffset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -11,12 +8,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.calx.api.client.SigningKey;
 import org.calx.index.methodology.Methodology;
 import org.calx.index.push.IndexService;
+import org.calx.index.venue.DueFixings;
 import org.calx.model.Fixing;
 import org.calx.model.FixingStatus;
 import org.calx.model.RejectReason;
@@ -28,6 +27,7 @@ import org.calx.operations.day.DayStep;
 import org.calx.operations.day.VenueTime;
 import org.calx.operations.duty.DutyTiers;
 import org.calx.operations.manual.OperatorClient;
+import org.calx.table.internal.Underlying;
 import org.calx.view.InstrumentView;
 import org.calx.view.ProductView;
 import org.calx.view.PublishedFixing;
@@ -150,22 +150,31 @@ class FixingPublisherTest implements DayListener {
     }
 
     @Test
-void aFixingIsConvertedOnlyAtTheRateOfItsDay() throws IOException {
-FlatPrices.gpu(venue.folder.prices().resolve("june.csv"), 6, 25, 26, _ -> "14.40");
-Path prices = venue.folder.prices().resolve("june.csv");
-Files.writeString(prices, Files.readString(prices).replace("USD", "CNY"));
-Files.writeString(venue.folder.prices().resolve("rates.csv"), "date,from,to,rate,source\n2026-06-26,USD,CNY,7.2,bank\n");
-DueFixings.Terms terms = new DueFixings.Terms(
-product -> Underlying.ofIndex(product.code() + ".CNY"), List.of(), ZoneOffset.UTC);
-IndexService service = new IndexService(temp.resolve("yuan"), Methodology.CALX_1, List.of(), SigningKey.open(temp.resolve("key.pem")));
-publisher = new FixingPublisher(service, venue.folder.prices(), calendar(), index.client(), index.venue(), log::add, new FixingTerms(terms, false));
-run();
+    void aFixingIsConvertedOnlyAtTheRateOfItsDay() throws IOException {
+        FlatPrices.gpu(venue.folder.prices().resolve("june.csv"), 6, 25, 26, _ -> "14.40");
+        Path prices = venue.folder.prices().resolve("june.csv");
+        Files.writeString(prices, Files.readString(prices).replace("USD", "CNY"));
+        Files.writeString(
+                venue.folder.prices().resolve("rates.csv"), "date,from,to,rate,source\n2026-06-26,USD,CNY,7.2,bank\n");
+        DueFixings.Terms terms =
+                new DueFixings.Terms(product -> Underlying.ofIndex(product.code() + ".CNY"), List.of(), ZoneOffset.UTC);
+        IndexService service = new IndexService(
+                temp.resolve("yuan"), Methodology.CALX_1, List.of(), SigningKey.open(temp.resolve("key.pem")));
+        publisher = new FixingPublisher(
+                service,
+                venue.folder.prices(),
+                calendar(),
+                index.client(),
+                index.venue(),
+                log::add,
+                new FixingTerms(terms, false));
+        run();
 
-assertThat(fixing("H100", 26)).map(Fixing::priceMicros).contains(2_000_000L);
-assertThat(fixing("H100", 25)).as("it has no rate").isEmpty();
-}
+        assertThat(fixing("H100", 26)).map(Fixing::priceMicros).contains(2_000_000L);
+        assertThat(fixing("H100", 25)).as("it has no rate").isEmpty();
+    }
 
-private void publishByHand(int dayOfJune, long micros) {
+    private void publishByHand(int dayOfJune, long micros) {
         operator.outcome(operator.client()
                 .publishFixing(new Fixing(
                         product("H100").spec.productId(), day(dayOfJune), micros, 1, FixingStatus.PRELIMINARY)));

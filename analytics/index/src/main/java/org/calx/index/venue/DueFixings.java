@@ -145,7 +145,7 @@ public final class DueFixings {
                         .map(PowerZone::currency)
                         .findFirst()
                         .orElse(PowerZone.DEFAULT.currency())
-: Underlying.ofIndex(index).currency();
+                : Underlying.ofIndex(index).currency();
     }
 
     /** An operator's preliminary fixing of a day that the index lacks becomes final like a print; otherwise its month could never expire. */
