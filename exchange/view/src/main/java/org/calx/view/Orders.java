@@ -90,8 +90,7 @@ public final class Orders {
         OrderView known = byId.get(event.orderId());
         if (known != null) {
             if (known.inBook && !isWhole.getAsBoolean()) {
-                // Those that come before it are told only now.
-                known.instrument.orders.stand(known);
+                known.instrument.orders.stand(known); // The orders ahead of it arrive only now.
             }
             return;
         }

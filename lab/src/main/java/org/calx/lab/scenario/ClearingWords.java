@@ -94,22 +94,21 @@ final class ClearingWords {
                     case "step-interest" -> interest(words);
                     default -> payoffOrder;
                 };
-        ProtocolVersion since = payoffOrder != null
-                        || order instanceof ApproveFinalSettlement
-                        || order instanceof RemoveInstrument
-                        || order instanceof RaiseLimits
-                        || order instanceof StepSettlement
-                        || order instanceof StepInterest
-                ? ProtocolVersion.OPEN_VENUE
-                : ProtocolVersion.MEMBERS_AND_DELIVERY;
-        since = order instanceof SetHolidays || order instanceof ExchangeForPhysical
-                ? ProtocolVersion.DEFAULTER_PAYS_FIRST
-                : since;
+        ProtocolVersion since = payoffOrder != null ? ProtocolVersion.OPEN_VENUE : firstVersion(order);
         if (order != null && !isRefusedAsLater(exchange, header, since)) {
             words.expectEnd();
             exchange.operate(header, order);
         }
         return order != null;
+    }
+
+    private static ProtocolVersion firstVersion(OperatorCommand order) {
+        return switch (order) {
+            case SetHolidays _, ExchangeForPhysical _ -> ProtocolVersion.DEFAULTER_PAYS_FIRST;
+            case ApproveFinalSettlement _, RemoveInstrument _, RaiseLimits _, StepSettlement _, StepInterest _ ->
+                ProtocolVersion.OPEN_VENUE;
+            case null, default -> ProtocolVersion.MEMBERS_AND_DELIVERY;
+        };
     }
 
     private SetHolidays holidays(Words words) {

@@ -43,7 +43,6 @@ public final class Clearing {
     private final ExchangeEvents events;
     private final Ledger ledger;
     private final Positions positions;
-    private final TodayLots todayLots;
     private final Margins margins;
     private final Holdings holdings;
     private final Funds funds;
@@ -75,7 +74,6 @@ public final class Clearing {
         this.events = events;
         ledger = new Ledger(limits.maxAccounts(), events);
         positions = new Positions(limits.maxAccounts(), limits.maxInstruments());
-        todayLots = new TodayLots(positions, instruments, events);
         margins = new Margins(limits, products, instruments, accounts, positions, workingOrders, events, step);
         holdings = margins.holdings();
         CollateralRegister register = new CollateralRegister(limits.maxAccounts(), ledger, margins, events);
@@ -122,11 +120,6 @@ public final class Clearing {
     /** Positions and cash that change hands without a trade. */
     public Transfers transfers() {
         return transfers;
-    }
-
-    /** The lots that were opened on the present business date. */
-    public TodayLots todayLots() {
-        return todayLots;
     }
 
     // Orders

@@ -20,6 +20,7 @@ public final class Transfers {
 
     private final Instruments instruments;
     private final Positions positions;
+    private final TodayLots todayLots;
     private final Margins margins;
     private final Funds funds;
     private final Ledger ledger;
@@ -55,6 +56,12 @@ public final class Transfers {
         this.funds = funds;
         this.ledger = ledger;
         this.events = events;
+        todayLots = new TodayLots(positions, instruments, events);
+    }
+
+    /** The lots that were opened on the present business date, which move with their positions. */
+    public TodayLots todayLots() {
+        return todayLots;
     }
 
     /** Who may not give value away. */
@@ -142,12 +149,12 @@ public final class Transfers {
             boolean isNewRow = !holdings.hasRow(accountId, leg.instrumentId);
             int row = holdings.obtainRow(accountId, leg.instrumentId);
             long entryMicros = positions.entryValueMicros(row);
-            long todayLots = positions.todayLots(row);
+            long lotsOfToday = positions.todayLots(row);
             holdings.addPosition(row, leg.lots, valueMicros(leg));
             undoing.add(() -> {
                 holdings.addPosition(row, -leg.lots, -valueMicros(leg));
                 positions.setEntryValue(row, entryMicros);
-                positions.setTodayLots(row, todayLots);
+                positions.setTodayLots(row, lotsOfToday);
                 if (isNewRow) {
                     holdings.dropLast(accountId, leg.instrumentId);
                 }

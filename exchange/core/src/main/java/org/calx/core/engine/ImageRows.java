@@ -330,7 +330,7 @@ final class ImageRows {
         }
         int rows = venue.clearing.snapshot().writeAccountImage(accountId, venue.protocol.version());
         return venue.protocol.has(ProtocolVersion.DEFAULTER_PAYS_FIRST)
-                ? rows + venue.clearing.todayLots().writeImage(accountId)
+                ? rows + venue.clearing.transfers().todayLots().writeImage(accountId)
                 : rows;
     }
 

@@ -51,7 +51,7 @@ final class MarketSchedule {
                 venue.trading.volatilityCalls().beginDay(marketId);
                 venue.house.paymentTerms.beginDay(businessDay);
                 if (venue.protocol.has(ProtocolVersion.DEFAULTER_PAYS_FIRST)) {
-                    venue.clearing.todayLots().reset(id -> venue.marketOf(id) == marketId);
+                    venue.clearing.transfers().todayLots().reset(id -> venue.marketOf(id) == marketId);
                     new LockedMargins(venue).beginDay(marketId);
                 }
             }

@@ -219,7 +219,7 @@ final class OperatorDesk {
             if (venue.protocol.version() == ProtocolVersion.DEFAULTER_PAYS_FIRST) {
                 venue.beginVersion12();
                 clearing.rules().applyBoundedFormulas();
-                clearing.todayLots().reset(_ -> true);
+                clearing.transfers().todayLots().reset(_ -> true);
             }
         }
         return reason;

@@ -200,7 +200,7 @@ final class Venue {
         }
         if (protocol.has(ProtocolVersion.DEFAULTER_PAYS_FIRST)) {
             house.holidays.writeTo(writer);
-            clearing.todayLots().writeTo(writer);
+            clearing.transfers().todayLots().writeTo(writer);
         }
         writer.writeLong(trading.lastTradeId());
     }
@@ -277,7 +277,7 @@ final class Venue {
         interest.readRunsFrom(reader);
         if (protocol.has(ProtocolVersion.DEFAULTER_PAYS_FIRST)) {
             house.holidays.readFrom(reader);
-            clearing.todayLots().readFrom(reader);
+            clearing.transfers().todayLots().readFrom(reader);
         }
     }
 

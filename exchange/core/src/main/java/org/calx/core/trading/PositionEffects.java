@@ -25,7 +25,7 @@ final class PositionEffects extends RareAttribute {
         table = tables.orders();
         orders = table.orders();
         terms = table.rareTerms();
-        todayLots = tables.clearing().todayLots();
+        todayLots = tables.clearing().transfers().todayLots();
         events = tables.events();
     }
 

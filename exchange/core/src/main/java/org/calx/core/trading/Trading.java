@@ -67,21 +67,7 @@ public final class Trading {
         BookPrices prices = new BookPrices(tables, implied);
         auctionOrders = new AuctionOrders(tables, triggers, calls, dailyLimits);
         brackets = new Brackets(tables);
-        RareTerms rare = tables.orders().rareTerms();
-        RareAttributes attributes = new RareAttributes(
-                rare,
-                triggers,
-                labels,
-                links,
-                cuts,
-                new PositionEffects(tables),
-                dates,
-                groups,
-                qualifiers,
-                prices,
-                exits,
-                auctionOrders,
-                brackets);
+        RareAttributes attributes = rareAttributes(links, qualifiers, prices, exits);
         killSwitches = new KillSwitches(tables.limits().maxAccounts(), tables.events());
         OrderChecks checks = new OrderChecks(
                 tables, killSwitches, attributes, links, triggers, stopPrices, prices, implied, dailyLimits, calls);
@@ -107,6 +93,24 @@ public final class Trading {
         ClosingOrders closing = new ClosingOrders(tables, checks, implied, matching.paper(), calls);
         liquidations = new Liquidations(tables, checks, closing, removal, intake, matching, touched);
         massQuotes = new MassQuotes(tables, killSwitches, groups, intake, amendments, removal, matching);
+    }
+
+    private RareAttributes rareAttributes(
+            OrderLinks links, OrderQualifiers qualifiers, BookPrices prices, Exits exits) {
+        return new RareAttributes(
+                tables.orders().rareTerms(),
+                triggers,
+                labels,
+                links,
+                cuts,
+                new PositionEffects(tables),
+                dates,
+                groups,
+                qualifiers,
+                prices,
+                exits,
+                auctionOrders,
+                brackets);
     }
 
     /** Where orders are entered. */

@@ -58,6 +58,15 @@ public final class OrderShape {
             json.put("linked_order_id", Long.toString(order.linkedOrderId()))
                     .put("oco_ref", Long.toString(Math.min(order.orderId, order.linkedOrderId())));
         }
+        addInstructions(json, order);
+        addTriggers(json, order);
+        if (order.state() == OrderState.CANCELLED) {
+            json.put("cancel_reason", Codes.of(order.cancelReason()));
+        }
+        return json;
+    }
+
+    private static void addInstructions(ObjectNode json, OrderView order) {
         if (order.positionEffect() != PositionEffect.NONE) {
             json.put("position_effect", order.positionEffect().name().toLowerCase(Locale.ROOT));
         }
@@ -79,11 +88,6 @@ public final class OrderShape {
         if (order.displayLots() != 0) {
             json.put("display_amount", order.shownLots()).put("refresh_amount", order.displayLots());
         }
-        addTriggers(json, order);
-        if (order.state() == OrderState.CANCELLED) {
-            json.put("cancel_reason", Codes.of(order.cancelReason()));
-        }
-        return json;
     }
 
     private static void addTriggers(ObjectNode json, OrderView order) {

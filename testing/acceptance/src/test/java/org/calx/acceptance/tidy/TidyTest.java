@@ -24,6 +24,9 @@ class TidyTest {
             "@Dis" + "abled|\\b(it|test|describe)\\.(sk" + "ip|on" + "ly)\\b(?!If)|\\bx(it|describe)\\(");
     private static final Pattern SLEEPING = Pattern.compile(
             "Thread\\.sl" + "eep|LockSupport\\.pa" + "rk|TimeUnit\\.\\w+\\.sl" + "eep|waitForTime" + "out\\(");
+    /** One generated file holds all requests of a service. */
+    private static final Pattern GENERATED_SDK = Pattern.compile("sdk/(java|python|typescript)/src/(.*/)?api/.*");
+
     private static final Pattern HOST = Pattern.compile("https?://([^/\\s\"'<>)]+)");
 
     private final SourceTree tree = SourceTree.find();
@@ -32,7 +35,9 @@ class TidyTest {
     void filesAreShort() {
         Map<String, Integer> sizes = new TreeMap<>();
         for (Path file : tree.endingWith(".java", ".ts", ".tsx", ".mjs", ".sh", ".py", "calx", ".ci/run")) {
-            sizes.put(tree.name(file), SourceTree.lines(file).size());
+            if (!GENERATED_SDK.matcher(tree.name(file)).matches()) {
+                sizes.put(tree.name(file), SourceTree.lines(file).size());
+            }
         }
         assertThat(offenders().complaints(sizes, MOST_LINES_OF_FILE, name -> !name.contains("#")))
                 .isEmpty();
