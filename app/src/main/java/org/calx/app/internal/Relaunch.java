@@ -9,6 +9,7 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 
@@ -27,12 +28,20 @@ public final class Relaunch {
         MethodHandle execv = linker.downcallHandle(
                 linker.defaultLookup().findOrThrow("execv"),
                 FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.ADDRESS));
+        MethodHandle fcntl = linker.downcallHandle(
+                linker.defaultLookup().findOrThrow("fcntl"),
+                FunctionDescriptor.of(
+                        ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT),
+                Linker.Option.firstVariadicArg(2));
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment argv = arena.allocate(ValueLayout.ADDRESS, command.size() + 1L);
             for (int i = 0; i < command.size(); i++) {
                 argv.setAtIndex(ValueLayout.ADDRESS, i, arena.allocateFrom(command.get(i)));
             }
-            closeFilesOnExec(linker);
+            // Java leaves its files and sockets open, where they would keep ports and locks from the new program.
+            for (int descriptor : openDescriptors()) {
+                fcntl.invoke(descriptor, F_SETFD, FD_CLOEXEC);
+            }
             execv.invoke(argv.getAtIndex(ValueLayout.ADDRESS, 0), argv);
         } catch (Throwable e) {
             throw new UserError(ExitCode.FAILED, command.getFirst() + " cannot be started: " + e, e);
@@ -40,18 +49,10 @@ public final class Relaunch {
         throw new UserError(ExitCode.FAILED, command.getFirst() + " cannot be started");
     }
 
-    /** Java leaves its files and sockets open across an exec, where they would keep ports and locks from the new program. */
-    @SuppressWarnings("restricted")
-    private static void closeFilesOnExec(Linker linker) throws Throwable {
-        MethodHandle fcntl = linker.downcallHandle(
-                linker.defaultLookup().findOrThrow("fcntl"),
-                FunctionDescriptor.of(
-                        ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT),
-                Linker.Option.firstVariadicArg(2));
-        for (String name : Objects.requireNonNullElse(new File("/dev/fd").list(), new String[0])) {
-            if (Integer.parseInt(name) > STANDARD_ERROR) {
-                fcntl.invoke(Integer.parseInt(name), F_SETFD, FD_CLOEXEC);
-            }
-        }
+    private static int[] openDescriptors() {
+        return Stream.of(Objects.requireNonNullElse(new File("/dev/fd").list(), new String[0]))
+                .mapToInt(Integer::parseInt)
+                .filter(descriptor -> descriptor > STANDARD_ERROR)
+                .toArray();
     }
 }

@@ -83,7 +83,7 @@ public final class Backup {
 
     /** A backup of a folder's files with the log of a stopped node elsewhere. */
     public static Manifest writeWithLog(VenueFolder folder, Path nodeData, Path out) {
-        if (Files.isDirectory(nodeData) && StoppedNode.isInUse(nodeData)) {
+        if (SourceNode.hasLog(nodeData) && StoppedNode.isInUse(nodeData)) {
             throw new UserError(ExitCode.CONFLICT, "the node in " + nodeData + " is running; stop the cluster first");
         }
         return write(folder, () -> SourceNode.stopped(nodeData), out, List.of());

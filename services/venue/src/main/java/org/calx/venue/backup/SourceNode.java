@@ -60,7 +60,7 @@ final class SourceNode implements AutoCloseable {
         return Optional.empty();
     }
 
-    private static boolean hasLog(Path data) {
+    static boolean hasLog(Path data) {
         return Files.exists(data.resolve("cluster/recording.log"));
     }
 
