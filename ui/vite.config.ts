@@ -32,7 +32,8 @@ const participantPage = (name: string): Plugin => ({
 export default defineConfig({
   plugins: [react(), participantPage('maker'), participantPage('broker')],
   resolve,
-  build: output,
+  // The manifest tells scripts/sizes.mjs what each section loads.
+  build: { ...output, manifest: true },
   server: {
     port: 5173,
     fs: { allow: ['.', sdk] },

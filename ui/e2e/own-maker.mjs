@@ -20,7 +20,8 @@ try {
     await page.keyboard.press('Enter');
   };
   await page.goto(url);
-  await page.getByTestId('door-maker').click();
+  await page.getByTestId('door-trade').click();
+  await page.getByTestId('page-maker').click();
   await enter('Token', 'not-the-token');
   await page.getByText('The maker does not know this token.').waitFor();
   await enter('Token', token);

@@ -99,7 +99,7 @@ async function maker() {
   await click('submit');
   await see('[data-testid=outcome][data-kind=placed]');
   await month.click();
-  await click('door-maker');
+  await click('page-maker');
   await page.getByRole('radio', { name: /^(Yours|与我相关)$/, checked: true }).waitFor({ state: 'attached' });
   await see('#fills [data-kind=HEDGE]');
   console.log(await page.locator('#fills tbody').innerText());

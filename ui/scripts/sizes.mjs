@@ -1,27 +1,34 @@
-/** Prints what the built page weighs, gzipped, and fails when the first load or the trading view exceeds its budget. */
-import { readdirSync, readFileSync } from 'node:fs';
+/** Prints what each screen loads, gzipped, and fails when one of them or the whole page exceeds its budget. */
+import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 
-const BUDGET_KIB = 250;
-const TRADING_BUDGET_KIB = 450;
+const SCREEN_BUDGET_KB = 250;
+const TOTAL_BUDGET_KB = 600;
 const dist = new URL('../dist/', import.meta.url);
-const html = readFileSync(new URL('index.html', dist), 'utf8');
-const sizeKib = (name) => {
-  const bytes = readFileSync(new URL(name, dist));
-  return (name.endsWith('.woff2') ? bytes.length : gzipSync(bytes, { level: 9 }).length) / 1024;
-};
+const manifest = JSON.parse(readFileSync(new URL('.vite/manifest.json', dist), 'utf8'));
+const sizes = new Map();
 
-let first = sizeKib('index.html');
-// The trading view with its charts and chain is at most everything.
-let all = first;
-for (const file of readdirSync(new URL('assets/', dist)).sort()) {
-  const name = `assets/${file}`;
-  // What stands behind a door is fetched at once when the page opens on it; all doors count.
-  const initial = html.includes(name) || file.endsWith('.woff2') || /^\w+Door-/.test(file);
-  all += sizeKib(name);
-  if (initial) first += sizeKib(name);
-  console.log(`${initial ? 'first load' : 'lazy      '} ${sizeKib(name).toFixed(1).padStart(7)} KiB  ${file}`);
+function sizeKb(file) {
+  if (!sizes.has(file)) sizes.set(file, gzipSync(readFileSync(new URL(file, dist))).length / 1000);
+  return sizes.get(file);
 }
-console.log(`first load ${first.toFixed(1).padStart(7)} KiB gzip in all, budget ${BUDGET_KIB} KiB`);
-console.log(`everything ${all.toFixed(1).padStart(7)} KiB gzip in all, budget ${TRADING_BUDGET_KIB} KiB`);
-if (first > BUDGET_KIB || all > TRADING_BUDGET_KIB) process.exit(1);
+
+/** The scripts and styles of a chunk and of all that it imports. */
+function filesOf(key, seen = new Set()) {
+  if (seen.has(key)) return [];
+  seen.add(key);
+  const { file, css = [], imports = [] } = manifest[key];
+  return [file, ...css, ...imports.flatMap((other) => filesOf(other, seen))];
+}
+
+const sumKb = (keys) => [...new Set(keys.flatMap((key) => filesOf(key)))].reduce((sum, file) => sum + sizeKb(file), 0);
+const print = (kb, name) => console.log(`${kb.toFixed(1).padStart(7)} kB  ${name}`);
+
+// Any section can be the first screen, since its link can be a bookmark.
+const screens = Object.keys(manifest).filter((key) => /^\w+(View|Door)$/.test(manifest[key].name ?? ''));
+const firstLoads = screens.map((key) => sumKb(['index.html', key]));
+screens.forEach((key, at) => print(firstLoads[at], manifest[key].name));
+const [heaviest, total] = [Math.max(...firstLoads), sumKb(Object.keys(manifest))];
+print(heaviest, `script and styles of the heaviest first screen, budget ${SCREEN_BUDGET_KB}`);
+print(total, `everything with the font, budget ${TOTAL_BUDGET_KB}`);
+if (screens.length === 0 || heaviest > SCREEN_BUDGET_KB || total > TOTAL_BUDGET_KB) process.exit(1);

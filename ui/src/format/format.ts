@@ -29,6 +29,7 @@ export function createFormat(language: Language) {
   const clock = times({ hour: '2-digit', minute: '2-digit', second: '2-digit' });
   const minute = times({ hour: '2-digit', minute: '2-digit' });
   const day = times({ year: 'numeric', month: 'short', day: 'numeric' });
+  const shortDay = times({ month: 'short', day: 'numeric' });
   const month = times({ year: 'numeric', month: 'short' });
   const weekday = times({ weekday: 'short', year: 'numeric', month: 'short', day: 'numeric' });
 
@@ -75,6 +76,7 @@ export function createFormat(language: Language) {
     clock: (millis: number | null) => (millis === null ? NONE : clock.format(millis)),
     minute: (millis: number | null) => (millis === null ? NONE : minute.format(millis)),
     day: (millis: number | null) => (millis === null ? NONE : day.format(millis)),
+    shortDay: (millis: number) => shortDay.format(millis),
     month: (millis: number | null) => (millis === null ? NONE : month.format(millis)),
     /** A business date, given as YYYY-MM-DD. */
     businessDate: (date: string | null) => {

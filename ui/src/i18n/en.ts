@@ -5,11 +5,14 @@ import { hedge } from './hedge/en';
 import { halt, operate } from './operate/en';
 
 export const en = {
-  app: { loading: 'Loading', name: 'Calx', tagline: 'Compute exchange', title: '{{instrument}} {{price}} · Calx' },
+  app: { loading: 'Loading', name: 'Calx', title: '{{instrument}} {{price}} · Calx' },
   sections: {
     label: 'Sections',
+    pages: 'Pages',
+    menu: 'Menu',
+    console: 'Console',
     notOffered: 'This venue does not offer this section.',
-    needsKey: 'Log in with an API key that has the scope for this section.',
+    needsKey: 'Log in to see this page. An API key needs the scope for it.',
     needsOperator: 'This section is for operators. Sign in with an operator key first.',
     unavailable: 'The service behind this section is not available. It appears here as soon as it is back.',
     operatorSignIn: 'Operator sign-in',
@@ -335,6 +338,7 @@ export const en = {
   halt,
   operate,
   footer: {
+    manual: 'Manual',
     charts: 'Charts by',
     data: 'Data and notices',
   },

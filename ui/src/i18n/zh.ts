@@ -6,11 +6,14 @@ import { limits, refusals } from './zh.refusals';
 import { ticket } from './zh.ticket';
 
 export const zh: Messages = {
-  app: { loading: '加载中', name: 'Calx', tagline: '算力交易所', title: '{{instrument}} {{price}} · Calx' },
+  app: { loading: '加载中', name: 'Calx', title: '{{instrument}} {{price}} · Calx' },
   sections: {
     label: '栏目',
+    pages: '页面',
+    menu: '菜单',
+    console: '控制台',
     notOffered: '本交易所不提供此栏目。',
-    needsKey: '请使用具有相应权限的 API 密钥登录。',
+    needsKey: '请登录后查看此页面。API 密钥须具备相应权限。',
     needsOperator: '此栏目仅供运营人员使用，请先用运营密钥登录。',
     unavailable: '此栏目的服务暂不可用，恢复后将自动显示。',
     operatorSignIn: '运营人员登录',
@@ -335,6 +338,7 @@ export const zh: Messages = {
   halt,
   operate,
   footer: {
+    manual: '手册',
     charts: '图表来自',
     data: '数据与公告',
   },

@@ -1,7 +1,11 @@
 import { createElement, lazy, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
 import css from '../screens/desk/desk.module.css';
+import { askForKey } from '../screens/header/loginStore';
+import button from '../screens/shared/button.module.css';
 import { Empty } from '../screens/shared/Empty';
+import { useExchange } from '../services/context';
 import { obstacleOf, SECTIONS } from './registry';
 import { useVisitor } from './useVisitor';
 
@@ -9,17 +13,26 @@ const VIEWS = new Map(
   [...SECTIONS].map(([name, { load }]) => [name, lazy(async () => ({ default: await load() }))] as const),
 );
 
-const LOADING = <main className={css.opening} aria-busy />;
+const LOADING = <main id="main" className={css.opening} aria-busy />;
 
 /** A section, or why it cannot be shown. It is mounted afresh when its service returns, and so reloads what it has missed. */
 export function SectionView({ name }: { name: string }) {
   const { t } = useTranslation();
   const obstacle = obstacleOf(SECTIONS.get(name)!, useVisitor());
-  if (obstacle === 'loading') return LOADING;
+  const status = useStore(useExchange().session.store, (state) => state.status);
+  const isSignedOut = status === 'signedOut';
+  if (obstacle === 'loading' || (obstacle === 'needsKey' && status === 'signingIn')) return LOADING;
   if (obstacle) {
     return (
-      <main className={css.opening} data-testid="section-obstacle">
-        <Empty>{t(`sections.${obstacle}`)}</Empty>
+      <main id="main" className={css.opening} data-testid="section-obstacle">
+        <Empty>
+          {t(`sections.${obstacle}`)}
+          {obstacle === 'needsKey' && isSignedOut && (
+            <button type="button" className={button.primary} onClick={askForKey}>
+              {t('session.logIn')}
+            </button>
+          )}
+        </Empty>
       </main>
     );
   }

@@ -30,6 +30,13 @@ export interface Section {
   /** Its position in the navigation, lowest first. */
   order: number;
   title: Translated<string>;
+  /**
+   * Where it is listed: as a tab of the section of this name, in the account's menu (`account`), or in the staff's console
+   * (`console`). Without a group it is in the main navigation.
+   */
+  group?: string;
+  /** Its tabs, opened by `#NAME/PAGE`. The view reads the open one with `useRoute`. */
+  pages?: Record<string, Translated<string> & { listed?: (visitor: Visitor) => boolean }>;
   load: () => Promise<ComponentType>;
   /** The service whose methods it calls. A venue without that service does not show it. */
   service?: string;

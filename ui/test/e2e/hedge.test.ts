@@ -47,7 +47,8 @@ describe('who needs GPU-hours', () => {
   });
 
   it('finds the trading view behind its own door, also after a reload', async () => {
-    await page.click('[data-testid=door-trade]');
+    await page.getByTestId('menu').click();
+    await page.getByRole('menuitem', { name: '交易', exact: true }).click();
     await page.getByTestId('book').waitFor();
     await page.goto(fake.url);
     await page.getByTestId('book').waitFor();

@@ -94,7 +94,6 @@ export const operate = {
   markets: 'Markets',
   toHalt: 'Choose an operator key to halt it.',
   toResume: 'Choose an operator key to resume it.',
-  views: { venue: 'Venue', customers: 'Customers' },
   contracts: 'Contracts',
   state: 'State',
   trades: 'Trades',

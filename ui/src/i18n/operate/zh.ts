@@ -94,7 +94,6 @@ export const operate = {
   markets: '市场',
   toHalt: '选择运营密钥后可暂停交易。',
   toResume: '选择运营密钥后可恢复交易。',
-  views: { venue: '交易所', customers: '客户' },
   contracts: '合约',
   state: '状态',
   trades: '交易中',

@@ -10,6 +10,8 @@ import { Banner } from './Banner';
 import css from './desk.module.css';
 import { Footer } from './Footer';
 
+const SKIP_LINKS = { main: { en: 'Skip to the content', zh: '跳到正文' } };
+
 /** The whole page: one header, one account and one clock for all doors. */
 export function Desk() {
   const { language } = useSettings();
@@ -18,7 +20,7 @@ export function Desk() {
   return (
     <div className={css.desk} data-link={link} data-door={open}>
       <nav className={css.skip}>
-        {Object.entries(SECTIONS.get(open)?.skipLinks ?? {}).map(([id, text]) => (
+        {Object.entries(SECTIONS.get(open)?.skipLinks ?? SKIP_LINKS).map(([id, text]) => (
           <a key={id} href={`#${id}`}>
             {text[language]}
           </a>

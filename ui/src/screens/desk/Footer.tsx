@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useExchange } from '../../services/context';
+import { ColourChoice } from '../header/Preferences';
 import css from './desk.module.css';
 
 /** Credits that the licences of the data and of the charts ask for. */
@@ -20,6 +21,8 @@ export function Footer() {
         {', '}
         <span lang="en">TradingView Lightweight Charts™ Copyright © 2025 TradingView, Inc.</span>
       </span>
+      <a href="/docs/">{t('footer.manual')}</a>
+      <ColourChoice />
     </footer>
   );
 }

@@ -1,24 +1,38 @@
 import { useTranslation } from 'react-i18next';
-import { useStore } from 'zustand';
-import { isListed, obstacleOf, SECTIONS } from '../../sections/registry';
-import { useVisitor } from '../../sections/useVisitor';
 import { useSettings } from '../../services/context';
-import { door } from '../../services/door/door';
 import css from './doors.module.css';
+import { useNavigation } from './useNavigation';
 
-/** The navigation: the sections that this visitor can use at this venue, and the open one. */
+/** The main navigation. Narrow screens have the phone menu instead. */
 export function Doors() {
   const { t } = useTranslation();
   const { language } = useSettings();
-  const open = useStore(door, (state) => state.open);
-  const visitor = useVisitor();
-  const shown = [...SECTIONS].filter(
-    ([name, section]) => isListed(section, visitor) || (name === open && obstacleOf(section, visitor) === null),
-  );
+  const { main, other } = useNavigation();
   return (
     <nav className={css.doors} aria-label={t('sections.label')}>
-      {shown.map(([name, { title }]) => (
-        <a key={name} href={`#${name}`} aria-current={name === open ? 'page' : undefined} data-testid={`door-${name}`}>
+      {[...main, ...other].map(({ name, href, title, isOpen }, at) => (
+        <a
+          key={name}
+          href={href}
+          aria-current={isOpen ? 'page' : undefined}
+          data-other={at >= main.length}
+          data-testid={`door-${name}`}
+        >
+          {title[language]}
+        </a>
+      ))}
+    </nav>
+  );
+}
+
+/** The pages of the open section and of its group. */
+export function Tabs() {
+  const { t } = useTranslation();
+  const { language } = useSettings();
+  return (
+    <nav className={css.tabs} aria-label={t('sections.pages')}>
+      {useNavigation().tabs.map(({ name, href, title, isOpen }) => (
+        <a key={href} href={href} aria-current={isOpen ? 'page' : undefined} data-testid={`page-${name}`}>
           {title[language]}
         </a>
       ))}

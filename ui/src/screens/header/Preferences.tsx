@@ -7,24 +7,13 @@ import css from './header.module.css';
 const LANGUAGE_NAMES = { en: 'English', zh: '中文' } as const;
 const COLOUR_TEXTS = { 'green-up': 'greenUp', 'red-up': 'redUp', 'colour-blind': 'colourBlind' } as const;
 
-/** Language, theme and the colours of a rise and a fall. */
+/** Language and theme. */
 export function Preferences() {
   const { t } = useTranslation();
-  const { language, theme, colours } = useSettings();
+  const { language, theme } = useSettings();
   const other = theme === 'dark' ? 'light' : 'dark';
   return (
     <div className={css.preferences}>
-      <select
-        aria-label={t('settings.colours')}
-        value={colours}
-        onChange={(event) => settings.setState({ colours: event.target.value as Settings['colours'] })}
-      >
-        {COLOURS.map((value) => (
-          <option key={value} value={value}>
-            {t(`settings.${COLOUR_TEXTS[value]}`)}
-          </option>
-        ))}
-      </select>
       <select
         aria-label={t('settings.language')}
         data-testid="language"
@@ -49,5 +38,26 @@ export function Preferences() {
         {theme === 'dark' ? '☀' : '☾'}
       </button>
     </div>
+  );
+}
+
+/** The colours of a rise and a fall. */
+export function ColourChoice() {
+  const { t } = useTranslation();
+  const { colours } = useSettings();
+  return (
+    <span className={css.preferences}>
+      <select
+        aria-label={t('settings.colours')}
+        value={colours}
+        onChange={(event) => settings.setState({ colours: event.target.value as Settings['colours'] })}
+      >
+        {COLOURS.map((value) => (
+          <option key={value} value={value}>
+            {t(`settings.${COLOUR_TEXTS[value]}`)}
+          </option>
+        ))}
+      </select>
+    </span>
   );
 }

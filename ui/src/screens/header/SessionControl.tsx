@@ -2,29 +2,18 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useExchange } from '../../services/context';
 import button from '../shared/button.module.css';
-import css from './header.module.css';
 import { LoginDialog } from './LoginDialog';
 import { askForKey, login } from './loginStore';
+import { AccountMenu } from './Menus';
 
-/** Who is logged in; opens the login dialog or ends the session. */
+/** Who is logged in; opens the login dialog or the account's menu. */
 export function SessionControl() {
   const { t } = useTranslation();
   const { session } = useExchange();
   const { status, clientId, name } = useStore(session.store);
   const { asking } = useStore(login);
 
-  if (status === 'signedIn' && clientId) {
-    return (
-      <div className={css.session}>
-        <span className={css.account} data-testid="account" title={t('session.signedInAs', { clientId })}>
-          {name ?? clientId}
-        </span>
-        <button type="button" className={button.plain} onClick={session.signOut}>
-          {t('session.logOut')}
-        </button>
-      </div>
-    );
-  }
+  if (status === 'signedIn' && clientId) return <AccountMenu clientId={clientId} name={name ?? clientId} />;
   const waiting = status === 'signingIn';
   return (
     <>

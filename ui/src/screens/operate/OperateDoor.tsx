@@ -1,9 +1,8 @@
-import { lazy, Suspense, useState } from 'react';
-import { useTranslation } from 'react-i18next';
+import { lazy, Suspense } from 'react';
 import { useStore } from 'zustand';
+import { useRoute } from '../../sections/useRoute';
 import { useVisitor } from '../../sections/useVisitor';
 import { useExchange } from '../../services/context';
-import button from '../shared/button.module.css';
 import { AccountsPanel } from './AccountsPanel';
 import { ContractsPanel } from './ContractsPanel';
 import { FixingsPanel } from './FixingsPanel';
@@ -15,38 +14,16 @@ import { ProcessesPanel } from './ProcessesPanel';
 const ProposalsPanel = lazy(() => import('./ProposalsPanel'));
 const CustomersView = lazy(() => import('../access/CustomersView'));
 
-const VIEWS = ['venue', 'customers'] as const;
-
 /** The venue's day and its customers. An operator who has signed in sees every account; acting needs the signing key. */
 export function OperateDoor() {
-  const { t } = useTranslation();
   const isStaff = useVisitor().roles.includes('operator');
-  const [view, setView] = useState<(typeof VIEWS)[number]>('venue');
-  return (
-    <>
-      {isStaff && (
-        <div className={css.views}>
-          {VIEWS.map((name) => (
-            <button
-              key={name}
-              type="button"
-              className={name === view ? button.primary : button.plain}
-              aria-pressed={name === view}
-              onClick={() => setView(name)}
-            >
-              {t(`operate.views.${name}`)}
-            </button>
-          ))}
-        </div>
-      )}
-      {isStaff && view === 'customers' ? (
-        <Suspense>
-          <CustomersView />
-        </Suspense>
-      ) : (
-        <VenueView isStaff={isStaff} />
-      )}
-    </>
+  const [page] = useRoute();
+  return page === 'customers' ? (
+    <Suspense>
+      <CustomersView />
+    </Suspense>
+  ) : (
+    <VenueView isStaff={isStaff} />
   );
 }
 

@@ -17,7 +17,7 @@ interface TableProps<Row> {
   label: string;
   columns: Column<Row>[];
   rows: Row[];
-  rowKey: (row: Row) => string;
+  rowKey: (row: Row, index: number) => string | number;
 }
 
 /** A plain table of records. */
@@ -35,8 +35,8 @@ export function Table<Row>({ label, columns, rows, rowKey }: TableProps<Row>) {
           </tr>
         </thead>
         <tbody>
-          {rows.map((row) => (
-            <tr key={rowKey(row)}>
+          {rows.map((row, index) => (
+            <tr key={rowKey(row, index)}>
               {columns.map(({ key, cell, start, sticky, spare }) => (
                 <td key={key} data-start={start} data-sticky={sticky} data-spare={spare}>
                   {cell(row)}

@@ -1,13 +1,17 @@
 import { useEffect, useState, type RefObject } from 'react';
 
-/** Height in pixels of an element, as it is laid out. */
-export function useHeight(element: RefObject<HTMLElement | null>): number {
-  const [height, setHeight] = useState(0);
+function useSide(element: RefObject<HTMLElement | null>, side: 'width' | 'height'): number {
+  const [size, setSize] = useState(0);
   useEffect(() => {
     if (!element.current) return;
-    const observer = new ResizeObserver(([entry]) => setHeight(entry?.contentRect.height ?? 0));
+    const observer = new ResizeObserver(([entry]) => setSize(entry?.contentRect[side] ?? 0));
     observer.observe(element.current);
     return () => observer.disconnect();
-  }, [element]);
-  return height;
+  }, [element, side]);
+  return size;
 }
+
+/** Height in pixels of an element, as it is laid out. */
+export const useHeight = (element: RefObject<HTMLElement | null>): number => useSide(element, 'height');
+
+export const useWidth = (element: RefObject<HTMLElement | null>): number => useSide(element, 'width');

@@ -1,8 +1,9 @@
 import type { Section } from '../section';
 
 export default {
-  order: 70,
-  title: { en: 'Account', zh: '账户' },
+  order: 50,
+  title: { en: 'Pay in and people', zh: '入金与成员' },
+  group: 'account',
   service: 'identity',
   role: 'read',
   listed: ({ isPerson }) => isPerson === true,

@@ -1,8 +1,8 @@
 import type { Section } from '../section';
 
 export default {
-  order: 25,
-  title: { en: 'Analytics', zh: '分析' },
+  order: 40,
+  title: { en: 'Markets', zh: '行情' },
   service: 'analytics',
   load: async () => (await import('./AnalyticsView')).AnalyticsView,
 } satisfies Section;

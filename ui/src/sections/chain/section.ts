@@ -1,8 +1,9 @@
 import type { Section } from '../section';
 
 export default {
-  order: 68,
+  order: 76,
   title: { en: 'Chain', zh: '区块链' },
+  group: 'account',
   service: 'bridge',
   role: 'trade',
   load: async () => (await import('./ChainView')).ChainView,

@@ -1,7 +1,7 @@
 import type { Section } from '../section';
 
 export default {
-  order: 15,
+  order: 8,
   title: { en: 'Compute', zh: '算力' },
   service: 'grid',
   load: async () => (await import('../../screens/compute/ComputeView')).ComputeView,

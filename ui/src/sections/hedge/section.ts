@@ -3,6 +3,9 @@ import type { Section } from '../section';
 export default {
   order: 10,
   title: { en: 'Hedge', zh: '锁价' },
+  pages: {
+    price: { en: 'Lock in a price', zh: '锁定价格' },
+  },
   load: async () => (await import('../../screens/hedge/HedgeDoor')).HedgeDoor,
   skipLinks: {
     wish: { en: 'Skip to what you need', zh: '跳到需求' },

@@ -1,8 +1,9 @@
 import type { Section } from '../section';
 
 export default {
-  order: 30,
+  order: 22,
   title: { en: 'Maker', zh: '做市' },
+  group: 'trade',
   load: async () => (await import('../../screens/maker/MakerDoor')).MakerDoor,
   listed: ({ hasMaker }) => hasMaker,
   skipLinks: {

@@ -1,8 +1,9 @@
 import type { Section } from '../section';
 
 export default {
-  order: 25,
+  order: 21,
   title: { en: 'Payoffs', zh: '可编程合约' },
+  group: 'trade',
   service: 'contracts',
   load: async () => (await import('./PayoffsView')).PayoffsView,
 } satisfies Section;

@@ -1,8 +1,9 @@
 import type { Section } from '../section';
 
 export default {
-  order: 91,
+  order: 90,
   title: { en: 'Risk', zh: '风控' },
+  group: 'console',
   service: 'risk',
   role: 'operator',
   load: async () => (await import('./RiskView')).RiskView,

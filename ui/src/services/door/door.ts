@@ -10,8 +10,16 @@ const STORED_AS = 'calx.door';
 /** Kept in the browser since before there were doors: who has them knows the trading view. */
 const SETTINGS = 'calx.settings';
 
-/** The door that an address names, as in `#trade`. */
-export const doorOf = (fragment: string): Door | null => DOORS.find((name) => fragment === `#${name}`) ?? null;
+/** Sections that have been renamed, whose links keep working. */
+const RENAMED: Partial<Record<string, Door>> = {};
+
+/** The door that an address names, as in `#trade` or `#compute/leases/7`. */
+export function doorOf(fragment: string): Door | null {
+  const [asked = ''] = fragment.split('/');
+  return DOORS.find((name) => `#${name}` === (RENAMED[asked] ?? asked)) ?? null;
+}
+
+const pathOf = (fragment: string): string[] => (doorOf(fragment) ? fragment.split('/').slice(1) : []);
 
 /** The door to open: the one in the address, else the one used last; newcomers learn first what the market is for. */
 export function firstDoor(fragment: string, stored: string | null, knowsPage: boolean): Door {
@@ -24,7 +32,10 @@ const entered = firstDoor(
   localStorage.getItem(SETTINGS) !== null,
 );
 
-export const door = createStore<{ open: Door }>(() => ({ open: entered }));
+export const door = createStore<{ open: Door; path: string[] }>(() => ({
+  open: entered,
+  path: pathOf(window.location.hash),
+}));
 
 const remember = ({ open }: { open: Door }) => localStorage.setItem(STORED_AS, open);
 remember(door.getState());
@@ -34,5 +45,7 @@ door.subscribe(remember);
 window.addEventListener('hashchange', () => {
   const { hash } = window.location;
   const open = doorOf(hash) ?? (hash === '' ? entered : null);
-  if (open) door.setState({ open });
+  if (!open) return;
+  door.setState({ open, path: pathOf(hash) });
+  window.scrollTo(0, 0);
 });

@@ -1,0 +1,96 @@
+import { useState, type FormEvent, type ReactNode } from 'react';
+import { Button } from './Button';
+import { Field, type FieldProps } from './Field';
+import css from './form.module.css';
+import { readField } from './readField';
+import { useKitTexts } from './texts';
+import { useAction } from './useAction';
+
+/** A second step: the form shows `review`, such as a quoted price, and proceeds once the user confirms it. */
+export interface Review {
+  review: string;
+  proceed: () => Promise<unknown>;
+}
+
+export interface FormProps<Name extends string> {
+  fields?: FieldProps<Name>[];
+  /** The text of its button. */
+  submit: string;
+  disabled?: boolean;
+  /**
+   * Gets what was typed; an empty field or an unticked box is ''. The form shows a rejection, and asks again if this resolves
+   * to a `Review`. It keeps its values if this resolves to false, and is otherwise cleared.
+   */
+  onSubmit: (values: Record<Name, string>) => Promise<unknown>;
+  /** Shown after a success. */
+  done?: string;
+  onDone?: () => void;
+  onCancel?: () => void;
+  /** Above the fields. */
+  top?: ReactNode;
+  /** Between the fields and the button. */
+  children?: ReactNode;
+}
+
+const isReview = (result: unknown): result is Review => result instanceof Object && 'proceed' in result;
+
+export function Form<Name extends string>(props: FormProps<Name>) {
+  const { fields = [], submit, disabled, onSubmit, done, onDone, onCancel, top, children } = props;
+  const texts = useKitTexts();
+  const { run, busy, fault } = useAction();
+  const [review, setReview] = useState<Review>();
+  const [isDone, setDone] = useState(false);
+
+  const valuesOf = (form: HTMLFormElement) => {
+    const typed = new FormData(form);
+    const entries = fields.map(({ name, label, number }) => {
+      const text = (typed.get(name) as string | null) ?? '';
+      if (!number) return [name, text];
+      const value = text.trim() === '' ? '' : readField(number, text);
+      if (value === null) throw new Error(`${label}: ${number === 'whole' ? texts.notWhole : texts.notNumber}`);
+      return [name, String(value)];
+    });
+    return Object.fromEntries(entries) as Record<Name, string>;
+  };
+  const send = (event: FormEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    // React passes events from a dialog up to the form that opened it.
+    event.stopPropagation();
+    const form = event.currentTarget;
+    setDone(false);
+    void run(async () => {
+      const result = await (review ? review.proceed().finally(() => setReview(undefined)) : onSubmit(valuesOf(form)));
+      if (isReview(result)) return setReview(result);
+      if (result === false) return;
+      if (fields.every(({ value }) => value === undefined)) form.reset();
+      setDone(true);
+      onDone?.();
+    });
+  };
+  const changed = () => {
+    setReview(undefined);
+    setDone(false);
+  };
+  return (
+    <form className={css.form} aria-label={submit} onSubmit={send} onChange={changed}>
+      {top}
+      {fields.length > 0 && (
+        <div className={css.fields}>
+          {fields.map((field) => (
+            <Field key={field.name} {...field} />
+          ))}
+        </div>
+      )}
+      {children}
+      {review && <output className={css.review}>{review.review}</output>}
+      {fault}
+      <div className={css.buttons}>
+        {onCancel && <Button onClick={onCancel}>{texts.cancel}</Button>}
+        <Button primary type="submit" disabled={disabled || busy}>
+          {review ? texts.confirm : submit}
+        </Button>
+        {done && <span role="status">{isDone && done}</span>}
+      </div>
+    </form>
+  );
+}

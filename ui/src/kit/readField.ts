@@ -1,0 +1,19 @@
+import { readDecimal, readWhole } from '../format/readNumber';
+
+const READERS = {
+  whole: readWhole,
+  /** A price or a ratio, in which `1.150` is no thousand. */
+  decimal: readDecimal,
+  /** A sum of money, in which `5,000` is five thousand. */
+  amount: (text: string) => readWhole(text) ?? readDecimal(text),
+  signed: (text: string) => {
+    const [, sign, digits = ''] = /^\s*([-−+]?)(.*)$/.exec(text) ?? [];
+    const size = readDecimal(digits);
+    return size !== null && sign && sign !== '+' ? -size : size;
+  },
+};
+
+export type NumberKind = keyof typeof READERS;
+
+/** The number that was typed into a field of this kind, or null. */
+export const readField = (kind: NumberKind, text: string): number | null => READERS[kind](text);

@@ -1,0 +1,33 @@
+import { useTranslated } from '../sections/section';
+
+const en = {
+  loading: 'Loading…',
+  cancel: 'Cancel',
+  close: 'Close',
+  confirm: 'Confirm',
+  actions: 'Actions',
+  copy: 'Copy',
+  copied: 'Copied',
+  logIn: 'Log in',
+  notNumber: 'Enter a number, such as 2.50.',
+  notWhole: 'Enter a whole number.',
+  timedOut: 'No answer came in time, so it may or may not have been done. Reload the page to see.',
+  chartKeys: 'The arrow keys move through the values.',
+};
+
+const zh: typeof en = {
+  loading: '加载中…',
+  cancel: '取消',
+  close: '关闭',
+  confirm: '确认',
+  actions: '操作',
+  copy: '复制',
+  copied: '已复制',
+  logIn: '登录',
+  notNumber: '请输入数字，例如 2.50。',
+  notWhole: '请输入整数。',
+  timedOut: '未及时收到应答，操作可能已经生效。请刷新页面查看。',
+  chartKeys: '可用方向键查看各个数值。',
+};
+
+export const useKitTexts = () => useTranslated({ en, zh });

@@ -1,0 +1,57 @@
+import { useEffect, useState } from 'react';
+import { createStore, useStore } from 'zustand';
+import { useExchange } from '../services/context';
+import { asRpcError, TIMED_OUT, TOO_MANY_REQUESTS } from '../services/rpc/RpcError';
+
+const DEFAULT_PAUSE_MS = 2_000;
+/** As a pause: asks again only after a failure, or after an action of the user. */
+export const ONCE = 0;
+
+/** Neither part is set until the first answer. */
+export interface Answer<T> {
+  value?: T;
+  error?: string;
+}
+
+const actions = createStore(() => 0);
+
+/** Makes every query on the screen ask again now. */
+export const refreshAll = (): void => actions.setState((count) => count + 1);
+
+/**
+ * The latest answer to a query, which is asked again after each pause; null parameters ask nothing. A failure clears the
+ * value, unless the venue was merely busy.
+ */
+export function usePolled<T>(method: string, params: object | null = {}, pauseMs = DEFAULT_PAUSE_MS): Answer<T> {
+  const { api } = useExchange();
+  const actionCount = useStore(actions);
+  const query = JSON.stringify(params);
+  const key = method + query;
+  const [answer, setAnswer] = useState<Answer<T> & { key: string }>();
+  useEffect(() => {
+    const sent = JSON.parse(query) as object | null;
+    if (!sent) return;
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    let isCurrent = true;
+    const ask = async () => {
+      let waitMs = pauseMs;
+      try {
+        const value = await api.call<T>(method, sent);
+        if (isCurrent) setAnswer({ key, value });
+      } catch (thrown) {
+        const { code, detail, message } = asRpcError(thrown);
+        const wasBusy = code === TIMED_OUT || code === TOO_MANY_REQUESTS;
+        const kept = (old: typeof answer) => (wasBusy && old?.key === key ? old.value : undefined);
+        if (isCurrent) setAnswer((old) => ({ key, value: kept(old), error: detail || message }));
+        waitMs = DEFAULT_PAUSE_MS;
+      }
+      if (isCurrent && waitMs !== ONCE) timer = setTimeout(() => void ask(), waitMs);
+    };
+    void ask();
+    return () => {
+      isCurrent = false;
+      clearTimeout(timer);
+    };
+  }, [api, method, query, key, pauseMs, actionCount]);
+  return answer?.key === key ? answer : {};
+}

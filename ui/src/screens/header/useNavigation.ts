@@ -1,0 +1,9 @@
+import { useStore } from 'zustand';
+import { navigationOf } from '../../sections/navigation';
+import { useVisitor } from '../../sections/useVisitor';
+import { door } from '../../services/door/door';
+
+export function useNavigation() {
+  const { open, path } = useStore(door);
+  return navigationOf(useVisitor(), open, path[0]);
+}
