@@ -20,12 +20,18 @@ public final class IdentityApi {
 
     /** Sets the password, enrols the second factor and starts a session. */
     public static Request<Credentials> acceptInvitation(String token, String password, String code) {
-        return Request.of("public/identity.accept_invitation", Credentials.class).with("token", token).with("password", password).with("code", code);
+        return Request.of("public/identity.accept_invitation", Credentials.class)
+                .with("token", token)
+                .with("password", password)
+                .with("code", code);
     }
 
     /** Starts a session with a password and a one-time code. */
     public static Request<Credentials> signIn(String username, String password, String code) {
-        return Request.of("public/identity.sign_in", Credentials.class).with("username", username).with("password", password).with("code", code);
+        return Request.of("public/identity.sign_in", Credentials.class)
+                .with("username", username)
+                .with("password", password)
+                .with("code", code);
     }
 
     /** Starts a sign-in at the OpenID Connect provider. */
@@ -35,7 +41,10 @@ public final class IdentityApi {
 
     /** Starts a session from the provider's redirect. Optional: token, totp_code. */
     public static Request<Credentials> finishOidc(String flow, String state, String code) {
-        return Request.of("public/identity.finish_oidc", Credentials.class).with("flow", flow).with("state", state).with("code", code);
+        return Request.of("public/identity.finish_oidc", Credentials.class)
+                .with("flow", flow)
+                .with("state", state)
+                .with("code", code);
     }
 
     /** Returns where a browser ends its session at the OpenID Connect provider; empty unless the venue asks for that. */
@@ -50,7 +59,8 @@ public final class IdentityApi {
 
     /** Lists a user's sessions, newest first. */
     public static Request<List<Session>> getUserSessions(long userId) {
-        return Request.of("private/identity.get_user_sessions", new TypeReference<List<Session>>() {}).with("user_id", userId);
+        return Request.of("private/identity.get_user_sessions", new TypeReference<List<Session>>() {})
+                .with("user_id", userId);
     }
 
     /** Ends one of the caller's sessions at every gateway. */
@@ -70,22 +80,29 @@ public final class IdentityApi {
 
     /** Registers a bank account, which can be used after the waiting period. */
     public static Request<BankAccount> addBankAccount(String address, String code) {
-        return Request.of("private/identity.add_bank_account", BankAccount.class).with("address", address).with("code", code);
+        return Request.of("private/identity.add_bank_account", BankAccount.class)
+                .with("address", address)
+                .with("code", code);
     }
 
     /** Removes a bank account. */
     public static Request<BankAccount> removeBankAccount(String address) {
-        return Request.of("private/identity.remove_bank_account", BankAccount.class).with("address", address);
+        return Request.of("private/identity.remove_bank_account", BankAccount.class)
+                .with("address", address);
     }
 
     /** Checks where a withdrawal may go. */
     public static Request<BankAccount> checkDestination(String address) {
-        return Request.of("private/identity.check_destination", BankAccount.class).with("address", address);
+        return Request.of("private/identity.check_destination", BankAccount.class)
+                .with("address", address);
     }
 
     /** Registers or removes a customer's bank account, which the operator has verified. */
     public static Request<BankAccount> setBankAccount(long accountId, String address, String action) {
-        return Request.of("private/identity.set_bank_account", BankAccount.class).with("account_id", accountId).with("address", address).with("action", action);
+        return Request.of("private/identity.set_bank_account", BankAccount.class)
+                .with("account_id", accountId)
+                .with("address", address)
+                .with("action", action);
     }
 
     /** Says whether strangers can sign up, and on which terms. */
@@ -115,7 +132,8 @@ public final class IdentityApi {
 
     /** Lists which terms an account's users have accepted. */
     public static Request<List<Consent>> getConsents(long accountId) {
-        return Request.of("private/identity.get_consents", new TypeReference<List<Consent>>() {}).with("account_id", accountId);
+        return Request.of("private/identity.get_consents", new TypeReference<List<Consent>>() {})
+                .with("account_id", accountId);
     }
 
     /** Lists the account's people to one of them; an API key sees none. */
@@ -125,7 +143,9 @@ public final class IdentityApi {
 
     /** Mails a link that joins the account. Optional: language. */
     public static Request<String> inviteColleague(String email, List<String> roles) {
-        return Request.of("private/identity.invite_colleague", String.class).with("email", email).with("roles", roles);
+        return Request.of("private/identity.invite_colleague", String.class)
+                .with("email", email)
+                .with("roles", roles);
     }
 
     /** Ends an invitation that has not been followed. */
@@ -135,7 +155,9 @@ public final class IdentityApi {
 
     /** Replaces another user's roles, ends their sessions, and revokes those of their keys that exceed the roles. */
     public static Request<String> setColleagueRoles(long userId, List<String> roles) {
-        return Request.of("private/identity.set_colleague_roles", String.class).with("user_id", userId).with("roles", roles);
+        return Request.of("private/identity.set_colleague_roles", String.class)
+                .with("user_id", userId)
+                .with("roles", roles);
     }
 
     /** Erases another user, ends their sessions and revokes the keys that they created. */
@@ -175,7 +197,9 @@ public final class IdentityApi {
 
     /** Creates a user and a one-time invitation. Optional: account_id, reset, other_roles. */
     public static Request<Invitation> invite(String username, String role) {
-        return Request.of("private/identity.invite", Invitation.class).with("username", username).with("role", role);
+        return Request.of("private/identity.invite", Invitation.class)
+                .with("username", username)
+                .with("role", role);
     }
 
     /** Lists all users. */
@@ -190,7 +214,9 @@ public final class IdentityApi {
 
     /** Replaces a user's roles and ends their sessions. */
     public static Request<String> setRoles(long userId, List<String> roles) {
-        return Request.of("private/identity.set_roles", String.class).with("user_id", userId).with("roles", roles);
+        return Request.of("private/identity.set_roles", String.class)
+                .with("user_id", userId)
+                .with("roles", roles);
     }
 
     /** Erases a user and ends their sessions. */

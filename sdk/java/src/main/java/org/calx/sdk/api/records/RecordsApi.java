@@ -8,7 +8,10 @@ public final class RecordsApi {
 
     /** Returns the data of a month's VAT invoice for exchange fees. */
     public static Request<Invoice> getInvoice(String month, String currency, Party buyer) {
-        return Request.of("private/records.get_invoice", Invoice.class).with("month", month).with("currency", currency).with("buyer", buyer);
+        return Request.of("private/records.get_invoice", Invoice.class)
+                .with("month", month)
+                .with("currency", currency)
+                .with("buyer", buyer);
     }
 
     /** Pages through the market's history, of expired instruments too. Optional: instrument_name, currency, kind, query, order_id, include_unfilled, start_timestamp, end_timestamp, start_seq, end_seq, start_id, end_id, resolution, oldest_first, count, offset, continuation, after_event. */
@@ -33,11 +36,13 @@ public final class RecordsApi {
 
     /** Confirms a daily statement. */
     public static Request<StatementConfirmation> confirmStatement(String date) {
-        return Request.of("private/records.confirm_statement", StatementConfirmation.class).with("date", date);
+        return Request.of("private/records.confirm_statement", StatementConfirmation.class)
+                .with("date", date);
     }
 
     /** Returns whether a daily statement is confirmed. */
     public static Request<StatementConfirmation> getStatementConfirmation(String date) {
-        return Request.of("private/records.get_statement_confirmation", StatementConfirmation.class).with("date", date);
+        return Request.of("private/records.get_statement_confirmation", StatementConfirmation.class)
+                .with("date", date);
     }
 }

@@ -12,7 +12,10 @@ public final class SupervisionApi {
 
     /** Disputes one of the account's trades, orders, deliveries or holds, within 30 days. */
     public static Request<Dispute> openDispute(String kind, long id, String text) {
-        return Request.of("private/supervision.open_dispute", Dispute.class).with("kind", kind).with("id", id).with("text", text);
+        return Request.of("private/supervision.open_dispute", Dispute.class)
+                .with("kind", kind)
+                .with("id", id)
+                .with("text", text);
     }
 
     /** Lists the caller's disputes, or for staff the latest 200, open ones first. */
@@ -22,12 +25,16 @@ public final class SupervisionApi {
 
     /** Answers, mediates, decides or closes a dispute. Optional: remedy. */
     public static Request<Dispute> advanceDispute(long disputeId, String state, String text) {
-        return Request.of("private/supervision.advance_dispute", Dispute.class).with("dispute_id", disputeId).with("state", state).with("text", text);
+        return Request.of("private/supervision.advance_dispute", Dispute.class)
+                .with("dispute_id", disputeId)
+                .with("state", state)
+                .with("text", text);
     }
 
     /** Returns proof files of a dispute's steps and subject. */
     public static Request<List<String>> getDisputeEvidence(long disputeId) {
-        return Request.of("private/supervision.get_dispute_evidence", new TypeReference<List<String>>() {}).with("dispute_id", disputeId);
+        return Request.of("private/supervision.get_dispute_evidence", new TypeReference<List<String>>() {})
+                .with("dispute_id", disputeId);
     }
 
     /** Lists cases. Optional: state, count, continuation. */
@@ -52,32 +59,45 @@ public final class SupervisionApi {
 
     /** Opens a case on an account's group, or adds to its undecided one. */
     public static Request<Detail> openCase(long accountId, String reason) {
-        return Request.of("private/supervision.open_case", Detail.class).with("account_id", accountId).with("reason", reason);
+        return Request.of("private/supervision.open_case", Detail.class)
+                .with("account_id", accountId)
+                .with("reason", reason);
     }
 
     /** Adds a note to a case. */
     public static Request<Detail> addNote(long caseId, String text) {
-        return Request.of("private/supervision.add_note", Detail.class).with("case_id", caseId).with("text", text);
+        return Request.of("private/supervision.add_note", Detail.class)
+                .with("case_id", caseId)
+                .with("text", text);
     }
 
     /** Proposes how a case is decided. */
     public static Request<Detail> propose(long caseId, String action, String reason) {
-        return Request.of("private/supervision.propose", Detail.class).with("case_id", caseId).with("action", action).with("reason", reason);
+        return Request.of("private/supervision.propose", Detail.class)
+                .with("case_id", caseId)
+                .with("action", action)
+                .with("reason", reason);
     }
 
     /** Approves another officer's proposal, which the venue then enforces. */
     public static Request<Detail> approve(long caseId, String action) {
-        return Request.of("private/supervision.approve", Detail.class).with("case_id", caseId).with("action", action);
+        return Request.of("private/supervision.approve", Detail.class)
+                .with("case_id", caseId)
+                .with("action", action);
     }
 
     /** Pools an account with others under common control. */
     public static Request<List<Long>> setControlGroup(long accountId, long withAccountId) {
-        return Request.of("private/supervision.set_control_group", new TypeReference<List<Long>>() {}).with("account_id", accountId).with("with_account_id", withAccountId);
+        return Request.of("private/supervision.set_control_group", new TypeReference<List<Long>>() {})
+                .with("account_id", accountId)
+                .with("with_account_id", withAccountId);
     }
 
     /** Sets the jurisdictions whose accounts a regulator sees. */
     public static Request<Scope> setRegulatorScope(String regulator, List<String> jurisdictions) {
-        return Request.of("private/supervision.set_regulator_scope", Scope.class).with("regulator", regulator).with("jurisdictions", jurisdictions);
+        return Request.of("private/supervision.set_regulator_scope", Scope.class)
+                .with("regulator", regulator)
+                .with("jurisdictions", jurisdictions);
     }
 
     /** Lists the armed CEL rules. */
@@ -87,7 +107,9 @@ public final class SupervisionApi {
 
     /** Arms, changes or disarms a CEL rule. */
     public static Request<List<Rule>> setRule(String name, String expression) {
-        return Request.of("private/supervision.set_rule", new TypeReference<List<Rule>>() {}).with("name", name).with("expression", expression);
+        return Request.of("private/supervision.set_rule", new TypeReference<List<Rule>>() {})
+                .with("name", name)
+                .with("expression", expression);
     }
 
     /** Tries a CEL rule on past days, without raising alerts. Optional: days. */
@@ -107,12 +129,21 @@ public final class SupervisionApi {
 
     /** A broker reports a client's order as it receives it. */
     public static Request<String> reportClientOrder(long clientAccountId, String instrumentName, String direction) {
-        return Request.of("private/supervision.report_client_order", String.class).with("client_account_id", clientAccountId).with("instrument_name", instrumentName).with("direction", direction);
+        return Request.of("private/supervision.report_client_order", String.class)
+                .with("client_account_id", clientAccountId)
+                .with("instrument_name", instrumentName)
+                .with("direction", direction);
     }
 
     /** Reports how far one contributor moved a fixing. */
-    public static Request<String> reportIndexInfluence(long accountId, long productId, String date, long fixingMicros, long withoutMicros) {
-        return Request.of("private/supervision.report_index_influence", String.class).with("account_id", accountId).with("product_id", productId).with("date", date).with("fixing_micros", fixingMicros).with("without_micros", withoutMicros);
+    public static Request<String> reportIndexInfluence(
+            long accountId, long productId, String date, long fixingMicros, long withoutMicros) {
+        return Request.of("private/supervision.report_index_influence", String.class)
+                .with("account_id", accountId)
+                .with("product_id", productId)
+                .with("date", date)
+                .with("fixing_micros", fixingMicros)
+                .with("without_micros", withoutMicros);
     }
 
     /** Returns the audit log's newest checkpoint. Optional: old_size. */
@@ -122,22 +153,28 @@ public final class SupervisionApi {
 
     /** Returns proofs of the account's trade, order, delivery or held funds. Optional: fields, continuation. */
     public static Request<Receipts> getReceipts(String kind, long id) {
-        return Request.of("private/supervision.get_receipts", Receipts.class).with("kind", kind).with("id", id);
+        return Request.of("private/supervision.get_receipts", Receipts.class)
+                .with("kind", kind)
+                .with("id", id);
     }
 
     /** Returns each event of an order, with the book at that moment. */
     public static Request<List<Moment>> getOrderLife(long orderId) {
-        return Request.of("private/supervision.get_order_life", new TypeReference<List<Moment>>() {}).with("order_id", orderId);
+        return Request.of("private/supervision.get_order_life", new TypeReference<List<Moment>>() {})
+                .with("order_id", orderId);
     }
 
     /** Submits or replaces the account's application. */
     public static Request<Customer> submitApplication(Application application) {
-        return Request.of("private/supervision.submit_application", Customer.class).with("application", application);
+        return Request.of("private/supervision.submit_application", Customer.class)
+                .with("application", application);
     }
 
     /** Adds or replaces a document of the application. Optional: offset. */
     public static Request<Customer> addDocument(String kind, String content) {
-        return Request.of("private/supervision.add_document", Customer.class).with("kind", kind).with("content", content);
+        return Request.of("private/supervision.add_document", Customer.class)
+                .with("kind", kind)
+                .with("content", content);
     }
 
     /** Returns the account's application, status and warnings. */
@@ -146,8 +183,14 @@ public final class SupervisionApi {
     }
 
     /** The webhook by which an outside KYC vendor decides an application. */
-    public static Request<String> kycDecision(long accountId, long revision, String state, String reason, String signature) {
-        return Request.of("public/supervision.kyc_decision", String.class).with("account_id", accountId).with("revision", revision).with("state", state).with("reason", reason).with("signature", signature);
+    public static Request<String> kycDecision(
+            long accountId, long revision, String state, String reason, String signature) {
+        return Request.of("public/supervision.kyc_decision", String.class)
+                .with("account_id", accountId)
+                .with("revision", revision)
+                .with("state", state)
+                .with("reason", reason)
+                .with("signature", signature);
     }
 
     /** Says that the documents are complete. */
@@ -162,22 +205,31 @@ public final class SupervisionApi {
 
     /** Returns a customer's document in base64. Optional: revision. */
     public static Request<String> getDocument(long accountId, String kind) {
-        return Request.of("private/supervision.get_document", String.class).with("account_id", accountId).with("kind", kind);
+        return Request.of("private/supervision.get_document", String.class)
+                .with("account_id", accountId)
+                .with("kind", kind);
     }
 
     /** Approves or rejects an application, or asks for more. */
     public static Request<Customer> decideApplication(long accountId, long revision, String state, String reason) {
-        return Request.of("private/supervision.decide_application", Customer.class).with("account_id", accountId).with("revision", revision).with("state", state).with("reason", reason);
+        return Request.of("private/supervision.decide_application", Customer.class)
+                .with("account_id", accountId)
+                .with("revision", revision)
+                .with("state", state)
+                .with("reason", reason);
     }
 
     /** Proposes a credit rating from a statement and the account's conduct. */
     public static Request<Assessment> rateCustomer(long accountId, Map<String, BigDecimal> statement) {
-        return Request.of("private/supervision.rate_customer", Assessment.class).with("account_id", accountId).with("statement", statement);
+        return Request.of("private/supervision.rate_customer", Assessment.class)
+                .with("account_id", accountId)
+                .with("statement", statement);
     }
 
     /** Lists an account's applications and the decisions on them, oldest first. */
     public static Request<List<Version>> getCustomerHistory(long accountId) {
-        return Request.of("private/supervision.get_customer_history", new TypeReference<List<Version>>() {}).with("account_id", accountId);
+        return Request.of("private/supervision.get_customer_history", new TypeReference<List<Version>>() {})
+                .with("account_id", accountId);
     }
 
     /** Erases a closed account's personal data from supervision; proofs and reports stay valid. */
@@ -187,6 +239,7 @@ public final class SupervisionApi {
 
     /** Lists the restrictions of an account that only compliance can lift. */
     public static Request<List<Restriction>> getRestrictions(long accountId) {
-        return Request.of("private/supervision.get_restrictions", new TypeReference<List<Restriction>>() {}).with("account_id", accountId);
+        return Request.of("private/supervision.get_restrictions", new TypeReference<List<Restriction>>() {})
+                .with("account_id", accountId);
     }
 }
