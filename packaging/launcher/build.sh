@@ -145,8 +145,11 @@ build_simulator() {
   mv "$state/simulator.begun" "$state/simulator.stamp"
 }
 
+# Runs npm in a folder of the project: `run_npm FOLDER ARGUMENT...`.
 run_npm() {
-  (cd "$root/ui" && npm "$@") >>"$state/ui.log" 2>&1 && return 0
+  npm_folder=$1
+  shift
+  (cd "$root/$npm_folder" && $priority npm "$@") >>"$state/ui.log" 2>&1 && return 0
   say "npm $1 failed; the output is in $state/ui.log"
   return 1
 }
@@ -155,7 +158,7 @@ install_ui() {
   is_newer "$state/npm.stamp" ui/package-lock.json || [ ! -d "$root/ui/node_modules" ] || return 0
   say "fetching the web page's libraries"
   touch "$state/npm.begun"
-  run_npm ci --no-audit --no-fund || return 1
+  run_npm ui ci --no-audit --no-fund || return 1
   mv "$state/npm.begun" "$state/npm.stamp"
 }
 
@@ -172,8 +175,28 @@ build_ui() {
   install_ui || return 1
   say "building the web page"
   touch "$state/ui.begun"
-  run_npm run build || return 1
+  run_npm ui run build || return 1
   mv "$state/ui.begun" "$state/ui.stamp"
+}
+
+manual_sources='docs ARCHITECTURE.md CHANGELOG.md CONTRIBUTING.md SECURITY.md manual/package-lock.json manual/collect.mjs manual/vitepress'
+
+# Writes manual/target/site. It fails on a broken link.
+render_manual() {
+  is_newer "$state/manual.stamp" $manual_sources || [ ! -f "$root/manual/target/site/index.html" ] || return 0
+  say "building the manual"
+  touch "$state/manual.begun"
+  if is_newer "$state/manual.stamp" manual/package-lock.json || [ ! -d "$root/manual/node_modules" ]; then
+    run_npm manual ci --no-audit --no-fund || return 1
+  fi
+  run_npm manual run build && mv "$state/manual.begun" "$state/manual.stamp"
+}
+
+# The gateway serves it as a folder of the web page.
+build_manual() {
+  has_node && [ -f "$page/index.html" ] || return 0
+  render_manual || die 1 "the manual could not be built"
+  rm -rf "$page/docs" && cp -R "$root/manual/target/site" "$page/docs"
 }
 
 build_product() {
@@ -183,6 +206,7 @@ build_product() {
 
 build_all() {
   build_product
+  build_manual
   build_cache
 }
 

@@ -142,6 +142,7 @@ run_package() {
   level=${CALX_PACKAGE_LEVEL:-6}
   case $level in [1-9]) ;; *) die 2 "CALX_PACKAGE_LEVEL is gzip's level, from 1 to 9, not '$level'" ;; esac
   ensure build_product
+  ensure build_manual
   [ -f "$app_jar" ] || die 5 "$app_jar is not built; run ./calx build"
   with_lock pack
 }

@@ -89,8 +89,13 @@ run_checks() {
   done
 }
 
+check_manual() {
+  render_manual || { tail -n 20 "$state/ui.log" && return 1; }
+}
+
 # The page's sources, rules and locked tools are all in these two folders.
 run_page_checks() {
+  [ "$everything" = no ] || check manual check_manual
   if [ "$long" = no ] && git -C "$root" diff --quiet "$(cat "$root/.ci/checked-commit")" -- ui sdk/typescript 2>/dev/null \
     && [ -z "$(git -C "$root" ls-files --others --exclude-standard ui sdk/typescript)" ]; then
     say "the web page's lint and types passed at .ci/checked-commit, and it has not changed since"

@@ -3,6 +3,7 @@ package org.calx.gateway.web;
 import io.helidon.http.Header;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.HeaderValues;
+import io.helidon.http.Status;
 import io.helidon.webserver.http.HttpRouting;
 import io.helidon.webserver.http.ServerResponse;
 import io.helidon.webserver.staticcontent.FileSystemHandlerConfig;
@@ -12,7 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** The web terminal's files at {@code /}, or a page that says how to build them. */
+/** The web terminal's files at {@code /} and the manual's at {@code /docs}, or pages that say how to build them. */
 public final class Terminal {
     private static final String MISSING = """
             <!doctype html>
@@ -24,6 +25,15 @@ public final class Terminal {
             <p>The API answers at <code>/api/v2</code> and <code>/ws/api/v2</code>.</p>
             </body></html>
             """;
+
+    private static final String MISSING_MANUAL =
+            "The manual has not been built. Run ./calx build, or read the Markdown in docs/.\n";
+
+    /** The manual's icons are in its style sheet. */
+    private static final Header MANUAL_POLICY = HeaderValues.create(
+            "Content-Security-Policy",
+            "default-src 'self'; img-src 'self' data:; style-src 'self' 'unsafe-inline'; object-src 'none';"
+                    + " base-uri 'none'; frame-ancestors 'none'");
 
     /** Assets have a digest of their content in their name: another content is another file. */
     private static final Header FOR_EVER =
@@ -59,7 +69,9 @@ public final class Terminal {
         List<Header> guards = guards(makerPages);
         if (folder.isPresent() && Files.isRegularFile(folder.get().resolve("index.html"))) {
             routing.get("/assets/*", (request, response) -> keep(response, guards, FOR_EVER));
+            routing.get("/docs/assets/*", (request, response) -> keep(response, guards, FOR_EVER));
             routing.get("/*", (request, response) -> keep(response, guards, ASK_AGAIN));
+            routing.get("/docs/*", (request, response) -> guardManual(response, folder.get()));
             routing.register(
                     "/",
                     StaticContentFeature.createService(FileSystemHandlerConfig.builder()
@@ -81,6 +93,14 @@ public final class Terminal {
         guards.forEach(response::header);
         response.headers().setIfAbsent(howLong).setIfAbsent(Gzip.VARY);
         response.next();
+    }
+
+    private static void guardManual(ServerResponse response, Path folder) {
+        if (Files.isRegularFile(folder.resolve("docs/index.html"))) {
+            response.header(MANUAL_POLICY).next();
+        } else {
+            response.status(Status.NOT_FOUND_404).send(MISSING_MANUAL);
+        }
     }
 
     /** There was no such file: one may come. */

@@ -74,6 +74,23 @@ class HttpTest {
     }
 
     @Test
+    void servesTheManualOnceItIsBuilt() throws Exception {
+        HttpResponse<String> missing = get("/docs/");
+        assertThat(missing.statusCode()).isEqualTo(404);
+        assertThat(missing.body()).contains("./calx build");
+
+        Files.writeString(Files.createDirectory(folder.resolve("docs")).resolve("index.html"), "<p>manual</p>");
+
+        HttpResponse<String> manual = get("/docs/");
+        assertThat(manual.body()).isEqualTo("<p>manual</p>");
+        assertThat(manual.headers().allValues("Content-Security-Policy"))
+                .singleElement()
+                .asString()
+                .contains("default-src 'self'", "img-src 'self' data:");
+        assertThat(get("/docs").headers().firstValue("Location")).hasValue("/docs/");
+    }
+
+    @Test
     void theSameQuestionIsAnsweredByGetAndPost() throws Exception {
         String query = get("/api/v2/public/get_contract_size?instrument_name=H100-31DEC26")
                 .body();

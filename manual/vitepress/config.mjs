@@ -1,0 +1,60 @@
+import { readFileSync, readdirSync } from 'node:fs';
+import { defineConfig } from 'vitepress';
+
+const SECTIONS = ['concepts', 'trading', 'compute', 'finance', 'quant', 'operating', 'supervision', 'chain', 'rulebook', 'reference', 'internals'];
+
+const read = (page) => readFileSync(`target/source/${page}`, 'utf8');
+const item = (page) => ({ text: /^# (.*)$/m.exec(read(page))[1].replaceAll('`', ''), link: `/${page.replace(/(index)?\.md$/, '')}` });
+const pagesOf = (folder) => readdirSync(`target/source/${folder}`).filter((name) => name.endsWith('.md') && name !== 'index.md');
+
+/** A section's pages, in the order in which its first page names them. */
+function section(folder) {
+  const index = read(`${folder}/index.md`);
+  const place = (name) => (index + `(./${name}`).indexOf(`(./${name}`);
+  const pages = pagesOf(folder).sort((a, b) => place(a) - place(b));
+  return { ...item(`${folder}/index.md`), collapsed: true, items: pages.map((name) => item(`${folder}/${name}`)) };
+}
+
+/** The pages link to headings by GitHub's anchors. */
+const slugify = (heading) => heading.trim().toLowerCase().replace(/[^\p{L}\p{N}_ -]/gu, '').replaceAll(' ', '-');
+
+function configureMarkdown(markdown) {
+  const { fence, code_inline: inlineCode } = markdown.renderer.rules;
+  markdown.renderer.rules.fence = (tokens, index, ...rest) =>
+    tokens[index].info === 'mermaid'
+      ? `<Diagram source="${encodeURIComponent(tokens[index].content)}" />`
+      : fence(tokens, index, ...rest);
+  // Braces in code are not Vue's.
+  markdown.renderer.rules.code_inline = (...all) => inlineCode(...all).replace('<code', '<code v-pre');
+}
+
+export default defineConfig({
+  title: 'Calx',
+  description: 'The manual of Calx, an open exchange for computing power',
+  base: '/docs/',
+  srcDir: 'source',
+  outDir: 'site',
+  // The gateway allows no script inside a page. The theme does the same work once it has loaded.
+  metaChunk: true,
+  transformHtml: (html) => html.replace(/<script id="check-[a-z-]+">.*?<\/script>/gs, ''),
+  ignoreDeadLinks: 'localhostLinks',
+  markdown: {
+    html: false,
+    attrs: { disable: true },
+    anchor: { slugify },
+    languageAlias: { hocon: 'hcl' },
+    config: configureMarkdown,
+  },
+  vite: { build: { chunkSizeWarningLimit: 4000, reportCompressedSize: false } },
+  themeConfig: {
+    search: { provider: 'local' },
+    outline: [2, 3],
+    nav: [{ text: 'Exchange', link: '/../', target: '_self' }],
+    sidebar: [
+      item('start.md'),
+      ...SECTIONS.map(section),
+      { text: '中文', collapsed: true, items: pagesOf('zh').map((name) => item(`zh/${name}`)) },
+      ...['performance.md', 'architecture.md', 'adr/index.md', 'changelog.md', 'security.md'].map(item),
+    ],
+  },
+});

@@ -1,0 +1,7 @@
+import DefaultTheme from 'vitepress/theme';
+import { Diagram } from './diagram.mjs';
+
+export default {
+  extends: DefaultTheme,
+  enhanceApp: ({ app }) => void app.component('Diagram', Diagram),
+};
