@@ -17,6 +17,7 @@ record Departure(Grid grid) {
                 .filter(lease -> lease.accountId == accountId
                         || lease.holder() == accountId
                         || lease.resellers.stream().anyMatch(reseller -> reseller.accountId == accountId)
+                        || lease.placements.stream().anyMatch(placement -> placement.payee == accountId)
                         || lease.counterparty() == accountId)
                 .forEach(lease -> found.add("lease " + lease.id));
         grid.clusters.open().stream()

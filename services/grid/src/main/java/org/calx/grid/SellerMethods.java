@@ -158,9 +158,13 @@ record SellerMethods(GridService service, ServiceMethods<Grid> methods) {
                         .errors(NOT_FOUND),
                 (caller, request) -> service.fleets.nodes(cluster(caller, request.clusterId())));
         methods.stored(
-                query("get_sales", READ, "Lists the leases that the account has sold.", PAGING, LEASES),
-                (caller, paging) ->
-                        service.page(service.grid.leases.ofCounterparty(caller.accountId(), paging), paging));
+                query(
+                        "get_sales",
+                        READ,
+                        "Lists the leases that the account has sold, and their resold parts.",
+                        PAGING,
+                        LEASES),
+                (caller, paging) -> service.page(service.resales.sales(caller.accountId(), paging), paging));
     }
 
     private void terms() {

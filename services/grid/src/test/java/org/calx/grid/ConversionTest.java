@@ -16,6 +16,8 @@ import java.util.Optional;
 import java.util.UUID;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.OrderRequest;
+import org.calx.grid.api.Billing.SetBudget;
+import org.calx.grid.api.Billing.Spending;
 import org.calx.grid.api.Hedging.BasisView;
 import org.calx.grid.api.Hedging.ConversionPage;
 import org.calx.grid.api.Hedging.ConversionState;
@@ -136,6 +138,41 @@ class ConversionTest extends MarketTestBase {
         assertThatThrownBy(
                         () -> market.act(BOB, "release", new LeaseId(latest(BOB).leaseId())))
                 .hasMessageContaining("cannot be released");
+    }
+
+    @Test
+    void theNextMonthStartsWhenTheNodesLeaveTheShortOneBefore() {
+        convert(ALICE, quote(SELLER, OrderSide.SELL, "0.10"), 8);
+        ClockedVenue venue = market.venue;
+        int march = FUTURE + 1;
+        venue.done(venue.operator.listInstrument(new InstrumentSpec(
+                march, "H100-31MAR27", ClockedVenue.PRODUCT, TODAY + 45, TODAY + 75, TODAY + 75, 730, 2_500_000)));
+        venue.done(venue.operator.setMark(march, 2_500_000));
+        venue.done(venue.operator.setRiskArray(march, 1, new long[16]));
+        venue.done(venue.operator.submitOrder(OrderRequest.limit(SELLER, march, Side.SELL, 250, 8)));
+        venue.done(venue.operator.submitOrder(OrderRequest.limit(ALICE, march, Side.BUY, 250, 8)));
+        market.work();
+        QuoteBasis basis =
+                new QuoteBasis("m", "H100-31MAR27", OrderSide.SELL, 8, BigDecimal.ZERO, GradeClass.C, Optional.empty());
+
+        convert(
+                ALICE,
+                market.call(SELLER, "quote_basis", basis, BasisView.class).quoteId(),
+                8);
+
+        assertThat(latest(ALICE).state()).isEqualTo(ConversionState.DONE);
+        assertThat(Instant.ofEpochSecond(latest(ALICE).sum().startS()))
+                .as("730 hours after 1 February")
+                .isEqualTo("2027-03-03T10:00:00Z");
+    }
+
+    @Test
+    void aProviderDoesNotLearnTheBuyersBudget() {
+        market.call(BOB, "set_budget", new SetBudget(Optional.of(BigDecimal.valueOf(777))), Spending.class);
+
+        assertThatThrownBy(() -> convert(SELLER, quote(BOB, OrderSide.BUY, "0.10"), 8))
+                .hasMessageContaining("cannot take this lease")
+                .hasMessageNotContaining("777");
     }
 
     @Test

@@ -50,6 +50,7 @@ import org.calx.testkit.service.HostedService;
 import org.calx.testkit.venue.ClockedVenue;
 import org.calx.view.Detail;
 import org.calx.view.VenueMirror;
+import tools.jackson.databind.JsonNode;
 
 /** The grid service beside a real exchange, on one thread and a virtual clock. Every result is checked against its declaration. */
 final class Market implements AutoCloseable {
@@ -158,8 +159,12 @@ final class Market implements AutoCloseable {
 
     /** As the identity service does, whose method no gateway lists. */
     void setUserBudget(SetUserBudget budget) {
-        grid.api.call(
-                "private/grid.set_user_budget", Caller.operator(1, "operator"), ApiJson.MAPPER.valueToTree(budget));
+        unlisted("set_user_budget", budget);
+    }
+
+    JsonNode unlisted(String method, Object params) {
+        return grid.api.call(
+                "private/grid." + method, Caller.operator(1, "operator"), ApiJson.MAPPER.valueToTree(params));
     }
 
     Rpc as(Caller caller) {

@@ -25,7 +25,9 @@ public final class Billing {
     /** An account's spending. */
     public record Spending(
             @Field("The monthly budget.") Optional<BigDecimal> budget,
-            @Field("What was billed in this UTC month.") BigDecimal billed,
+
+            @Field("What was billed in this UTC month, or lost on its resales.")
+            BigDecimal billed,
 
             @Field("What is held for leases and bids. It counts against this month's budget.")
             BigDecimal held) {}

@@ -37,6 +37,7 @@ public record IdleLeases(Grid grid, Leases leases, Tunnels tunnels) {
             if (lease.usedS == 0
                     || !isReleasable(lease)
                     || lease.resale != null
+                    || !lease.offers.isEmpty()
                     || !lease.jobs.isEmpty()
                     || tunnels.isConnected(lease)) {
                 lease.usedS = nowS;

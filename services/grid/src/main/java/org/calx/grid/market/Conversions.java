@@ -13,7 +13,6 @@ import org.calx.grid.api.Hedging.Convert;
 import org.calx.grid.api.Hedging.PriceConversion;
 import org.calx.grid.api.Hedging.QuoteBasis;
 import org.calx.grid.api.Renting.LeaseState;
-import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.Trading.OrderSide;
 import org.calx.grid.money.Escrow;
 import org.calx.grid.state.Amounts;
@@ -180,7 +179,7 @@ public final class Conversions {
 
     private Terms terms(int taker, BasisQuote quote, int lots) {
         InstrumentView future = future(quote.symbol);
-        if (!quote.isOpen() || quote.lots < lots || quote.accountId == taker || !grid.isActive(quote.accountId)) {
+        if (!quote.isOpen() || quote.lots < lots || quote.accountId == taker || !grid.mayTrade(quote.accountId)) {
             throw GridErrors.WRONG_STATE.because(
                     "basis quote " + quote.id + " is your own, has ended, or has fewer than " + lots + " lots left");
         }
@@ -195,8 +194,6 @@ public final class Conversions {
         conversion.indexMicros = indexMicros(future);
         conversion.buyerHedgeMicros = hedgeMicros(conversion, conversion.buyer, future);
         conversion.sellerHedgeMicros = hedgeMicros(conversion, conversion.seller, future);
-        conversion.startS = quote.expiresS;
-        conversion.endS = quote.expiresS + future.spec.unitsPerLot() * Amounts.HOUR_S;
         if ((taker == conversion.buyer ? conversion.buyerHedgeMicros : conversion.sellerHedgeMicros) == null) {
             throw GridErrors.WRONG_STATE.because("you must be " + (taker == conversion.buyer ? "long " : "short ")
                     + lots + " lots of " + quote.symbol + " to take basis quote " + quote.id);
@@ -204,7 +201,9 @@ public final class Conversions {
         if (conversion.indexMicros + conversion.basisMicros <= 0) {
             throw GridErrors.WRONG_STATE.because("the index plus the basis is not above 0");
         }
-        Match match = machines(conversion, quote, future);
+        Match match = new ConversionNodes(grid, matcher).find(conversion, quote, future);
+        conversion.startS = match.want().fromS();
+        conversion.endS = match.want().toS();
         conversion.clusterId = match.cluster().id;
         conversion.grade = match.grade();
         return new Terms(conversion, match);
@@ -219,34 +218,6 @@ public final class Conversions {
                 .orElseThrow(() -> GridErrors.WRONG_STATE.because(future.product.spec.code() + " has no fixing yet"));
     }
 
-    private Match machines(Conversion conversion, BasisQuote quote, InstrumentView future) {
-        var underlying = grid.runtime.underlyings().of(future.product.spec);
-        Want want = new Want(
-                matcher.offeredName(underlying.model()),
-                conversion.lots,
-                conversion.startS,
-                conversion.endS,
-                Tier.STANDARD,
-                quote.grade,
-                quote.region,
-                Long.MAX_VALUE);
-        Match found = matcher.cheapest(
-                        want,
-                        cluster -> cluster.accountId == conversion.seller
-                                && underlying.covers(cluster.region)
-                                && grid.bars.admits(cluster, conversion.buyer))
-                .orElseThrow(() -> GridErrors.NO_CAPACITY.because(
-                        "for basis quote %d, the provider has no %d %s free on one interconnect from %s to %s that the buyer may use"
-                                .formatted(
-                                        quote.id,
-                                        want.units(),
-                                        want.model(),
-                                        Instant.ofEpochSecond(want.fromS()),
-                                        Instant.ofEpochSecond(want.toS()))));
-        return new Match(
-                want, found.cluster(), found.placements(), conversion.indexMicros + conversion.basisMicros, null);
-    }
-
     /** Books the nodes and asks the exchange to hold the rent. A repeated request returns the first conversion. */
     public Conversion convert(int taker, Convert request) {
         return grid.conversions.ofRequest(taker, request.requestId()).orElseGet(() -> {
@@ -255,10 +226,7 @@ public final class Conversions {
                     .orElseThrow(() -> GridErrors.NOT_FOUND.because("there is no basis quote " + request.quoteId()));
             Terms terms = terms(taker, quote, request.lots());
             Conversion conversion = terms.conversion;
-            if (conversion.buyer != taker) {
-                grid.actor.set(conversion.buyer, quote.userId);
-            }
-            leases.checkLimits(conversion.buyer, terms.match.totalMicros());
+            checkLimits(terms, quote);
             Lease lease = terms.match.lease(conversion.buyer, Lease.Origin.HEDGE, null);
             lease.isTraded = true;
             lease.userId = grid.actor.userOf(conversion.buyer);
@@ -273,6 +241,21 @@ public final class Conversions {
             escrow.hold(Escrow.Kind.CONVERSION, lease.accountId, lease.pendingMicros, lease.id);
             return conversion;
         });
+    }
+
+    /** A provider who takes a quote does not learn the buyer's budget. */
+    private void checkLimits(Terms terms, BasisQuote quote) {
+        int buyer = terms.conversion.buyer;
+        if (buyer == quote.accountId) {
+            grid.actor.set(buyer, quote.userId);
+        }
+        try {
+            leases.checkLimits(buyer, terms.match.totalMicros());
+        } catch (ApiException e) {
+            throw buyer == quote.accountId
+                    ? GridErrors.WRONG_STATE.because("the owner of basis quote " + quote.id + " cannot take this lease")
+                    : e;
+        }
     }
 
     private void onHold(Escrow.Movement hold, RejectReason reason) {
@@ -295,7 +278,7 @@ public final class Conversions {
                 .listings()
                 .bySymbol(conversion.symbol)
                 .filter(found -> hedgeMicros(conversion, conversion.accountId, found) != null);
-        if (future.isEmpty() || grid.nowS() >= conversion.startS) {
+        if (future.isEmpty() || grid.nowS() >= future.get().spec.firstFixingDay() * DAY_S) {
             reject(conversion, "the position has changed, or the month has begun");
             return;
         }
@@ -362,10 +345,10 @@ public final class Conversions {
         leases.reject(grid.leases.get(conversion.leaseId), reason);
     }
 
-    /** Withdraws the quotes whose month has begun. */
+    /** Withdraws the quotes whose month has begun, or whose account is stopped. */
     public void expire() {
         List<BasisQuote> due = grid.quotes.open().stream()
-                .filter(quote -> quote.expiresS <= grid.nowS())
+                .filter(quote -> quote.expiresS <= grid.nowS() || !grid.mayTrade(quote.accountId))
                 .toList();
         if (!due.isEmpty()) {
             grid.transact(() -> {

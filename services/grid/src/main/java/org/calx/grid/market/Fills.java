@@ -57,6 +57,16 @@ final class Fills implements OrderBook.Machines {
         return automatic;
     }
 
+    /** The lowest automatic price up to a limit at which a node is free; above the limit if there is none. */
+    long lowestFreeMicros(long limitMicros) {
+        return automatic().stream()
+                .takeWhile(offer -> offer.priceMicros <= limitMicros)
+                .filter(offer -> Slices.nodes(free(offer.clusterId, GradeClass.C), window) > 0)
+                .mapToLong(offer -> offer.priceMicros)
+                .findFirst()
+                .orElse(Long.MAX_VALUE);
+    }
+
     private Order offerOf(Cluster cluster) {
         Order offer = new Order();
         offer.accountId = cluster.accountId;
@@ -105,7 +115,8 @@ final class Fills implements OrderBook.Machines {
                         && (source == null
                                 || source.pendingEndS > 0
                                 || LeaseParts.obstacle(source, window).isPresent())
-                || !grid.isActive(bid.accountId)
+                || !grid.mayTrade(bid.accountId)
+                || offer.id != 0 && !grid.mayTrade(offer.accountId)
                 || !grid.maySell(offer.accountId)
                 || !grid.bars.admits(grid.cluster(offer.clusterId), bid.accountId)) {
             return 0;

@@ -20,6 +20,7 @@ import org.calx.grid.market.internal.OrderBook;
 import org.calx.grid.money.BookTrades;
 import org.calx.grid.money.Escrow;
 import org.calx.grid.money.Settlement;
+import org.calx.grid.money.UserBudgets;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Amounts;
@@ -144,6 +145,7 @@ public final class LeaseBook {
 
     private Order ofLease(int seller, PlaceSell request) {
         Lease lease = grid.leases.owned(seller, request.leaseId().orElseThrow());
+        new UserBudgets(grid).requireOwn(lease);
         Order offer = order(seller, OrderSide.SELL, request.requestId(), lease.model, request.terms());
         Window window = offer.window;
         LeaseParts.obstacle(lease, window).ifPresent(obstacle -> {
@@ -298,13 +300,14 @@ public final class LeaseBook {
         }
     }
 
-    /** Ends what has expired or lost its lease, and matches the next windows again. Called every second. */
+    /** Ends what has expired or can no longer trade, and matches the next windows again. Called every second. */
     public void doWork() {
         if (expiring.isEmpty()) {
             return;
         }
         grid.transact(() -> {
             expire();
+            cancelStopped();
             for (Lease lease : List.copyOf(grid.changedOffers)) {
                 for (Order offer : List.copyOf(lease.offers)) {
                     LeaseParts.obstacle(lease, offer.window)
@@ -317,16 +320,28 @@ public final class LeaseBook {
                     left--) {
                 Window next = rematched == null ? null : book.windows().higher(rematched);
                 rematched = next == null ? book.windows().first() : next;
-                Fills fills = fills(rematched);
-                book.rematch(
-                        rematched,
-                        fills.automatic().isEmpty()
-                                ? Long.MAX_VALUE
-                                : fills.automatic().getFirst().priceMicros,
-                        fills);
+                rematch(rematched);
             }
             return null;
         });
+    }
+
+    /** Bids above the price of a cluster that is sold out are not looked at. */
+    private void rematch(Window window) {
+        Fills fills = fills(window);
+        book.orders(window, OrderSide.BUY)
+                .findFirst()
+                .ifPresent(best -> book.rematch(window, fills.lowestFreeMicros(best.priceMicros), fills));
+    }
+
+    /** A bid must not keep cash from a defaulter's creditors, and the book must not show what cannot trade. */
+    private void cancelStopped() {
+        grid.accounts.open().stream()
+                .filter(account -> !account.orders.isEmpty() && !grid.mayTrade(account.accountId))
+                .flatMap(account -> account.orders.stream())
+                .filter(order -> order.state == OrderState.OPEN)
+                .toList()
+                .forEach(order -> end(order, OrderState.CANCELLED, "the account is restricted, frozen or in default"));
     }
 
     /** Sets or ends the fall of a cluster's price. */

@@ -68,6 +68,7 @@ record LeaseParts(Grid grid, Leases leases, Settlement settlement) {
         }
         bought.coverMicros = takeHeld(sold, lossMicros(bought, paidMicros, bought.priceMicros()));
 
+        settlement.countResaleLoss(sold, bought.coverMicros);
         if (toS < sold.endS) {
             keep(
                     sold,
@@ -106,6 +107,7 @@ record LeaseParts(Grid grid, Leases leases, Settlement settlement) {
         part.sourceId = whole.sourceId;
         part.contractId = whole.contract();
         part.userId = whole.userId;
+        part.idleLimitS = whole.idleLimitS;
         part.isTraded = whole.isTraded;
         part.allInMicros = whole.allInMicros;
         part.heldMicros = takeHeld(whole, part.valueMicros(fromS, part.endS));

@@ -15,6 +15,7 @@ import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Quote;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.money.Bills;
+import org.calx.grid.money.BookTrades;
 import org.calx.grid.money.Escrow;
 import org.calx.grid.money.Settlement;
 import org.calx.grid.money.UserBudgets;
@@ -178,7 +179,7 @@ public final class Leases {
             return;
         }
         Match added = extension(lease, request);
-        new UserBudgets(grid).checkExtension(lease);
+        new UserBudgets(grid).requireOwn(lease);
         bills.checkBudget(lease.accountId, added.totalMicros());
         hold(lease, added.totalMicros());
         lease.pendingEndS = request.endS();
@@ -247,12 +248,16 @@ public final class Leases {
             return;
         }
         requireLive(requireUntransferred(lease));
-        if (lease.origin == Lease.Origin.DELIVERY || lease.origin == Lease.Origin.RESALE) {
-            throw GridErrors.WRONG_STATE.because("the hours of a forward, and resold hours, cannot be released");
+        if (lease.origin == Lease.Origin.DELIVERY) {
+            throw GridErrors.WRONG_STATE.because("the hours of a forward cannot be released");
         }
-        if (lease.origin == Lease.Origin.HEDGE) {
+        if ((lease.origin == Lease.Origin.RESALE || lease.origin == Lease.Origin.HEDGE) && !isUndelivered(lease)) {
             throw GridErrors.WRONG_STATE.because(
-                    "a lease that was converted from futures cannot be released; sell its hours in the lease book");
+                    "resold or converted hours cannot be released while their nodes work; sell them in the lease book");
+        }
+        new UserBudgets(grid).requireOwn(lease);
+        if (lease.isTraded) {
+            BookTrades.withdrawFromIndex(grid, lease);
         }
         settlement.payFee(
                 lease, releaseFeeMicros(lease), Math.clamp(grid.nowS(), lease.startS, lease.endS), lease.endS);
@@ -262,16 +267,20 @@ public final class Leases {
     /** What {@link #release} costs now. Spot, a job's own lease and a lease that is not delivered are given up for free. */
     public long releaseFeeMicros(Lease lease) {
         boolean free = !lease.isLive()
-                || lease.fault != null
-                || !grid.bars.admits(grid.cluster(lease.clusterId), lease.accountId)
                 || lease.tier == Tier.SPOT
                 || lease.origin != Lease.Origin.RENT && lease.origin != Lease.Origin.BID
-                || lease.current(grid.nowS()).stream().anyMatch(placement -> placement.node.isDown());
+                || isUndelivered(lease);
         return free
                 ? 0
                 : lease.valueMicros(Math.max(grid.nowS(), lease.startS), lease.endS)
                         * grid.settings.releaseFeePercent()
                         / 100;
+    }
+
+    private boolean isUndelivered(Lease lease) {
+        return lease.fault != null
+                || !grid.bars.admits(grid.cluster(lease.clusterId), lease.accountId)
+                || lease.current(grid.nowS()).stream().anyMatch(placement -> placement.node.isDown());
     }
 
     static void requireLive(Lease lease) {

@@ -1,13 +1,19 @@
 package org.calx.grid.market;
 
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.LeaseState;
+import org.calx.grid.api.Renting.Paging;
 import org.calx.grid.api.Renting.Resell;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.money.Settlement;
+import org.calx.grid.money.UserBudgets;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
@@ -20,6 +26,9 @@ import org.calx.service.method.ApiException;
  * new buyer pays above it, and covers what is missing.
  */
 public final class Resales {
+    private static final String PARTS_OF_SALES =
+            "SELECT part.lease FROM lease_part part JOIN lease sale ON sale.id = part.contract WHERE sale.counterparty = ?";
+
     private final Grid grid;
     private final Leases leases;
     private final Settlement settlement;
@@ -37,8 +46,10 @@ public final class Resales {
         if (lease.tier != Tier.STANDARD
                 || lease.origin != Lease.Origin.RENT && lease.origin != Lease.Origin.BID
                 || lease.pendingEndS > 0) {
-            throw GridErrors.WRONG_STATE.because("only a standard lease that was rented from a provider can be resold");
+            throw GridErrors.WRONG_STATE.because(
+                    "only a standard lease that was rented from a provider can be resold whole; the lease book also takes resold and converted hours");
         }
+        new UserBudgets(grid).requireOwn(lease);
         if (!lease.offers.isEmpty()) {
             throw GridErrors.WRONG_STATE.because(
                     "lease " + lease.id + " has offers in the lease book; cancel them first");
@@ -58,6 +69,16 @@ public final class Resales {
                         : "offered at " + Amounts.decimal(offer.priceMicros()) + " from "
                                 + Instant.ofEpochSecond(fromS));
         list(lease, offer);
+    }
+
+    /** A page of what an account has sold. A provider also sees the resold parts, since it must answer their disputes. */
+    public List<Lease> sales(int accountId, Paging page) {
+        Map<Long, Lease> newestFirst = new TreeMap<>(Comparator.reverseOrder());
+        Stream.concat(
+                        grid.leases.ofCounterparty(accountId, page).stream(),
+                        grid.leases.among(PARTS_OF_SALES, accountId, page).stream())
+                .forEach(lease -> newestFirst.put(lease.id, lease));
+        return newestFirst.values().stream().limit(page.count()).toList();
     }
 
     private void list(Lease lease, Lease.Resale offer) {
@@ -125,6 +146,7 @@ public final class Resales {
         bought.coverMicros = take(
                 sold,
                 Amounts.valueMicros(Math.max(0, costMicros - bought.priceMicros()), bought.units, bought.endS - fromS));
+        settlement.countResaleLoss(sold, bought.coverMicros);
         if (bought.endS < sold.endS) {
             keepRest(sold, bought.endS);
         }
@@ -151,6 +173,7 @@ public final class Resales {
         rest.state = LeaseState.RESERVED;
         rest.contractId = sold.contract();
         rest.userId = sold.userId;
+        rest.isTraded = sold.isTraded;
         rest.heldMicros = take(sold, rest.valueMicros(fromS, rest.endS));
         rest.resale = new Lease.Resale(fromS, sold.resale.priceMicros(), 0);
         leases.open(rest);

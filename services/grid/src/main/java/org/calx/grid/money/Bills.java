@@ -84,6 +84,19 @@ public final class Bills {
                         grid.nowS());
     }
 
+    /** A loss on a resale is on no bill, and without this a budget could be spent again and again. */
+    void lose(Lease sold, long micros) {
+        if (micros > 0) {
+            new UserBudgets(grid).charge(sold, micros);
+            grid.sql()
+                    .update(
+                            "INSERT INTO resale_loss VALUES (?, ?, ?) ON CONFLICT (account, month) DO UPDATE SET micros = resale_loss.micros + excluded.micros",
+                            sold.accountId,
+                            thisMonth().toString(),
+                            micros);
+        }
+    }
+
     /** Adds to a provider's earnings of this month. */
     void earn(int accountId, long micros) {
         grid.sql()
@@ -130,10 +143,15 @@ public final class Bills {
 
     private long billedMicros(Account account) {
         return grid.sql()
-                .number(
-                        "SELECT SUM(micros) FROM charge WHERE account = ? AND booked_s >= ?",
-                        account.accountId,
-                        startS(thisMonth()));
+                        .number(
+                                "SELECT SUM(micros) FROM charge WHERE account = ? AND booked_s >= ?",
+                                account.accountId,
+                                startS(thisMonth()))
+                + grid.sql()
+                        .number(
+                                "SELECT micros FROM resale_loss WHERE account = ? AND month = ?",
+                                account.accountId,
+                                thisMonth().toString());
     }
 
     /** A page of the charges that were booked in a month. */
@@ -170,7 +188,7 @@ public final class Bills {
         return new Bill(
                 charges.stream()
                         .flatMap(charge -> focus.rows(charge, grid.cluster(charge.clusterId()), grid.vat).stream()
-                                .map(row -> withHedge(charge, row)))
+                                .map(row -> "Usage".equals(row.get("ChargeCategory")) ? withHedge(charge, row) : row))
                         .toList(),
                 request.paging().after(charges, Charge::id));
     }

@@ -79,7 +79,7 @@ public final class BookTrades {
                 lease.seller);
         grid.sql()
                 .update(
-                        "INSERT INTO book_trade VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                        "INSERT INTO book_trade VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
                         id,
                         row.timeS,
                         row.model,
@@ -90,9 +90,20 @@ public final class BookTrades {
                         row.endS,
                         row.priceMicros,
                         row.buyer,
-                        row.seller);
+                        row.seller,
+                        // Two accounts could resell the same hours to each other at any price, and at no cost.
+                        lease.origin == Lease.Origin.RESALE ? null : lease.id);
         BookTrade trade = view(row);
         grid.sql().afterCommit(() -> subscribers.accept(trade));
+    }
+
+    /** Keeps a lease that is released on the day of its trade out of the index, since its hours can be sold again. */
+    public static void withdrawFromIndex(Grid grid, Lease released) {
+        grid.sql()
+                .update(
+                        "UPDATE book_trade SET indexed_lease = NULL WHERE time_s >= ? AND indexed_lease = ?",
+                        grid.nowS() / DAY_S * DAY_S,
+                        released.contract());
     }
 
     /** The latest trades, newest first. @param model as clusters offer it */
@@ -123,7 +134,8 @@ public final class BookTrades {
 
     private List<RentalTrade> ofDay(LocalDate date, Predicate<Row> hasTerm) {
         long fromS = date.toEpochDay() * DAY_S;
-        return select("time_s >= ? AND time_s < ? ORDER BY id", fromS, fromS + DAY_S).stream()
+        return select("time_s >= ? AND time_s < ? AND indexed_lease IS NOT NULL ORDER BY id", fromS, fromS + DAY_S)
+                .stream()
                 .filter(hasTerm)
                 .filter(this::isIndependent)
                 .map(row -> {

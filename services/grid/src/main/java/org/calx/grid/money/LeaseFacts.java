@@ -21,6 +21,9 @@ public record LeaseFacts(Grid grid, Bills bills) {
     private static final Set<Lease.Origin> FINANCEABLE =
             Set.of(Lease.Origin.RENT, Lease.Origin.BID, Lease.Origin.HEDGE);
 
+    private static final String SOLD_BY =
+            "? IN (seller, (SELECT account FROM cluster WHERE cluster.id = charge.cluster))";
+
     /** A statement that the finance service takes as it is. */
     public record SignedLease(
             @Field("The lease's rent so far and to come, as JSON.")
@@ -180,7 +183,7 @@ public record LeaseFacts(Grid grid, Bills bills) {
         }
         return Optional.of(leases(
                         "SELECT DISTINCT lease FROM charge WHERE booked_s >= ? AND "
-                                + (meter.buys ? "account" : "seller") + " = ?",
+                                + (meter.buys ? "account = ?" : SOLD_BY),
                         meter.fromS,
                         meter.account)
                 .stream()
@@ -190,9 +193,16 @@ public record LeaseFacts(Grid grid, Bills bills) {
     }
 
     private boolean counts(Meter meter, Lease lease) {
-        return (meter.buys ? lease.accountId : lease.seller) == meter.account
-                && lease.model.equalsIgnoreCase(meter.model)
-                && !isRelated(lease);
+        if (!lease.model.equalsIgnoreCase(meter.model)) {
+            return false;
+        }
+        // Resold hours stay the provider's sale.
+        if (!meter.buys
+                && lease.origin == Lease.Origin.RESALE
+                && grid.cluster(lease.clusterId).accountId == meter.account) {
+            return !bills.group(lease.accountId).equals(bills.group(meter.account));
+        }
+        return (meter.buys ? lease.accountId : lease.seller) == meter.account && !isRelated(lease);
     }
 
     private boolean isRelated(Lease lease) {

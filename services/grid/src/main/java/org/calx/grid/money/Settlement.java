@@ -215,6 +215,11 @@ public final class Settlement {
         lease.feeS = grid.nowS();
     }
 
+    /** Counts the loss on hours that a lease's buyer has resold against its budgets. */
+    public void countResaleLoss(Lease sold, long micros) {
+        bills.lose(sold, micros);
+    }
+
     /** Takes that fee back from whoever got it. */
     void refundFee(Lease lease) {
         escrow.claim(lease.seller, lease.accountId, lease.feeMicros, lease.id);

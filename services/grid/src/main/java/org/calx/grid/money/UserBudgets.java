@@ -52,10 +52,11 @@ public record UserBudgets(Grid grid) {
         }
     }
 
-    /** @throws ApiException if the extension would not count against the budget of the user who asks */
-    public void checkExtension(Lease lease) {
+    /** @throws ApiException if a change of the lease would not count against the budget of the user who asks */
+    public void requireOwn(Lease lease) {
         if (budgetMicros(lease.accountId) != null && lease.userId != grid.actor.userOf(lease.accountId)) {
-            throw GridErrors.OVER_BUDGET.because("a user with a budget extends only their own leases");
+            throw GridErrors.OVER_BUDGET.because(
+                    "a user with a budget extends, resells and releases only their own leases");
         }
     }
 

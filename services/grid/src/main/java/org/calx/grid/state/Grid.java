@@ -253,6 +253,16 @@ public final class Grid {
                 .isEmpty();
     }
 
+    /** Whether an account's standing orders and quotes may stay: it is active, and not in default. */
+    public boolean mayTrade(int accountId) {
+        return isActive(accountId)
+                && runtime.venue()
+                        .accounts()
+                        .find(accountId)
+                        .filter(runtime.venue()::isInDefault)
+                        .isEmpty();
+    }
+
     /** A cluster, even one that has left. */
     public Cluster cluster(long id) {
         return clusters.find(id).orElseThrow();

@@ -59,6 +59,11 @@ public final class Schema {
         CREATE INDEX carbon_credit_lease ON carbon_credit (lease);
         """;
 
+    private static final String RESALES = """
+        CREATE TABLE resale_loss (account INTEGER, month TEXT, micros BIGINT NOT NULL, PRIMARY KEY (account, month));
+        ALTER TABLE book_trade ADD COLUMN indexed_lease BIGINT;
+        """;
+
     /** Never edit one; append. */
     public static final List<String> MIGRATIONS = List.of(
             Stream.of("account", "cluster", "node", "lease", "job", "auction")
@@ -98,7 +103,8 @@ public final class Schema {
             // Earlier releases ran leases on real time, and their times must keep their meaning.
             "CREATE TABLE real_time (lease BIGINT); INSERT INTO real_time SELECT id FROM lease LIMIT 1;",
             LEASE_BOOK,
-            BUDGETS_AND_CREDITS);
+            BUDGETS_AND_CREDITS,
+            RESALES);
 
     private Schema() {}
 }

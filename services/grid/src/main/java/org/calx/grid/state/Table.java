@@ -85,6 +85,12 @@ public final class Table<T extends Document> {
         return select("counterparty = ? AND id < ? ORDER BY id DESC LIMIT ?", accountId, page.below(), page.count());
     }
 
+    /** A page of the documents that a query of ids selects, newest first. */
+    public List<T> among(String idQuery, int accountId, Paging page) {
+        return select(
+                "id IN (" + idQuery + ") AND id < ? ORDER BY id DESC LIMIT ?", accountId, page.below(), page.count());
+    }
+
     /** A page of the documents that an account owns or is the counterparty of, newest first. */
     public List<T> ofParty(int accountId, Paging page) {
         return select(
