@@ -4,128 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.LongStream;
-import org.calx.broker.client.OrderRequest;
-import org.calx.broker.client.Series;
 import org.calx.broker.core.Input;
-import org.calx.broker.core.Reports;
 import org.calx.broker.internal.Change;
 import org.calx.broker.internal.MarginCall;
 import org.calx.broker.internal.StatementText;
 import org.calx.broker.internal.VenueNews;
 import org.calx.broker.money.Statement;
-import org.calx.broker.setup.Setup;
-import org.calx.broker.sim.Rig;
-import org.calx.broker.sim.Samples;
-import org.calx.broker.venue.VenuePort;
-import org.calx.model.Side;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A broker that follows a venue, whose news the test supplies. Amounts are worked by hand: a cent of price is 7.30 a lot. */
-class FollowedVenueTest {
-    private static final long CENT = Desk.CENT;
-    private static final long DAY = LocalDate.of(2027, 1, 28).toEpochDay();
-    private static final String JAN = "JAN";
-    private static final String FEB = "FEB";
-    private static final String PUT = "FEB-PUT";
-
-    private final Rig rig = new Rig(
-            new Setup(
-                    "USD",
-                    Map.of("USD", Setup.ONE_NANOS),
-                    List.of(),
-                    List.of(new Setup.Venue(
-                            "a", "USD", 1_000_000, false, List.of(VenuePort.Feature.values()), List.of())),
-                    List.of(),
-                    Samples.policy(true)),
-            List.of("a"));
-    private long lastId;
-
-    @BeforeEach
-    void open() {
-        for (String name : List.of("ann", "bob")) {
-            rig.apply(new Input.Extended(new Change.EditClient(name, null, Map.of())));
-            rig.apply(new Input.Pay(name, "USD", 400_000 * CENT, "wire"));
-        }
-        news(new VenueNews.Listed(List.of(
-                series(JAN, Series.Kind.FUTURE), series(FEB, Series.Kind.FUTURE), series(PUT, Series.Kind.PUT))));
-        // The scan range and calendar charge of the rulebook's worked example. The put is worth 73.00, and gains at
-        // most 240.00.
-        VenueNews.Risk future = risk(0, 0, -100, -100, 100, 100, -200, -200, 200, 200, -300, -300, 300, 300, -300, 300);
-        news(new VenueNews.Risks(Map.of(
-                JAN,
-                future,
-                FEB,
-                future,
-                PUT,
-                risk(0, 0, 40, 40, -60, -60, 60, 60, -150, -150, 70, 70, -240, -240, 24, -280))));
-        Map.of(JAN, 250L, FEB, 250L, PUT, 10L).forEach((symbol, cents) -> {
-            rig.venue("a").book(symbol);
-            rig.venue("a").mark(symbol, cents * CENT);
-        });
-        rig.run(600);
-        news(new VenueNews.Days(DAY, List.of()));
-    }
-
-    private static Series series(String name, Series.Kind kind) {
-        boolean isOption = kind != Series.Kind.FUTURE;
-        return new Series(
-                name,
-                "H100",
-                kind,
-                "USD",
-                730,
-                CENT,
-                0,
-                0,
-                isOption ? 250 * CENT : 0,
-                isOption ? FEB : "",
-                isOption,
-                DAY + 1);
-    }
-
-    private static VenueNews.Risk risk(long... dollars) {
-        return new VenueNews.Risk(
-                LongStream.of(dollars).mapToObj(loss -> loss * Desk.DOLLAR).toList(), 40 * Desk.DOLLAR, 0);
-    }
-
-    private void news(VenueNews news) {
-        rig.apply(new Input.Extended(new Change.News("a", news)));
-    }
-
-    private void row(String type, String symbol, long positionLots, long cents) {
-        news(new VenueNews.Ledger(
-                List.of(new VenueNews.Row(++lastId, 0, type, symbol, positionLots, cents * CENT, 0, 0))));
-    }
-
-    private void trade(String client, String symbol, long lots, long cents) {
-        Side side = lots > 0 ? Side.BUY : Side.SELL;
-        rig.apply(new Input.Submit(
-                client, new OrderRequest("o" + ++lastId, symbol, side, Math.abs(lots), cents * CENT, "", Map.of())));
-        rig.run(20);
-        rig.venue("a").book(symbol).take(side.opposite(), cents * CENT, Math.abs(lots));
-        rig.run(200);
-    }
-
-    private static VenueNews.Settlement price(String symbol, long day, long cents, boolean isFinal) {
-        return new VenueNews.Settlement(symbol, day, cents * CENT, isFinal);
-    }
-
-    private Reports.AccountView account(String name) {
-        return rig.reports().account(name);
-    }
-
-    private Map<String, Long> lots(String name) {
-        return account(name).positions().entrySet().stream()
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey, held -> held.getValue().lots()));
-    }
-
+/** Margin, business days, close-outs and exercises. */
+class FollowedVenueTest extends FollowedVenue {
     @Test
     void marginIsThePortfoliosAndAPutHedges() {
         trade("ann", JAN, 10, 250);
@@ -201,11 +91,6 @@ class FollowedVenueTest {
 
     private void exercise(String client, String reference, long lots) {
         rig.apply(new Input.Extended(new Change.ExerciseOption(client, reference, PUT, lots)));
-    }
-
-    private void mark(String symbol, long cents) {
-        rig.venue("a").mark(symbol, cents * CENT);
-        rig.run(600);
     }
 
     private List<String> exercises() {
@@ -305,5 +190,21 @@ class FollowedVenueTest {
         // 4,000 - 20 x 73 for the puts + 20 x 7.30 of gain, against 20 x 300
         assertThatThrownBy(() -> exercise("ann", "e", 20)).hasMessageContaining("needs 3314");
         assertThat(exercises()).isEmpty();
+    }
+
+    @Test
+    void writersTakeTurnsAtOddAssignmentsAlsoAcrossARestart() {
+        trade("ann", PUT, -4, 10);
+        trade("bob", PUT, -4, 10);
+        row(VenueNews.Row.OWN_TRADE, PUT, -8, 10);
+        row("exercise", PUT, -7, 0);
+        row("exercise", FEB, 1, 250);
+        trade("ann", PUT, -1, 10);
+        row(VenueNews.Row.OWN_TRADE, PUT, -8, 10);
+        rig.startFile();
+        row("exercise", PUT, -7, 0);
+        row("exercise", FEB, 2, 250);
+        assertThat(List.of(lots("ann"), lots("bob")))
+                .containsExactly(Map.of(PUT, -4L, FEB, 1L), Map.of(PUT, -3L, FEB, 1L));
     }
 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -161,13 +162,14 @@ final class BackOffice {
     void setFrozen(Client client, boolean frozen) {
         client.frozen = frozen;
         if (frozen) {
-            stopOpeningOrders(client, "the account is frozen");
+            stopOpeningOrders(client, "the account is frozen", _ -> false);
         }
     }
 
-    static void stopOpeningOrders(Client client, String reason) {
+    static void stopOpeningOrders(Client client, String reason, Predicate<Parent> isSpared) {
         for (Parent open : client.open) {
-            if (Credit.worstLots(client, open.market, open.side) > 0) {
+            open.reliesOnPosition = true;
+            if (Credit.worstLots(client, open.market, open.side) > 0 && !isSpared.test(open)) {
                 open.stop(reason);
             }
         }

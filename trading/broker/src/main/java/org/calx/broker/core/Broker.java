@@ -112,6 +112,7 @@ public final class Broker {
         office.onTime();
         dayEnd.onTime();
         exercises.onTime();
+        credit.onTime();
         state.markets.values().forEach(router::work);
     }
 

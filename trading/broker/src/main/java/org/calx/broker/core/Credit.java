@@ -16,11 +16,13 @@ final class Credit {
     private final State state;
     private final Booking booking;
     final Margins margins;
+    private final Hedges hedges;
 
     Credit(State state, Booking booking) {
         this.state = state;
         this.booking = booking;
         margins = new Margins(state);
+        hedges = new Hedges(state, margins);
     }
 
     /** Fat-finger checks of an order's terms. */
@@ -46,8 +48,12 @@ final class Credit {
         }
     }
 
-    /** Checks an account whose open orders already include this one. An order that can only reduce passes, unless it removes a hedge. */
-    void checkAccount(Client owner, Parent parent) {
+    /**
+     * Checks an account whose open orders already include this one. An order that can only reduce passes, unless it removes a hedge.
+     *
+     * @return whether it passes only because of the account's positions, so that {@link #onTime} must watch them
+     */
+    boolean checkAccount(Client owner, Parent parent) {
         Setup.Limits limits = owner.terms.limits();
         if (owner.open.size() > limits.openOrders()) {
             throw new BrokerException(
@@ -61,13 +67,18 @@ final class Credit {
                         > 0) {
             throw new BrokerException(BrokerException.Reason.UNAVAILABLE, "an exercise of the option is still pending");
         }
-        long worstLots = worstLots(owner, parent.market, parent.side);
-        if (worstLots <= 0) {
-            if (removesHedge(owner, parent)) {
-                checkAvailable(owner, 0);
-            }
-            return;
+        if (worstLots(owner, parent.market, parent.side) > 0) {
+            return checkOpening(owner, parent);
         }
+        if (hedges.removesHedge(owner, parent) && !hedges.isLeggingOut(owner, parent)) {
+            checkAvailable(owner, 0);
+        }
+        return true;
+    }
+
+    /** @return whether it passes only as a hedge */
+    private boolean checkOpening(Client owner, Parent parent) {
+        Setup.Limits limits = owner.terms.limits();
         if (parent.mustClose()) {
             throw new BrokerException(
                     BrokerException.Reason.POSITION_LIMIT, owner.name() + " has too few lots left to close");
@@ -77,12 +88,59 @@ final class Credit {
                     BrokerException.Reason.ACCOUNT_FROZEN,
                     owner.name() + " is frozen, and may only reduce its positions");
         }
-        if (worstLots > limits.positionLots()) {
+        if (worstLots(owner, parent.market, parent.side) > limits.positionLots()) {
             throw new BrokerException(
                     BrokerException.Reason.POSITION_LIMIT,
                     owner.name() + " may hold at most " + limits.positionLots() + " lots");
         }
+        if (Margins.isScanned(parent.market) && availableMicros(owner) < 0 && isHedge(owner, parent)) {
+            return true;
+        }
         checkAvailable(owner, 0);
+        return false;
+    }
+
+    /** Whether an order frees more margin than its commission and a fill at its worst price would cost. */
+    boolean isHedge(Client owner, Parent parent) {
+        Instrument instrument = parent.market.instrument();
+        long lots = parent.unbookedLots(owner);
+        long worst = worstMicros(parent);
+        long cost = commissionMicros(parent, lots, Amounts.value(instrument, lots, worst))
+                + Amounts.value(instrument, lots, Math.max(0, parent.side.sign() * (worst - parent.market.markMicros)));
+        return hedges.freedMicros(owner, parent) > state.toBase(instrument.currency(), cost);
+    }
+
+    /** Checks orders again whose positions have shrunk by another fill, a bust, an exercise or a close-out, and cancels those that fail. */
+    void onTime() {
+        for (Market market : state.markets.values()) {
+            for (Parent open : market.open) {
+                if (open.reliesOnPosition && open.cancelReason.isEmpty() && !state.isLegacy) {
+                    review(open);
+                }
+            }
+        }
+    }
+
+    private void review(Parent parent) {
+        boolean relies = false;
+        try {
+            for (Client owner : parent.owners) {
+                relies |= !opens(owner, parent) || checkOpening(owner, parent);
+            }
+            parent.reliesOnPosition = relies;
+        } catch (BrokerException e) {
+            parent.stop("the position has changed: " + e.getMessage());
+        }
+    }
+
+    /** Whether an order exceeds what the earlier ones leave of the position. Later ones have been checked with it. */
+    private static boolean opens(Client owner, Parent parent) {
+        long lots = parent.side.sign() * owner.account.lots(parent.market.name());
+        for (Parent open : owner.open.subList(0, owner.open.indexOf(parent) + 1)) {
+            boolean counts = open.market == parent.market && open.side == parent.side && open.cancelReason.isEmpty();
+            lots += counts ? open.unbookedLots(owner) : 0;
+        }
+        return lots > 0;
     }
 
     /** As at the venue, the holder must be able to margin the future, unless that is no worse than holding the option. */
@@ -112,11 +170,6 @@ final class Credit {
                 - owner.account.cashMicros(state)
                 - floatingMicros(owner)
                 - owner.terms.creditLineMicros();
-    }
-
-    private boolean removesHedge(Client owner, Parent parent) {
-        return Margins.isScanned(parent.market)
-                && margins.inBase(margins.byCurrency(owner, parent)) > marginMicros(owner);
     }
 
     private void checkAvailable(Client owner, long costMicros) {

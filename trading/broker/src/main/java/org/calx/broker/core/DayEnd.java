@@ -167,6 +167,6 @@ final class DayEnd {
                 "please pay " + Decimals.format(deficit, 6, 2)
                         + (client.call.overdue() ? ", due since " + client.call.date() : ""),
                 state.setup.currency());
-        BackOffice.stopOpeningOrders(client, "the account has a margin call");
+        BackOffice.stopOpeningOrders(client, "the account has a margin call", open -> credit.isHedge(client, open));
     }
 }

@@ -186,7 +186,11 @@ final class Intake {
     }
 
     private void checkAccounts(Parent parent) {
-        parent.owners.forEach(owner -> credit.checkAccount(owner, parent));
+        boolean relies = false;
+        for (Client owner : parent.owners) {
+            relies |= credit.checkAccount(owner, parent);
+        }
+        parent.reliesOnPosition |= relies;
     }
 
     private boolean tryReserve(List<Parent> legs) {

@@ -30,12 +30,12 @@ final class Margins {
 
     /** What the positions need, by currency. The value of options is in a client's equity, so it does not reduce this. */
     Map<String, Long> byCurrency(Client owner) {
-        return byCurrency(owner, null);
+        return byCurrency(owner, null, 0);
     }
 
-    /** @param filled an order that counts as filled, or null */
-    Map<String, Long> byCurrency(Client owner, Parent filled) {
-        Map<String, Long> sums = portfolios(owner, List.of(), filled);
+    /** The same after a trade in an instrument that the account holds or has an order in. */
+    Map<String, Long> byCurrency(Client owner, Market traded, long addedLots) {
+        Map<String, Long> sums = portfolios(owner, List.of(), traded, addedLots);
         owner.account.positions().forEach((held, position) -> {
             Market market = state.markets.get(held);
             if (!isScanned(market)) {
@@ -50,7 +50,7 @@ final class Margins {
 
     /** What the worst fills of the open orders would add to portfolio margin, in the broker's currency. */
     long reserveMicros(Client owner) {
-        return inBase(portfolios(owner, owner.open, null)) - inBase(portfolios(owner, List.of(), null));
+        return inBase(portfolios(owner, owner.open, null, 0)) - inBase(portfolios(owner, List.of(), null, 0));
     }
 
     long inBase(Map<String, Long> amounts) {
@@ -70,7 +70,7 @@ final class Margins {
         return risk.lossMicros().stream().mapToLong(Math::abs).max().orElse(0);
     }
 
-    private Map<String, Long> portfolios(Client owner, List<Parent> orders, Parent filled) {
+    private Map<String, Long> portfolios(Client owner, List<Parent> orders, Market traded, long addedLots) {
         Map<String, Long> sums = new TreeMap<>();
         if (state.followed.isEmpty()) {
             return sums;
@@ -87,10 +87,7 @@ final class Margins {
             long calendar = 0;
             long shortOption = 0;
             for (Market market : markets) {
-                long lots = owner.account.lots(market.name())
-                        + (filled != null && filled.market == market
-                                ? filled.side.sign() * filled.unbookedLots(owner)
-                                : 0);
+                long lots = owner.account.lots(market.name()) + (market == traded ? addedLots : 0);
                 exposures.add(exposure(owner, market, lots, orders));
                 optionValue += market.isOption() ? Amounts.value(market.instrument(), lots, market.markMicros) : 0;
                 calendar = Math.max(calendar, market.risk.calendarMicros());

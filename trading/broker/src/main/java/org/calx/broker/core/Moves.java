@@ -4,7 +4,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.LongStream;
 import org.calx.broker.client.Confirmation;
 import org.calx.broker.client.Instrument;
 import org.calx.broker.client.Series;
@@ -77,7 +76,7 @@ final class Moves {
         return (option.series.kind() == Series.Kind.CALL ? 1 : -1) * (futureMicros - option.series.strikeMicros()) > 0;
     }
 
-    /** Spreads lots over the accounts that hold one side, the house too, pro rata and no further than they hold. @return signed like the side */
+    /** Spreads lots over the accounts that hold one side, the house too, pro rata and no further than they hold. Each call is a turn at the odd lots. @return signed like the side */
     Map<Client, Long> proRata(Market market, int sign, long lots) {
         return proRata(market, sign, lots, _ -> true);
     }
@@ -88,10 +87,10 @@ final class Moves {
                 .filter(client -> sign * ownLots(client, market) > 0)
                 .filter(among)
                 .toList();
-        long[] held = holders.stream()
-                .mapToLong(client -> sign * ownLots(client, market))
-                .toArray();
-        long[] parts = Amounts.split(Math.min(lots, LongStream.of(held).sum()), held);
+        Map<String, Long> held = new LinkedHashMap<>();
+        holders.forEach(client -> held.put(client.name(), sign * ownLots(client, market)));
+        long[] parts = state.oddLots.impose(
+                Math.min(lots, held.values().stream().mapToLong(Long::longValue).sum()), held);
         Map<Client, Long> shares = new LinkedHashMap<>();
         for (int i = 0; i < parts.length; i++) {
             shares.put(holders.get(i), sign * parts[i]);

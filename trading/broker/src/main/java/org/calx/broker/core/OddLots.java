@@ -13,7 +13,7 @@ import org.calx.broker.money.Amounts;
  * instrument, the fraction that it got too little. A sale counts negatively, so it takes back what a purchase gave.
  */
 final class OddLots {
-    /** In millionths of a lot, by manager, account and instrument. */
+    /** In millionths of a lot, by manager, account and instrument; for {@link #impose} by account. */
     final Map<String, Long> owed = new TreeMap<>();
     /** By order id, so that a correction splits the order the same way. */
     final Map<String, List<Long>> orderBias = new TreeMap<>();
@@ -33,6 +33,21 @@ final class OddLots {
                         .thenComparingLong(i -> -(exact[i] % Amounts.MILLION) - bias.get(i)))
                 .limit(lots - LongStream.of(parts).sum())
                 .forEach(i -> parts[i]++);
+        return parts;
+    }
+
+    /** Splits lots that no order has asked for, such as those of an assignment or a close-out. */
+    long[] impose(long lots, Map<String, Long> heldLots) {
+        List<String> keys = heldLots.keySet().stream().map(name -> "* " + name).toList();
+        long[] parts = split(
+                lots,
+                heldLots,
+                keys.stream().map(key -> owed.getOrDefault(key, 0L)).toList());
+        long[] exact = exact(lots, heldLots);
+        for (int i = 0; i < parts.length; i++) {
+            owed.merge(keys.get(i), exact[i] - parts[i] * Amounts.MILLION, Long::sum);
+        }
+        owed.values().removeIf(micros -> micros == 0);
         return parts;
     }
 

@@ -69,6 +69,9 @@ final class Parent {
     Replacement replacement;
     /** Why it is being cancelled, or empty. */
     String cancelReason = "";
+    /** Whether it has passed the account's checks only because it reduces or hedges a position. */
+    boolean reliesOnPosition;
+
     /** Whether the deadline has passed and the rest is swept. */
     boolean sweeping;
 

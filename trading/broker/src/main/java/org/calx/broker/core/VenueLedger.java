@@ -72,8 +72,11 @@ final class VenueLedger {
         int sign = Long.signum(before);
         long closedLots = Math.clamp(-Long.signum(change) * before, 0, Math.abs(change)) * listing.contract.lotSize();
         boolean isExercise = "exercise".equals(row.type());
-        Map<Client, Long> shares =
-                isExercise ? moves.proRata(market, sign, closedLots) : closeOutShares(market, sign, closedLots);
+        boolean isPassedOn =
+                isExercise && moves.isExercisable(market) && !(sign > 0 && exercises.onExercised(listing, closedLots));
+        Map<Client, Long> shares = isPassedOn
+                ? moves.proRata(market, sign, closedLots)
+                : isExercise ? Map.of() : closeOutShares(market, sign, closedLots);
         moves.atVenue(listing, change * listing.contract.lotSize(), row.priceMicros(), reference(route, row));
         if (!isExercise) {
             shares.forEach((client, lots) ->
@@ -83,7 +86,7 @@ final class VenueLedger {
                     "row " + row.id(),
                     "moved %d lots of %s without an order (%s); %d went to clients and the rest to the house"
                             .formatted(change, row.symbol(), row.type(), total(shares)));
-        } else if (moves.isExercisable(market) && !(sign > 0 && exercises.onExercised(listing, closedLots))) {
+        } else {
             // The future of an exercise has a row of its own, and reaches the clients with the option's.
             shares.forEach((client, lots) -> moves.exercise(client, market, lots));
         }

@@ -1,0 +1,54 @@
+package org.calx.broker.core;
+
+/** What an order would do to portfolio margin, so that an account without credit can still lower its risk. */
+final class Hedges {
+    private final State state;
+    private final Margins margins;
+
+    Hedges(State state, Margins margins) {
+        this.state = state;
+        this.margins = margins;
+    }
+
+    boolean removesHedge(Client owner, Parent parent) {
+        return Margins.isScanned(parent.market) && changeMicros(owner, parent) > 0;
+    }
+
+    /** The margin that its fill would free. Two orders could hedge the same risk twice, so only a product's first frees any. */
+    long freedMicros(Client owner, Parent parent) {
+        return isFirst(owner, parent) ? -changeMicros(owner, parent) : 0;
+    }
+
+    /**
+     * Closing either leg of a spread adds margin. An account that cannot lower its margin by closing any lot may close one all the
+     * same. It can then close a lot of the other leg, and must before it goes on.
+     */
+    boolean isLeggingOut(Client owner, Parent parent) {
+        return parent.unbookedLots(owner) == 1
+                && isFirst(owner, parent)
+                && owner.account.positions().keySet().stream()
+                        .map(state.markets::get)
+                        .filter(market -> isSameProduct(market, parent.market))
+                        .allMatch(market ->
+                                changeMicros(owner, market, -Long.signum(owner.account.lots(market.name()))) >= 0);
+    }
+
+    private static boolean isFirst(Client owner, Parent parent) {
+        return Margins.isScanned(parent.market)
+                && owner.open.stream()
+                        .takeWhile(open -> open != parent)
+                        .noneMatch(open -> isSameProduct(open.market, parent.market));
+    }
+
+    private static boolean isSameProduct(Market market, Market scanned) {
+        return Margins.isScanned(market) && market.series.product().equals(scanned.series.product());
+    }
+
+    private long changeMicros(Client owner, Parent parent) {
+        return changeMicros(owner, parent.market, parent.side.sign() * parent.unbookedLots(owner));
+    }
+
+    private long changeMicros(Client owner, Market market, long addedLots) {
+        return margins.inBase(margins.byCurrency(owner, market, addedLots)) - margins.inBase(margins.byCurrency(owner));
+    }
+}
