@@ -28,6 +28,11 @@ public final class Converter {
             "json",
             JsonSyntax.INSTANCE);
 
+    /** By MultiLegReportingType. A log with both kinds has each trade twice. */
+    private static final Leaf LEG_FILL = new Leaf("442", "2");
+
+    private static final Leaf SPREAD_FILL = new Leaf("442", "3");
+
     private Converter() {}
 
     /**
@@ -61,9 +66,18 @@ public final class Converter {
         Set<String> messageIds = new HashSet<>();
         Set<Map<Field, String>> seen = new HashSet<>();
         List<Converted> all = new ArrayList<>();
+        boolean hasLegs = messages.stream().anyMatch(message -> message.leaves().contains(LEG_FILL));
         for (Leaf.Message message : messages) {
             try {
-                all.add(convert(message, format, overrides, now, messageIds, seen));
+                Converted converted = convert(message, format, overrides, now, messageIds, seen);
+                all.add(
+                        hasLegs && converted.text() != null && message.leaves().contains(SPREAD_FILL)
+                                ? new Converted(
+                                        message.type(),
+                                        null,
+                                        null,
+                                        List.of("a spread's fill is converted only as its legs"))
+                                : converted);
             } catch (ConversionException e) {
                 throw messages.size() == 1
                         ? e

@@ -37,8 +37,11 @@ final class FixSyntax implements Syntax {
         List<Leaf.Message> messages = new ArrayList<>();
         Matcher start = START.matcher(text);
         Matcher trailer = TRAILER.matcher(text);
-        for (int count = 1, from = 0; start.find(from); count++, from = trailer.end()) {
+        int count = 1;
+        int from = 0;
+        for (; start.find(from); count++, from = trailer.end()) {
             String place = "FIX message " + count;
+            checkGap(text.substring(from, start.start()), place);
             Type.require(trailer.find(start.start()), place + " has no CheckSum (10)");
             Type.require(
                     trailer.start() - start.start() <= MAX_CHARS,
@@ -55,7 +58,13 @@ final class FixSyntax implements Syntax {
                     place + " has a wrong CheckSum (10); its bytes give " + checkSum(body));
             read(place, body, messages);
         }
+        checkGap(text.substring(from), "FIX message " + count);
         return messages;
+    }
+
+    /** A log has other text between its messages, but a CheckSum there ends one that has lost its start. */
+    private static void checkGap(String text, String place) {
+        Type.require(!TRAILER.matcher(text).find(), place + " has no BeginString (8)");
     }
 
     private void read(String place, String body, List<Leaf.Message> messages) {

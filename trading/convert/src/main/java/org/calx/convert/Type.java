@@ -62,8 +62,10 @@ enum Type {
                 case CURRENCY -> checked(text, text.matches("[A-Z]{3}"), "is not a currency code");
                 case COUNTRY -> checked(text, text.matches("[A-Z]{2}"), "is not a country code");
                 case DATE -> year(LocalDate.parse(text).toString());
-                case TIME -> year(OffsetDateTime.parse(text).toInstant().toString());
-                case LOCAL_TIME -> year(DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(LocalDateTime.parse(text)));
+                case TIME ->
+                    year(OffsetDateTime.parse(isoTime(text)).toInstant().toString());
+                case LOCAL_TIME ->
+                    year(DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(LocalDateTime.parse(isoTime(text))));
                 case PRICE, UNSIGNED, POSITIVE -> number(text);
                 case CHARGES, SIDE, ORDER_TYPE, TIME_IN_FORCE ->
                     checked(text, words.contains(text), "is not one of " + words);
@@ -75,6 +77,11 @@ enum Type {
                             : "is not a time " + (this == TIME ? "with" : "without") + " an offset from UTC",
                     e);
         }
+    }
+
+    /** Databases put a space before the time, and some leave the colon out of the offset. */
+    private static String isoTime(String text) {
+        return text.replaceFirst("^(.{10}) ", "$1T").replaceFirst("([+-]\\d\\d)(\\d\\d)$", "$1:$2");
     }
 
     private String number(String text) {

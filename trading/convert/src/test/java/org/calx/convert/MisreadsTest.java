@@ -135,6 +135,25 @@ class MisreadsTest {
     }
 
     @Test
+    void aSpreadIsConfirmedOnceAndACutMessageIsNotSkipped() {
+        String spread = fix(FILL + "17=e1|150=F|442=3|");
+        String leg = fix(FILL + "17=e2|150=F|442=2|");
+        assertThat(all(spread + leg, "json")).map(each -> each.text() != null).containsExactly(false, true);
+        assertThat(one(spread, "json").text()).contains("e1");
+        assertThatThrownBy(() -> all(spread.substring(5) + leg, "json"))
+                .hasMessageContaining("message 1 has no BeginString");
+        assertThatThrownBy(() -> all(spread + leg.substring(5), "json"))
+                .hasMessageContaining("message 2 has no BeginString");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2026-12-03 10:00:00Z", "2026-12-03T18:00:00+0800", "2026-12-03 05:00:00-05:00"})
+    void aTimeIsReadAsDatabasesWriteIt(String time) {
+        assertThat(field("{\"type\": \"trade\", \"trade_time\": \"" + time + "\"}", "trade_time"))
+                .isEqualTo("2026-12-03T10:00:00Z");
+    }
+
+    @Test
     void aPaymentWithItsCancellationOrCoverIsRejected() {
         assertThatThrownBy(() -> all(mt103("") + mt(192, ":20:C|:21:A"), "iso20022"))
                 .hasMessageContaining("'mt192' is a cancellation");
