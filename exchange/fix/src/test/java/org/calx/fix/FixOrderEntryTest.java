@@ -9,6 +9,7 @@ import org.calx.api.client.OrderRequest;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.fix.message.FixVersion;
 import org.calx.model.ErrorTrade;
+import org.calx.model.PositionEffect;
 import org.calx.model.QuoteGroupLimits;
 import org.calx.model.RejectReason;
 import org.calx.model.Side;
@@ -122,6 +123,32 @@ class FixOrderEntryTest {
         assertThat(venue.events(ExchangeEvent.OrdersLinked.class))
                 .extracting(ExchangeEvent.OrdersLinked::linkedOrderId)
                 .contains(Long.valueOf(linked));
+    }
+
+    @Test
+    void noTermIsAcceptedAndIgnored() {
+        trader.order("to-limit", "54=1|38=1|40=K|44=2.4").expect("150=8");
+        String stop = "54=2|38=2|40=3|99=2.3|";
+        trader.order("stop", stop + "59=1").expect("150=0");
+        for (String changed : List.of("18=a", "44=2.2")) {
+            trader.send("G", "11=b|41=stop|60=NOW|" + stop + changed + "|" + SYMBOL)
+                    .expect("35=9|39=0");
+        }
+        trader.order("trail", stop + "18=a|211=0.21").expect("150=0");
+        trader.send("G", "11=c|41=trail|60=NOW|" + stop + "18=a|" + SYMBOL).expect("150=5|11=c");
+    }
+
+    @Test
+    void closingTodayStaysSoThroughAReplace() {
+        trader.order("open", "54=1|38=2|40=2|44=2.51|77=O").expect("150=0|77=O");
+        trader.expect("150=F|39=2");
+        String terms = "54=2|38=2|40=2|44=2.6|";
+        trader.order("gtc", terms + "59=1|77=T").expect("150=8");
+        trader.order("a", terms + "77=T").expect("150=0|77=C");
+        assertThat(venue.events(ExchangeEvent.PositionEffectSet.class).getLast().effect())
+                .isEqualTo(PositionEffect.CLOSE_TODAY);
+        trader.send("G", "11=b|41=a|60=NOW|" + terms + "77=O|" + SYMBOL).expect("35=9|39=0");
+        trader.send("G", "11=b|41=a|60=NOW|" + terms + "77=T|" + SYMBOL).expect("150=5|77=C");
     }
 
     @Test

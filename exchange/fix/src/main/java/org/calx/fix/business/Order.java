@@ -41,6 +41,10 @@ final class Order {
     long priceTicks;
     long triggerTicks = NO_PRICE;
     boolean isIfTouched;
+
+    /** Whether it is a trailing stop, or a stop of a release that did not keep this. */
+    boolean mayTrail;
+
     long displayLots;
     long expireNs;
 
@@ -106,6 +110,7 @@ final class Order {
         state.restore(new OrderState.Totals(
                 lots, tradedLots, costTicks, hasChain ? row.number() : 0, hasChain ? row.number() : 0, end));
         effect = row.hasMore() ? PositionEffect.of(row.integer()) : PositionEffect.NONE;
+        mayTrail = row.hasMore() ? row.flag() : triggerTicks != NO_PRICE;
     }
 
     private static List<String> texts(Row row) {
@@ -145,7 +150,7 @@ final class Order {
                         totals.end())
                 + row(ids().accepted())
                 + row(ids().later())
-                + Row.of(totals.bustedLots(), totals.restatedLots(), effect.ordinal());
+                + Row.of(totals.bustedLots(), totals.restatedLots(), effect.ordinal(), mayTrail);
     }
 
     void setTerms(OrderType orderType, TimeInForce validity, boolean postOnly) {

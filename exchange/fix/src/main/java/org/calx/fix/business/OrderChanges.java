@@ -36,6 +36,10 @@ final class OrderChanges implements Handler {
         if (verdict != Verdict.EXECUTE) {
             throw new Rejection(RejectReason.UNKNOWN_ORDER, verdict.text());
         }
+        Order namesake = desk.orders().byClOrdId(request.session(), body.text(Tag.ORIG_CL_ORD_ID, ""));
+        if (namesake != null && namesake != order && namesake.isOpen() && order.sessionId == namesake.sessionId) {
+            throw Rejection.invalid(Tag.ORIG_CL_ORD_ID, "names another order than OrderID (37)");
+        }
         if (request.type() != RequestType.CANCEL) {
             return replace(request, order);
         }
@@ -91,9 +95,18 @@ final class OrderChanges implements Handler {
         requireSame(Tag.MAX_FLOOR, terms.displayLots() == 0 || terms.displayLots() == order.displayLots);
         requireSame(Tag.EXEC_INST, !terms.isReduceOnly() || order.isReduceOnly);
         requireSame(
-                Tag.POSITION_EFFECT, terms.effect() != PositionEffect.CLOSE_TODAY || order.effect == terms.effect());
+                Tag.POSITION_EFFECT,
+                switch (terms.effect()) {
+                    // C is compared above, as reduce-only.
+                    case NONE, CLOSE -> true;
+                    case OPEN -> !order.effect.closes();
+
+                    case CLOSE_TODAY -> order.effect == PositionEffect.CLOSE_TODAY;
+                });
+        requireSame(Tag.EXEC_INST, !terms.trails() || order.mayTrail);
         requireSame(Tag.PEG_OFFSET_VALUE, !body.has(Tag.PEG_OFFSET_VALUE));
         requireSame(Tag.MIN_QTY, !body.has(Tag.MIN_QTY));
+        requireSame(Tag.PRICE, order.type != Order.MARKET || terms.priceTicks() == 0);
         long priceTicks = body.has(Tag.PRICE) && order.type != Order.MARKET
                 ? body.ticks(Tag.PRICE, instrument)
                 : order.priceTicks;

@@ -32,6 +32,7 @@ final class OrderEntries {
                     edit(e.orderId(), order -> {
                         order.setTrigger(e.triggerTicks(), e.takesProfit());
                         order.priceTicks = e.priceTicks();
+                        order.mayTrail = e.trailTicks() != 0;
                     });
                 case ExchangeEvent.OrderInstructed e
                 when e.pricing() == Pricing.MARKET_TO_LIMIT -> edit(e.orderId(), order -> order.type = 'K');

@@ -111,6 +111,10 @@ final class OrderTermsReader {
         return instructions.contains("6");
     }
 
+    boolean trails() {
+        return instructions.contains("a");
+    }
+
     boolean isReduceOnly() {
         return instructions.contains("E") || effect().closes();
     }
@@ -126,10 +130,11 @@ final class OrderTermsReader {
     }
 
     long priceTicks() {
-        if (type() == OrderType.MARKET && body.has(Tag.PRICE) && body.ticks(Tag.PRICE, instrument) != 0) {
+        boolean hasNoLimit = type() == OrderType.MARKET || "K".equals(ordType);
+        if (hasNoLimit && body.has(Tag.PRICE) && body.ticks(Tag.PRICE, instrument) != 0) {
             throw Rejection.invalid(Tag.PRICE, "must be left out of a market order");
         }
-        return type() == OrderType.MARKET || "K".equals(ordType) ? 0 : body.ticks(Tag.PRICE, instrument);
+        return hasNoLimit ? 0 : body.ticks(Tag.PRICE, instrument);
     }
 
     /** Day is FIX's default. A market order never rests, so for it day and GTC mean immediate or cancel. */
@@ -179,6 +184,9 @@ final class OrderTermsReader {
         int tag = body.has(Tag.DISPLAY_QTY) ? Tag.DISPLAY_QTY : Tag.MAX_FLOOR;
         if (body.has(tag) && body.whole(tag) < 1) {
             throw unsupported(tag, "at least 1: there are no hidden orders");
+        }
+        if (body.whole(Tag.MAX_FLOOR, body.whole(tag, 0)) != body.whole(tag, 0)) {
+            throw Rejection.invalid(Tag.MAX_FLOOR, "must equal DisplayQty (1138)");
         }
         return body.whole(tag, 0);
     }

@@ -91,6 +91,14 @@ public final class Dictionaries {
                     .filter(message -> custom.messages().contains(message.getAttribute("msgtype")))
                     .forEach(message -> addField(message, custom).setAttribute("required", "N"));
         }
+        children(section(document, "fields")).stream()
+                .filter(field -> field.getAttribute("number").equals(Integer.toString(Tag.POSITION_EFFECT)))
+                .forEach(field -> {
+                    Element value = document.createElement("value");
+                    value.setAttribute("enum", "T");
+                    value.setAttribute("description", "CLOSE_TODAY");
+                    field.appendChild(value);
+                });
         return document;
     }
 

@@ -246,7 +246,13 @@ final class OrderEntry implements AutoCloseable {
 
     private void execute(Fields request, Verdict.Change change, Blotter.Order order) throws IOException {
         blotter.note(order, change.isCancel() ? Blotter.Step.CANCEL : Blotter.Step.REPLACE, change.clOrdId());
-        BrokerException why = attempt(() -> change.isCancel() ? cancel(request, order) : replace(request, order));
+        BrokerException why = attempt(() -> {
+            Blotter.Order other = blotter.byName(change.origClOrdId());
+            OrderTerms.require(
+                    other == null || other == order || !other.state.isOpen(),
+                    Tag.ORIG_CL_ORD_ID + " names another order than " + Tag.ORDER_ID);
+            return change.isCancel() ? cancel(request, order) : replace(request, order);
+        });
         if (why != null) {
             blotter.note(order, Blotter.Step.REJECT, change.clOrdId());
         }

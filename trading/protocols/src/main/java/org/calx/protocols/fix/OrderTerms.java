@@ -29,6 +29,7 @@ final class OrderTerms {
             Set.of(21, 58, 60, 107, 447, 448, 452, 453, 523, 526, 528, 581, 582, 586, 802, 803);
 
     private static final int POSITION_EFFECT = 77;
+    private static final String EFFECT = "position_effect";
     private static final String TIME_IN_FORCE = "time_in_force";
 
     private static final Map<String, String> LIVES = Map.of("0", "day", "1", "gtc", "3", "ioc");
@@ -73,8 +74,13 @@ final class OrderTerms {
         parameters.remove(TIME_IN_FORCE, "gtc");
         String effect = message.text(POSITION_EFFECT);
         require(Set.of("", "O", "C").contains(effect), "tag " + POSITION_EFFECT + " must be O or C");
+        require(
+                effect.isEmpty()
+                        || !parameters.containsKey(EFFECT)
+                        || "C".equals(effect) == "close".equals(parameters.get(EFFECT)),
+                "tag " + POSITION_EFFECT + " contradicts " + EFFECT);
         if ("C".equals(effect)) {
-            parameters.put("position_effect", "close");
+            parameters.put(EFFECT, "close");
         }
     }
 
@@ -129,6 +135,10 @@ final class OrderTerms {
         Map<String, String> before =
                 new TreeMap<>(submitted.map(OrderRequest::parameters).orElse(given));
         before.putIfAbsent(TIME_IN_FORCE, "gtc");
+        if ("O".equals(message.text(POSITION_EFFECT))) {
+            given.putIfAbsent(EFFECT, "any");
+            before.putIfAbsent(EFFECT, "any");
+        }
         require(
                 terms.side() == order.side()
                         && terms.instrument().equals(order.instrument())

@@ -232,6 +232,12 @@ final class FixVenue implements VenuePort, FixAdapter.Listener {
             FixFills.correct(log, id, message, listener);
             return;
         }
+        if (id != 0 && rejectsRequest(id, message)) {
+            if (cuts.get(id) instanceof Cut cut && cut.id().equals(message.clientId())) {
+                cancel(cut.order());
+            }
+            return;
+        }
         boolean isStatus = message.event() == OrderReport.Event.STATUS;
         boolean saysNothing = isStatus
                 ? message.isRejected() && (message.cause() == OrderReport.Cause.UNKNOWN_ORDER || !message.hasVenueId())
@@ -242,6 +248,13 @@ final class FixVenue implements VenuePort, FixAdapter.Listener {
         if (isStatus && reconciliation != null) {
             reconciliation.onStatus(message, report, nowNs);
         }
+    }
+
+    /** Some venues reject a cancel or a replace with an ExecutionReport, whose order still rests. */
+    private boolean rejectsRequest(long id, OrderReport message) {
+        return message.event() == OrderReport.Event.REJECTED
+                && !message.clientId().equals(names.of(id))
+                && !message.clientId().equals(log.venueId(id));
     }
 
     private ChildReport record(long id, OrderReport message) {

@@ -17,6 +17,7 @@ final class FixClient implements AutoCloseable {
     private static final DataDictionary DICTIONARY = dictionary();
 
     int sequence;
+    String lastOrderId;
     private final Socket socket;
     private final String target;
 
@@ -53,7 +54,9 @@ final class FixClient implements AutoCloseable {
 
     String next() throws Exception {
         String text = Frames.read(new DataInputStream(socket.getInputStream()), 1 << 16);
-        DICTIONARY.validate(new Message(text, DICTIONARY, true));
+        Message message = new Message(text, DICTIONARY, true);
+        DICTIONARY.validate(message);
+        lastOrderId = message.getOptionalString(37).orElse(lastOrderId);
         return text.replace('\u0001', '|');
     }
 

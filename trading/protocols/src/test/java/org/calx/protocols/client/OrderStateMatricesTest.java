@@ -98,6 +98,7 @@ class OrderStateMatricesTest {
     private static void send(FixClient client, String type, List<Integer> columns, List<String> words)
             throws IOException {
         Map<Integer, String> fields = fields(columns, words);
+        fields.replace(37, "$", client.lastOrderId);
         fields.putIfAbsent(55, SmallVenue.SYMBOL);
         fields.putIfAbsent(54, "1");
         if (!"H".equals(type)) {

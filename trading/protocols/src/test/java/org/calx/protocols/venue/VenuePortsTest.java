@@ -29,6 +29,8 @@ import org.calx.broker.venue.VenueFill;
 import org.calx.broker.venue.VenueListener;
 import org.calx.broker.venue.VenuePort;
 import org.calx.broker.venue.VenueState;
+import org.calx.connect.fix.Fields;
+import org.calx.connect.internal.fix.OrderReport;
 import org.calx.model.Side;
 import org.calx.protocols.client.BrokerRig;
 import org.calx.testkit.process.Poll;
@@ -244,6 +246,21 @@ class VenuePortsTest implements VenueListener {
         until("both have ended", () -> has(1, Status.DONE) && has(2, Status.DONE) && fills.size() == 2);
         assertThat(List.of(reports.get(1L).filledLots(), reports.get(2L).filledLots()))
                 .containsExactly(6L, 3L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = "fix44")
+    void anExecutionReportThatRejectsACancelLeavesItsOrder(String type) throws IOException {
+        open(type);
+        buy(1, 10, 2_500_000, ChildOrder.Type.LIMIT);
+        until("it rests", () -> has(1, Status.WORKING));
+        for (String id : List.of("b-1.cancel", "b-1")) {
+            assertThat(has(1, Status.WORKING)).isTrue();
+            ((FixVenue) port)
+                    .onReport(
+                            new OrderReport(Fields.of(("35=8|150=8|39=8|14=0|11=" + id + "|").replace('|', '\u0001'))));
+        }
+        assertThat(has(1, Status.REJECTED)).isTrue();
     }
 
     @ParameterizedTest
