@@ -193,7 +193,7 @@ final class RiskService implements Service {
                             "margin cannot follow the models before protocol version 12; upgrade it, then run calx operate apply"));
         }
         changes.all(Change.State.PROPOSED).stream()
-                .filter(change -> change.kind() == Change.Kind.SCAN_RANGE)
+                .filter(change -> change.kind() == Change.Kind.SCAN_RANGE && isHeld(change.subject()))
                 .forEach(change -> problems.add(new Problem(
                         Problem.Kind.DECISION_NEEDED,
                         "the scan range of %s should rise to %s; see calx operate risk show, then approve or reject %d"
@@ -208,6 +208,12 @@ final class RiskService implements Service {
                                         Figures.money(part.unpaidMicros()),
                                         part.currency()))));
         return problems;
+    }
+
+    /** Too little margin on a product that nobody holds puts nothing at risk yet. */
+    private boolean isHeld(String productCode) {
+        return venue.listings().live().stream()
+                .anyMatch(each -> each.product.spec.code().equals(productCode) && each.openInterestLots() > 0);
     }
 
     @Override

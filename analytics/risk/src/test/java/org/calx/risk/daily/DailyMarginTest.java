@@ -138,6 +138,19 @@ class DailyMarginTest {
     }
 
     @Test
+    void aProposalIsAProblemOnlyOnceTheProductIsHeld() throws IOException {
+        open("", 100_000, 100_000);
+        venue.endDay("2.00");
+        venue.endDay("2.60");
+        assertThat(venue.report().path("proposals")).hasSize(1);
+        assertThat(venue.problems()).isEmpty();
+
+        venue.trade(1, 2, 10);
+        venue.settleDown();
+        assertThat(venue.problems()).containsExactly(Problem.Kind.DECISION_NEEDED);
+    }
+
+    @Test
     void aRejectedRiseIsNotAskedAgainTheNextDay() throws IOException {
         open("", 100_000, 100_000);
         venue.trade(1, 2, 10);
