@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -14,6 +15,9 @@ import tools.jackson.databind.JsonNode;
 /** Sources that gather the offers of many providers. */
 final class Catalogues {
     private static final Map<String, String> PROVIDER_NAMES = Map.of("oci", "oracle", "lambdalabs", "lambda");
+
+    /** These only hide an offer from old versions of dstack. Other flags mark duplicates and special terms, such as calendar reservations. */
+    private static final Set<String> ORDINARY_FLAGS = Set.of("", "gcp-a4", "gcp-g4", "lambda-arm", "oci-spot");
 
     private Catalogues() {}
 
@@ -54,10 +58,9 @@ final class Catalogues {
     }
 
     private static void gpuhuntRow(UnaryOperator<String> row, String day, String provider, Batch batch) {
-        // Its own client hides flagged offers too, which are special kinds such as calendar reservations.
         if ("0".equals(row.apply("gpu_count"))
                 || "google".equals(row.apply("gpu_vendor"))
-                || !row.apply("flags").isEmpty()) {
+                || !ORDINARY_FLAGS.containsAll(List.of(row.apply("flags").split(" ")))) {
             return;
         }
         String model = row.apply("gpu_name");

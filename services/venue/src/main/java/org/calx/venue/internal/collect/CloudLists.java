@@ -3,7 +3,11 @@ package org.calx.venue.internal.collect;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.time.LocalDate;
+import java.time.OffsetDateTime;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -50,16 +54,36 @@ final class CloudLists {
     /** The Retail Prices API: pages of 1,000 items, each with a link to the next. */
     static void azure(Answers answers, String url, Batch batch) {
         String first = url + (url.contains("?") ? "&" : "?") + "$filter=" + Answers.encode(AZURE_FILTER);
+        Map<List<String>, JsonNode> newest = new LinkedHashMap<>();
         answers.pages(first, "NextPageLink", page -> {
             for (JsonNode item : Answers.list(page, "Items")) {
-                Instance instance = INSTANCES.get(Answers.cell(item, "armSkuName"));
-                if (instance != null && isLinuxByTheHour(item)) {
-                    String term = Answers.cell(item, "meterName").contains("Spot") ? "spot" : "on-demand";
-                    String region = Answers.cell(item, "armRegionName");
-                    batch.offer(offer("azure", region, instance, term, Answers.cell(item, "retailPrice")));
+                String sku = Answers.cell(item, "armSkuName");
+                // Around a change of price, a meter is listed with both.
+                if (INSTANCES.containsKey(sku)
+                        && isLinuxByTheHour(item)
+                        && !start(item).isAfter(batch.today())) {
+                    newest.merge(
+                            List.of(sku, Answers.cell(item, "armRegionName"), term(item)),
+                            item,
+                            (one, other) -> start(other).isAfter(start(one)) ? other : one);
                 }
             }
         });
+        newest.values()
+                .forEach(item -> batch.offer(offer(
+                        "azure",
+                        Answers.cell(item, "armRegionName"),
+                        INSTANCES.get(Answers.cell(item, "armSkuName")),
+                        term(item),
+                        Answers.cell(item, "retailPrice"))));
+    }
+
+    private static LocalDate start(JsonNode item) {
+        return OffsetDateTime.parse(Answers.cell(item, "effectiveStartDate")).toLocalDate();
+    }
+
+    private static String term(JsonNode item) {
+        return Answers.cell(item, "meterName").contains("Spot") ? "spot" : "on-demand";
     }
 
     private static boolean isLinuxByTheHour(JsonNode item) {

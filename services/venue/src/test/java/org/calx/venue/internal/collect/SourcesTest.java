@@ -96,6 +96,20 @@ class SourcesTest extends CollectorCase {
         }
     }
 
+    @Test
+    void azuresPriceInForceCountsWhenAMeterIsListedWithOthers() throws IOException {
+        server.serve(
+                "/prices",
+                azurePage(
+                        null,
+                        azure("Series", "Meter", 96).replace("2026-07-01", "2026-09-01"),
+                        azure("Series", "Meter", 88).replace("2026-07-01", "2026-08-01"),
+                        azure("Series", "Meter", 80)));
+
+        assertThat(offers(collect("source = azure, url = \"@/prices\"")))
+                .containsExactly("azure EASTUS H100 8 on-demand 11");
+    }
+
     private static String azurePage(String next, String... items) {
         return "{\"Items\":%s,\"NextPageLink\":%s}".formatted(List.of(items), next == null ? null : '"' + next + '"');
     }
@@ -103,7 +117,7 @@ class SourcesTest extends CollectorCase {
     private static String azure(String product, String meter, double price) {
         return """
                 {"currencyCode":"USD","retailPrice":%s,"armRegionName":"eastus","meterName":"%s","productName":"%s",
-                 "unitOfMeasure":"1 Hour","type":"Consumption","armSkuName":"Standard_ND96isr_H100_v5"}""".formatted(price, meter, product);
+                 "effectiveStartDate":"2026-07-01T00:00:00Z","unitOfMeasure":"1 Hour","type":"Consumption","armSkuName":"Standard_ND96isr_H100_v5"}""".formatted(price, meter, product);
     }
 
     @Test
@@ -131,7 +145,8 @@ class SourcesTest extends CollectorCase {
                     gpu_8x_h100_sxm5,us-east-1,24.0,208,1800.0,8,H100,80.0,False,,nvidia,,x86,{}
                     gpu_1x_h100_pcie,us-east-1,2.49,26,200.0,1,H100,80.0,True,,nvidia,,x86,{}
                     gpu_1x_a100_sxm4,us-east-1,1.29,30,200.0,1,A100,40.0,False,,nvidia,,x86,{}
-                    gpu_1x_gh200,us-east-1,1.49,64,432.0,1,GH200,96.0,False,,nvidia,lambda-arm,arm,{}
+                    a4-highgpu-8g,us-east-1,40.0,224,3968.0,8,B200,180.0,True,,nvidia,gcp-a4,x86,{}
+                    a4-highgpu-8g,us-east-1,90.0,224,3968.0,8,B200,180.0,False,,nvidia,gcp-dws-calendar-mode gcp-a4,x86,{}
                     cpu_4x,us-east-1,0.2,4,16.0,0,,,False,,,,x86,{}
                     """).getBytes(StandardCharsets.UTF_8));
         }
@@ -146,7 +161,8 @@ class SourcesTest extends CollectorCase {
                 .containsExactly(
                         "lambda US-EAST-1 H100 8 on-demand 3",
                         "lambda US-EAST-1 H100PCIE 1 spot 2.49",
-                        "lambda US-EAST-1 A100SXM40 1 on-demand 1.29");
+                        "lambda US-EAST-1 A100SXM40 1 on-demand 1.29",
+                        "lambda US-EAST-1 B200 8 spot 5");
         server.serve("/lambdalabs/20260809-17/catalog.zip", 200, Arrays.copyOf(zip.toByteArray(), 100));
         assertFails(keys, "catalog.zip is damaged");
     }
