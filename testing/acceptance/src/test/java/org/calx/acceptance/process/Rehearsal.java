@@ -105,7 +105,7 @@ final class Rehearsal implements AutoCloseable {
     /** The buyer takes the seller's offer at the mark, inside the house maker's quotes. */
     private void cross(String instrument, int lots) {
         String ticker = "public/ticker?instrument_name=" + instrument;
-        Poll.until(
+        Poll.slowlyUntil(
                 instrument + " is listed",
                 () -> customers.getFirst().call(ticker).has("result"));
         BigDecimal price = customers
@@ -115,7 +115,7 @@ final class Rehearsal implements AutoCloseable {
                 .decimalValue()
                 .setScale(2, RoundingMode.HALF_UP);
         String order = "?instrument_name=" + instrument + "&price=" + price + "&amount=" + lots;
-        Poll.until(
+        Poll.slowlyUntil(
                 "the offer is accepted",
                 () -> customers.get(1).call("private/sell" + order).has("result"));
         customers.getFirst().result("private/buy" + order);
@@ -126,11 +126,12 @@ final class Rehearsal implements AutoCloseable {
         LocalDate date = dates.get(day);
         sources.setSouthDead(isSourceDead);
         operate("clock", "--set", date + "T20:30:00Z", "--hold");
-        Poll.until("the fixing of " + date, () -> fixings().containsKey(date));
-        Poll.until(
+        Poll.slowlyUntil("the fixing of " + date, () -> fixings().containsKey(date));
+        Poll.slowlyUntil(
                 "the dead source is reported, and only that",
                 () -> status("index").contains("collector south has no prices") == isSourceDead);
-        Poll.until("the third customer has traded with the house maker", () -> trades(day % 2 == 0 ? "buy" : "sell"));
+        Poll.slowlyUntil(
+                "the third customer has traded with the house maker", () -> trades(day % 2 == 0 ? "buy" : "sell"));
         margins.add(customers
                 .getFirst()
                 .result("private/get_account_summary?currency=USD")
@@ -138,9 +139,10 @@ final class Rehearsal implements AutoCloseable {
                 .decimalValue());
 
         operate("clock", "--set", date + "T21:05:00Z", "--hold");
-        Poll.until("the risk run of " + date, () -> date.toString()
+        Poll.slowlyUntil("the risk run of " + date, () -> date.toString()
                 .equals(h100().path("date").asString()));
-        Poll.until("the statements of " + date, () -> Files.exists(folder.resolve("statements/" + date + "/1.csv")));
+        Poll.slowlyUntil(
+                "the statements of " + date, () -> Files.exists(folder.resolve("statements/" + date + "/1.csv")));
         for (JsonNode proposal : report().path("proposals")) {
             System.out.println(
                     operate("risk", "approve", proposal.path("change_id").asLong()));
@@ -186,9 +188,11 @@ final class Rehearsal implements AutoCloseable {
                 .as("the dates before the shock")
                 .isBetween(1, 2);
 
-        Poll.until("the fund covers two", () -> usdFund().path("covers_two").asBoolean());
+        Poll.slowlyUntil(
+                "the fund covers two", () -> usdFund().path("covers_two").asBoolean());
         assertThat(usdFund().path("uncovered").asDouble()).isGreaterThan(10_000);
-        Poll.until("calx status finds nothing", () -> Calx.run("status", folder).exitCode() == 0);
+        Poll.slowlyUntil(
+                "calx status finds nothing", () -> Calx.run("status", folder).exitCode() == 0);
     }
 
     private Map<LocalDate, Double> fixings() {

@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -21,9 +22,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A venue runs itself through a price shock, a dead source and an expiry. */
+/** A venue runs itself through a price shock, a dead source and an expiry, and in the long form through an upgrade. */
 class RehearsalTest {
     private static final long MEGABYTE = 1 << 20;
+    private static final Duration UPGRADE_TIMEOUT = Duration.ofMinutes(15);
 
     @TempDir
     Path temp;
@@ -79,9 +81,15 @@ class RehearsalTest {
     }
 
     private String upgrade(Rehearsal rehearsal) {
-        up.terminate();
-        assertThat(up.exitCode()).isZero();
-        return start(rehearsal);
+        String backup = temp.resolve("before.zip").toString();
+        try (Running upgrade = Launcher.start("upgrade", rehearsal.folder.toString(), "--backup", backup, "--force")) {
+            assertThat(upgrade.exitCode(UPGRADE_TIMEOUT))
+                    .as("%s", upgrade.errors())
+                    .isZero();
+            assertThat(String.join("\n", upgrade.output()))
+                    .containsSubsequence("checked a copy", "migrated the stores", "risk", "is the newest");
+        }
+        return up.awaitLine("listening ");
     }
 
     private static long diskBytes(Path folder) {
