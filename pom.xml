@@ -75,7 +75,8 @@
     <helidon.version>4.3.1</helidon.version>
     <jackson.version>3.2.4</jackson.version>
     <cel.version>0.6.0</cel.version>
-    <quickfixj.version>2.3.2</quickfixj.version>
+    <quickfixj.version>2.3.1</quickfixj.version>
+    <!-- QuickFIX/J 2.3.1 is built for MINA 2.1, and later versions for 2.2, whose TLS classes differ. -->
     <mina.version>2.1.15</mina.version>
     <lz4.version>1.16.0</lz4.version>
     <protobuf.version>4.33.2</protobuf.version>
