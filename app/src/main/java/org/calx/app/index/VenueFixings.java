@@ -78,6 +78,7 @@ final class VenueFixings implements AutoCloseable {
                         settings.prices(),
                         archives,
                         settings.calendar(),
+                        settings.terms().benchmarks().printZone(),
                         settings.isCollecting()),
                 runtime.venue(),
                 System.out::println);

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import org.calx.api.client.SigningKey;
 import org.calx.app.config.ConfigFile;
@@ -61,6 +62,7 @@ class CollectorSectionsTest {
                 venue.folder.prices(),
                 temp.resolve("archive"),
                 calendar,
+                ZoneOffset.UTC,
                 true);
         FixingPublisher fixings =
                 new FixingPublisher(index, venue.folder.prices(), calendar, client.client(), client.venue(), _ -> {});

@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -40,7 +40,7 @@ public final class AnswerArchive {
     /** @param sha256 of the body as it arrived; null if none did @param fault why none did */
     record Entry(String url, int status, String sha256, String fault) {}
 
-    /** @param time the venue's @param day that was asked for @param problem null if the rows were stored */
+    /** @param time the venue's, in the zone whose clock makes a day final @param day that was asked for @param problem null if the rows were stored */
     record Receipt(
             String time, String day, String settings, String licence, List<Entry> answers, int rows, String problem) {}
 
@@ -51,7 +51,7 @@ public final class AnswerArchive {
     }
 
     /** Collects a day, and keeps its answers and its receipt whatever the outcome. */
-    Batch collect(CollectorSettings settings, Fetcher source, LocalDate day, Instant now) throws IOException {
+    Batch collect(CollectorSettings settings, Fetcher source, LocalDate day, ZonedDateTime now) throws IOException {
         List<Entry> entries = new ArrayList<>();
         byte[] config = settings.configText().getBytes(StandardCharsets.UTF_8);
         String settingsName = sha256(config) + ".conf";
@@ -127,7 +127,7 @@ public final class AnswerArchive {
                 CollectorSettings settings = CollectorSettings.readAll(ConfigFile.readWithAnyKeys(config), "collectors")
                         .getFirst();
                 Batch batch = Batch.collect(settings, url -> archived(receipt, url), LocalDate.parse(receipt.day()));
-                new CollectedFiles(prices, settings).merge(batch.lines(), Instant.parse(receipt.time()));
+                new CollectedFiles(prices, settings).merge(batch.lines(), ZonedDateTime.parse(receipt.time()));
                 count++;
             }
         }

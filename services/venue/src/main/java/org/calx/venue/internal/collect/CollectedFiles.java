@@ -3,8 +3,8 @@ package org.calx.venue.internal.collect;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -43,7 +43,7 @@ final class CollectedFiles {
      * Stores lines. They replace those of the same day, provider and region until the day is final; after that only a missing day is added,
      * so that a source cannot restate history.
      */
-    void merge(List<String> lines, Instant now) throws IOException {
+    void merge(List<String> lines, ZonedDateTime now) throws IOException {
         Map<String, List<String>> months =
                 lines.stream().collect(Collectors.groupingBy(line -> line.substring(0, MONTH_LENGTH)));
         for (Map.Entry<String, List<String>> month : months.entrySet()) {
@@ -51,7 +51,8 @@ final class CollectedFiles {
             List<String> before = read(file);
             Set<LocalDate> closed = before.stream()
                     .map(CollectedFiles::day)
-                    .filter(day -> PrintState.at(day, now).equals(Optional.of(PrintState.FINAL)))
+                    .filter(day ->
+                            PrintState.at(day, now.toInstant(), now.getZone()).equals(Optional.of(PrintState.FINAL)))
                     .collect(Collectors.toSet());
             List<String> added = month.getValue().stream()
                     .filter(line -> !closed.contains(day(line)))

@@ -6,6 +6,7 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,6 +51,7 @@ public final class CollectingPublisher implements Service, AutoCloseable {
             Path prices,
             Path archives,
             VenueCalendar calendar,
+            ZoneId printZone,
             boolean isCollecting) {}
 
     /** @param venue is fed by the publisher's client */
@@ -58,7 +60,8 @@ public final class CollectingPublisher implements Service, AutoCloseable {
         Predicate<LocalDate> isBusinessDate =
                 day -> setup.calendar().markets().values().stream().anyMatch(market -> market.isBusinessDate(day));
         collectors = setup.collectors().stream()
-                .map(settings -> new Collector(settings, setup.prices(), setup.archives(), isBusinessDate, log))
+                .map(settings -> new Collector(
+                        settings, setup.printZone(), setup.prices(), setup.archives(), isBusinessDate, log))
                 .toList();
         isCollecting = setup.isCollecting();
         clock = new VenueTime(venue);

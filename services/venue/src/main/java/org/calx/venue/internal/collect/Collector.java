@@ -5,6 +5,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -28,6 +30,7 @@ final class Collector {
     private record State(LocalDate newestDay, Instant attempt, String fault, Instant next) {}
 
     private final CollectorSettings settings;
+    private final ZoneId zone;
     private final CollectedFiles files;
     private final AnswerArchive archive;
     private final Predicate<LocalDate> isBusinessDate;
@@ -35,13 +38,16 @@ final class Collector {
     private volatile State state = new State(null, null, null, Instant.MIN);
     private Duration retry = FIRST_RETRY;
 
+    /** @param printZone the clock by which the index prints; power has no print, and keeps UTC */
     Collector(
             CollectorSettings settings,
+            ZoneId printZone,
             Path prices,
             Path archives,
             Predicate<LocalDate> isBusinessDate,
             Consumer<String> log) {
         this.settings = settings;
+        zone = settings.prices == Prices.POWER ? ZoneOffset.UTC : printZone;
         this.isBusinessDate = isBusinessDate;
         this.log = log;
         files = new CollectedFiles(prices, settings);
@@ -61,7 +67,7 @@ final class Collector {
     }
 
     void collect(Fetcher fetcher, Instant now) {
-        LocalDate today = LocalDate.ofInstant(now, ZoneOffset.UTC);
+        LocalDate today = LocalDate.ofInstant(now, zone);
         LocalDate newest = state.newestDay();
         String fault = null;
         try {
@@ -95,8 +101,8 @@ final class Collector {
     /** @return what went wrong; null if nothing did */
     private String collectDay(Fetcher fetcher, LocalDate day, Instant now) throws IOException {
         try {
-            Batch batch = archive.collect(settings, fetcher, day, now);
-            files.merge(batch.lines(), now);
+            Batch batch = archive.collect(settings, fetcher, day, now.atZone(zone));
+            files.merge(batch.lines(), now.atZone(zone));
             return batch.warnings().isEmpty() ? null : String.join("; ", batch.warnings());
         } catch (SourceException e) {
             return e.getMessage();
@@ -115,9 +121,7 @@ final class Collector {
                 .min(Comparator.naturalOrder())
                 .orElseThrow();
         // One more attempt at the time of the alert, so that it never rests on an old one.
-        Instant alert = LocalDate.ofInstant(now, ZoneOffset.UTC)
-                .atTime(settings.alertAt)
-                .toInstant(ZoneOffset.UTC);
+        Instant alert = now.atZone(zone).with(settings.alertAt).toInstant();
         return Stream.of(regular, again, alert)
                 .filter(now::isBefore)
                 .min(Comparator.naturalOrder())
@@ -143,8 +147,9 @@ final class Collector {
         if (last.attempt() == null) {
             return Optional.empty();
         }
-        Instant sinceAlert = last.attempt().minusSeconds(settings.alertAt.toSecondOfDay());
-        LocalDate expected = expectedDay(LocalDate.ofInstant(sinceAlert, ZoneOffset.UTC));
+        LocalDate expected = expectedDay(LocalDateTime.ofInstant(last.attempt(), zone)
+                .minusSeconds(settings.alertAt.toSecondOfDay())
+                .toLocalDate());
         if (last.newestDay() != null && !last.newestDay().isBefore(expected)) {
             return Optional.empty();
         }

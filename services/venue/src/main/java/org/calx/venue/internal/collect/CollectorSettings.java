@@ -71,7 +71,7 @@ public final class CollectorSettings {
         refuseUnknownKeys();
         url = address();
         every = file.duration(key("every"), Duration.ofMinutes(10), Duration.ofDays(1), Duration.ofHours(6));
-        alertAt = parsed("alert-at", "16:00", LocalTime::parse, "a time in UTC such as \"16:00\"");
+        alertAt = parsed("alert-at", "16:00", LocalTime::parse, "a time such as \"16:00\"");
         lagDays = file.whole(key("lag-days"), 0, MAX_LAG_DAYS, 0);
         timeZone = parsed("time-zone", PowerIndex.MARKET_TIME.getId(), ZoneId::of, "a zone such as Europe/Paris");
         minutes = file.whole(key("minutes"), 1, HOUR_MINUTES, HOUR_MINUTES);

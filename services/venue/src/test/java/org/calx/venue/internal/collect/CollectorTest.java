@@ -10,6 +10,8 @@ import java.nio.file.StandardCopyOption;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -22,8 +24,13 @@ class CollectorTest extends CollectorCase {
     private Collector collector;
 
     private void start(String keys) throws IOException {
+        start(keys, ZoneOffset.UTC);
+    }
+
+    private void start(String keys, ZoneId printZone) throws IOException {
         collector = new Collector(
                 settings(keys),
+                printZone,
                 temp.resolve("prices"),
                 temp.resolve("archive"),
                 day -> day.getDayOfWeek().compareTo(DayOfWeek.SATURDAY) < 0,
@@ -69,6 +76,23 @@ class CollectorTest extends CollectorCase {
         serve("/latest", "10,one,H100,2");
         at("10T17:00");
         assertThat(collector.silence()).isEmpty();
+    }
+
+    /** Shanghai prints at 12:00 UTC. */
+    @Test
+    void theAlertAndTheEndOfCorrectionsFollowTheClockOfThePrint() throws IOException {
+        start(DAILY + "url = \"@/latest\"", ZoneId.of("Asia/Shanghai"));
+        serve("/latest", "10,one,H100,2");
+        at("11T07:59");
+        assertThat(collector.silence()).isEmpty();
+        at("11T08:00");
+        assertThat(collector.silence()).isPresent();
+
+        serve("/latest", "10,one,H100,7");
+        at("11T12:00");
+        assertThat(stored("prices")).containsExactly("10 one 2");
+        AnswerArchive.rebuild(temp.resolve("archive"), temp.resolve("again"), _ -> {});
+        assertThat(stored("again")).containsExactly("10 one 2");
     }
 
     @Test
