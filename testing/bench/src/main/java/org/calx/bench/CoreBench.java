@@ -164,6 +164,7 @@ final class CoreBench implements Callable<Integer> {
         return new JsonLine()
                 .put("median", rounded(median))
                 .put("commandsPerSecond", Math.round(1e9 / median))
+                .put("commandsPerCpuSecond", Math.round(1e9 / MatchingSummary.median(measured.cpuNsPerCommand)))
                 .put("min", rounded(min(measured.nsPerCommand)))
                 .put("cpuMedian", rounded(MatchingSummary.median(measured.cpuNsPerCommand)))
                 .put("cpuMin", rounded(min(measured.cpuNsPerCommand)))
@@ -182,7 +183,8 @@ final class CoreBench implements Callable<Integer> {
                 .put("margin", isPercentMargin ? "percent" : "portfolio")
                 .put("unit", "ns/command")
                 .put("ours", ours(measured));
-        peer.tell(line, MatchingSummary.median(measured.nsPerCommand));
+        peer.tell(
+                line, MatchingSummary.median(measured.nsPerCommand), MatchingSummary.median(measured.cpuNsPerCommand));
         return line.put("bytesPerCommand", rounded(measured.bytesPerCommand))
                 .put("tradesPerCommand", rounded((double) venue.events().trades() / answered))
                 .put("eventsPerCommand", rounded((double) venue.events().events() / answered))

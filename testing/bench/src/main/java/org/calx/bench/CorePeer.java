@@ -80,7 +80,7 @@ final class CorePeer implements AutoCloseable {
     }
 
     /** Adds what it took to a line. */
-    void tell(JsonLine line, double oursNs) {
+    void tell(JsonLine line, double oursNs, double oursCpuNs) {
         line.put("peer", name);
         if (turns.isEmpty()) {
             line.put("peerValue", Double.NaN).put("ratio", Double.NaN);
@@ -91,6 +91,9 @@ final class CorePeer implements AutoCloseable {
                 .sorted()
                 .toArray();
         double median = MatchingSummary.median(ns);
+        double cpuNs = MatchingSummary.median(turns.stream()
+                .mapToDouble(turn -> (double) turn.cpuNs() / commands)
+                .toArray());
         PipelinePeer.Turn last = turns.getLast();
         line.put(
                         "peerValue",
@@ -99,9 +102,11 @@ final class CorePeer implements AutoCloseable {
                                 .put("min", rounded(ns[0]))
                                 .put("max", rounded(ns[ns.length - 1]))
                                 .put("commandsPerSecond", Math.round(1e9 / median))
+                                .put("commandsPerCpuSecond", Math.round(1e9 / cpuNs))
                                 .put("tradesPerCommand", rounded((double) last.trades() / commands))
                                 .put("refusedPercent", rounded(100.0 * last.refusals() / commands)))
-                .put("ratio", rounded(oursNs / median));
+                .put("ratio", rounded(oursNs / median))
+                .put("cpuRatio", rounded(oursCpuNs / cpuNs));
     }
 
     private static double rounded(double value) {

@@ -22,6 +22,8 @@ import picocli.CommandLine.Parameters;
 final class FootprintBench implements Callable<Integer> {
     private static final int COMMAND_RUNS = 7;
     private static final int ORDERS_PER_SECOND = 1_000;
+    private static final int COLD_ORDERS_PER_SECOND = 2_000;
+    private static final Duration COLD_LOAD = Duration.ofSeconds(10);
     private static final Duration SETTLE = Duration.ofSeconds(15);
     private static final Duration WARM_UP = Duration.ofSeconds(8);
     private static final Duration LOAD = Duration.ofSeconds(15);
@@ -53,7 +55,7 @@ final class FootprintBench implements Callable<Integer> {
             result.put("depositSeconds", medianSeconds(COMMAND_RUNS, venue::deposit));
             result.put("fileCommandSeconds", medianSeconds(COMMAND_RUNS, _ -> venue.priceFile()));
             measureIdle(venue, result);
-            // A gateway rejects the full rate until its code is compiled.
+            // The release 7a3eb145, which --launcher may name, rejects the full rate until its code is compiled.
             for (int share : new int[] {10, 4, 2}) {
                 venue.load(ORDERS_PER_SECOND / share, WARM_UP, Duration.ZERO);
             }
@@ -62,11 +64,22 @@ final class FootprintBench implements Callable<Integer> {
                     .put("orderP99Micros", latenciesNs.getValueAtPercentile(99) / 1_000)
                     .put("memoryAfterLoadMiB", venue.memoryBytes() >> 20)
                     .put("orderAfterQuietMicros", venue.orderAfter(Duration.ofSeconds(quietSeconds)) / 1_000);
+            measureColdStart(venue, result);
         } finally {
             IoUtil.delete(temp.toFile(), true);
             System.out.println(result);
         }
         return 0;
+    }
+
+    private static void measureColdStart(Footprint venue, JsonLine result) throws IOException, InterruptedException {
+        venue.close();
+        venue.start();
+        Footprint.Offered cold = venue.offer(COLD_ORDERS_PER_SECOND, Duration.ZERO, COLD_LOAD);
+        result.put("coldOrders", cold.latenciesNs().getTotalCount())
+                .put("coldRejected", cold.rejected())
+                .put("coldP99Micros", cold.latenciesNs().getValueAtPercentile(99) / 1_000)
+                .put("coldFirstError", cold.firstError());
     }
 
     private void measureIdle(Footprint venue, JsonLine result) throws IOException, InterruptedException {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import org.calx.bench.neighbour.Broadcast;
 import org.calx.bench.neighbour.Echo;
 import org.calx.bench.neighbour.Load;
 import org.calx.bench.neighbour.Neighbour;
@@ -54,6 +55,22 @@ final class GatewayLoad {
                 line.put("heapKiBAConnection", heapEach / KIB);
             }
         }
+        if (load == Load.SUBSCRIBERS) {
+            line.put("bare", bareBroadcast());
+        }
+    }
+
+    private JsonLine bareBroadcast() throws IOException, InterruptedException {
+        JsonLine line = new JsonLine();
+        String count = Integer.toString(SUBSCRIBERS);
+        try (Program bare = new Program(Broadcast.class, count);
+                Program subscribers = new Program(Subscribers.class, count, bare.line())) {
+            subscribers.line();
+            bare.tell("change " + CHANGES_A_SECOND);
+            TimeUnit.SECONDS.sleep(warmupSeconds);
+            time(bare, subscribers, line);
+        }
+        return line;
     }
 
     private void timeBesideOther(Program venue, Program subscribers, String ports, JsonLine line)

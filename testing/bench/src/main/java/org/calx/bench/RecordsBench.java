@@ -111,6 +111,11 @@ final class RecordsBench implements Callable<Integer> {
         if (stored != entered) {
             throw new IllegalStateException(entered + " orders were entered, and " + stored + " are stored");
         }
+        System.out.println(new JsonLine()
+                .put("bench", "records")
+                .put("orders", entered)
+                .put("ordersPerSecond", Math.round(entered * 1e9 / recordingNs))
+                .put("conditions", Conditions.now().json()));
     }
 
     private void commit(Store store, Recorder recorder) {

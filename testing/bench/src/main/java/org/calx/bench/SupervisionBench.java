@@ -208,11 +208,10 @@ final class SupervisionBench implements Callable<Integer> {
     }
 
     private static void rate(String what, int events, long startNs) {
-        System.out.printf(
-                Locale.ROOT,
-                "%s: %.0f events a CPU second over %d events%n",
-                what,
-                events * 1e9 / (cpuNs() - startNs),
-                events);
+        System.out.println(new JsonLine()
+                .put("bench", "supervision")
+                .put("case", what)
+                .put("events", events)
+                .put("eventsPerCpuSecond", Math.round(events * 1e9 / (cpuNs() - startNs))));
     }
 }

@@ -48,7 +48,7 @@ public final class ExchangeLoop implements AutoCloseable {
     private final ExchangeClient client;
     private final BlockingQueue<Runnable> tasks = new ArrayBlockingQueue<>(MAX_TASKS);
     private final Queue<Runnable> notes = new ConcurrentLinkedQueue<>();
-    private final Thread thread;
+    private final LoopThread thread;
     private Runnable tick = () -> {};
     private volatile boolean running = true;
     private volatile long roundNs = System.nanoTime();
@@ -59,8 +59,7 @@ public final class ExchangeLoop implements AutoCloseable {
     public ExchangeLoop(ExchangeClient client) {
         this.client = client;
         client.addReader(this::onEvent);
-        thread = new Thread(this::run, "gateway-loop");
-        thread.setDaemon(true);
+        thread = new LoopThread(this::run);
     }
 
     /** Starts the thread; {@code newTick} runs on each of its rounds. */
@@ -134,9 +133,11 @@ public final class ExchangeLoop implements AutoCloseable {
             while (running) {
                 roundNs = System.nanoTime();
                 int work = client.poll();
+                thread.endBatch();
                 int tasksRun = runTasks();
                 taskNs = tasksRun > 0 ? roundNs : taskNs;
                 tick.run();
+                thread.endBatch();
                 if (work + tasksRun > 0) {
                     workNs = roundNs;
                 } else if (roundNs - awakeUntilNs < 0) {
@@ -157,6 +158,7 @@ public final class ExchangeLoop implements AutoCloseable {
             while (!tasks.isEmpty()) {
                 runTasks();
             }
+            thread.endBatch();
         }
     }
 
@@ -175,6 +177,7 @@ public final class ExchangeLoop implements AutoCloseable {
         while (System.nanoTime() - startNs < QUESTIONS_NS && (task = tasks.poll()) != null) {
             count += 1 + runNotes();
             task.run();
+            thread.endBatch();
         }
         return count + runNotes();
     }

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.calx.gateway.loop.LoopThread;
 
 /**
  * What waits for the reader of one connection: any thread adds, one takes. It has bounds of its own, and what waits beyond {@value
@@ -38,7 +39,7 @@ final class Backlog {
             }
             woken = append(message);
         }
-        LockSupport.unpark(woken);
+        LoopThread.wake(woken);
         return true;
     }
 

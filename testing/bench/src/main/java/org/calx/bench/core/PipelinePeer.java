@@ -36,8 +36,9 @@ public final class PipelinePeer implements AutoCloseable {
      * All commands once, by an exchange that was just opened.
      *
      * @param passedNs from the first command to the answer to the last
+     * @param cpuNs of all its threads in that time, including those that wait by yielding
      */
-    public record Turn(long passedNs, long trades, long refusals) {}
+    public record Turn(long passedNs, long trades, long refusals, long cpuNs) {}
 
     private final Process process;
     private final BufferedReader answers;
@@ -96,8 +97,12 @@ public final class PipelinePeer implements AutoCloseable {
         try {
             String[] words =
                     String.valueOf(line.get(LATEST_SECONDS, TimeUnit.SECONDS)).split(" ");
-            if (words.length == 4 && words[0].equals("turn")) {
-                return new Turn(Long.parseLong(words[1]), Long.parseLong(words[2]), Long.parseLong(words[3]));
+            if (words.length == 5 && words[0].equals("turn")) {
+                return new Turn(
+                        Long.parseLong(words[1]),
+                        Long.parseLong(words[2]),
+                        Long.parseLong(words[3]),
+                        Long.parseLong(words[4]));
             }
             throw failure("ended without an answer: " + lastWords);
         } catch (TimeoutException e) {

@@ -19,8 +19,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** A venue of {@code calx init} and {@code calx up}, measured from outside through the launcher, as an operator uses it. */
 public final class Footprint implements AutoCloseable {
-    /** Enough for a thousand orders a second within each key's rate limit. */
-    private static final int TRADERS = 6;
+    /** Enough for 2,000 orders a second within each key's rate limit. */
+    private static final int TRADERS = 12;
 
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration LISTING_TIMEOUT = Duration.ofMinutes(1);
@@ -119,8 +119,20 @@ public final class Footprint implements AutoCloseable {
         return Stream.concat(Stream.of(up.toHandle()), up.descendants());
     }
 
-    /** Latencies of orders at a fixed rate, from when each was due, without those of the warm-up. */
+    /** Latencies of orders at a fixed rate, from when each was due, without those of the warm-up. @throws IOException if one fails */
     public Histogram load(int perSecond, Duration warmUp, Duration length) throws IOException, InterruptedException {
+        Offered offered = offer(perSecond, warmUp, length);
+        if (offered.rejected > 0) {
+            throw new IOException(offered.rejected + " orders failed: " + offered.firstError);
+        }
+        return offered.latenciesNs;
+    }
+
+    /** What became of orders. @param firstError empty if none was rejected */
+    public record Offered(Histogram latenciesNs, int rejected, String firstError) {}
+
+    /** The same as {@link #load}, where orders may be rejected. */
+    public Offered offer(int perSecond, Duration warmUp, Duration length) throws IOException, InterruptedException {
         List<Wire> wires = new ArrayList<>();
         for (JsonNode key : keys) {
             wires.add(signIn(key));
@@ -134,10 +146,7 @@ public final class Footprint implements AutoCloseable {
                 Thread.sleep(POLL);
             }
             OrderStream.Result result = orders.result(from, to);
-            if (result.errors() > 0) {
-                throw new IOException(result.errors() + " orders failed: " + orders.firstError());
-            }
-            return result.latenciesNs();
+            return new Offered(result.latenciesNs(), result.errors(), orders.firstError());
         }
     }
 

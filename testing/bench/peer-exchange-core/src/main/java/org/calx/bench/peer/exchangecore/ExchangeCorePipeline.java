@@ -37,7 +37,7 @@ import java.util.concurrent.TimeUnit;
  * exchange-core's whole pipeline, margin on, under the commands in a file: {@code ExchangeCorePipeline FILE}. It runs on JDK 17 and no newer
  * one, so {@code bench core} starts it from this source, by that JDK, and it uses nothing of ours.
  *
- * <p>For each line on standard input it opens a new exchange, gives it all commands and answers {@code turn NANOSECONDS TRADES REFUSALS}. Its
+ * <p>For each line on standard input it opens a new exchange, gives it all commands and answers {@code turn NANOSECONDS TRADES REFUSALS CPU_NANOSECONDS}. Its
  * threads end with the turn, because they would take a processor from whoever is next.
  */
 public final class ExchangeCorePipeline {
@@ -51,6 +51,7 @@ public final class ExchangeCorePipeline {
     private int instruments;
     private long trades;
     private long refusals;
+    private long cpuNs;
 
     private ExchangeCorePipeline() {}
 
@@ -60,7 +61,8 @@ public final class ExchangeCorePipeline {
         pipeline.read(Path.of(arguments[0]));
         BufferedReader turns = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         while (turns.readLine() != null) {
-            System.out.println("turn " + pipeline.run() + " " + pipeline.trades + " " + pipeline.refusals);
+            System.out.println(
+                    "turn " + pipeline.run() + " " + pipeline.trades + " " + pipeline.refusals + " " + pipeline.cpuNs);
         }
     }
 
@@ -100,11 +102,17 @@ public final class ExchangeCorePipeline {
         ExchangeApi api = exchange.getApi();
         open(api);
         System.gc();
+        long cpuBeforeNs = processCpuNs();
         long beginNs = System.nanoTime();
         api.submitCommandsSync(commands);
         long passedNs = System.nanoTime() - beginNs;
+        cpuNs = processCpuNs() - cpuBeforeNs;
         exchange.shutdown(10, TimeUnit.SECONDS);
         return passedNs;
+    }
+
+    private static long processCpuNs() {
+        return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos();
     }
 
     /** One thread for risk and one for matching, as suits few processors, and threads that yield: the fastest there. */
