@@ -12,6 +12,7 @@
     <dependency><groupId>org.calx</groupId><artifactId>api</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>table</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>view</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>dev.hardwood</groupId><artifactId>hardwood-core</artifactId></dependency>
     <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><scope>runtime</scope></dependency>

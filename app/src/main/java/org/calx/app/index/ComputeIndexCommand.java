@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -14,6 +15,7 @@ import org.calx.app.Progress;
 import org.calx.app.UserError;
 import org.calx.index.methodology.Methodology;
 import org.calx.index.print.PrintLog;
+import org.calx.index.print.PrintSigner;
 import org.calx.index.run.IndexRun;
 import org.calx.index.run.Publication;
 import org.calx.index.run.VersionedRun;
@@ -46,7 +48,7 @@ public final class ComputeIndexCommand implements Callable<Integer> {
     @Option(
             names = "--key",
             paramLabel = "FILE",
-            description = "Ed25519 private key (PEM) that signs the fixings (default: a one-off key).")
+            description = "Ed25519 or SM2 private key (PEM) that signs the fixings (default: a one-off key).")
     private Path keyFile;
 
     @Option(
@@ -60,7 +62,7 @@ public final class ComputeIndexCommand implements Callable<Integer> {
         boolean parallel = methodology.equals(ALL_VERSIONS);
         List<Methodology> versions = parallel ? Methodology.versions() : List.of(IndexInputs.methodology(methodology));
         Instant time = time();
-        SigningKey key = key();
+        PrintSigner key = key();
         IndexRun.Summary summary;
         try (Progress progress = Progress.start("index compute")) {
             summary = IndexInputs.refusing(inputs, () -> {
@@ -72,7 +74,7 @@ public final class ComputeIndexCommand implements Callable<Integer> {
                 Instant when = time == null ? PrintLog.whenFinal(done.lastDay()) : time;
                 for (Methodology rules : versions) {
                     Path folder = parallel ? VersionedRun.folder(out, rules) : out;
-                    Publication.publish(inputs, rules, folder, when, key);
+                    Publication.publish(inputs, rules, folder, when, key, ZoneOffset.UTC);
                 }
                 return done;
             });
@@ -93,9 +95,9 @@ public final class ComputeIndexCommand implements Callable<Integer> {
         }
     }
 
-    private SigningKey key() {
+    private PrintSigner key() {
         try {
-            return keyFile == null ? SigningKey.generate() : SigningKey.load(keyFile);
+            return keyFile == null ? PrintSigner.of(SigningKey.generate()) : PrintSigner.load(keyFile);
         } catch (NoSuchFileException e) {
             throw new UserError(ExitCode.NOT_FOUND, "there is no file " + keyFile, e);
         } catch (IOException e) {

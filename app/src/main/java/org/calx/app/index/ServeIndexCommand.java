@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.calx.api.client.SigningKey;
 import org.calx.app.DurationConverter;
 import org.calx.app.ExitCode;
 import org.calx.app.Ports;
@@ -23,6 +22,7 @@ import org.calx.app.config.ExchangeSettings;
 import org.calx.app.config.HostPort;
 import org.calx.index.input.InputException;
 import org.calx.index.methodology.Methodology;
+import org.calx.index.print.PrintSigner;
 import org.calx.index.push.IndexService;
 import org.calx.index.push.PushKeys;
 import org.calx.service.ServiceProcess;
@@ -80,7 +80,7 @@ public final class ServeIndexCommand implements Callable<Integer> {
     @Option(
             names = "--key",
             paramLabel = "FILE",
-            description = "Ed25519 signing key (default: a generated key, kept in DIR).")
+            description = "Ed25519 or SM2 signing key (default: a generated key, kept in DIR).")
     private Path keyFile;
 
     @Option(
@@ -206,12 +206,12 @@ public final class ServeIndexCommand implements Callable<Integer> {
         }
     }
 
-    private SigningKey signingKey() throws IOException {
+    private PrintSigner signingKey() throws IOException {
         if (keyFile == null) {
-            return SigningKey.open(folder.resolve("signing-key.pem"));
+            return PrintSigner.open(folder.resolve("signing-key.pem"));
         }
         try {
-            return SigningKey.load(keyFile);
+            return PrintSigner.load(keyFile);
         } catch (NoSuchFileException e) {
             throw new UserError(ExitCode.NOT_FOUND, "there is no file " + keyFile, e);
         }

@@ -1,8 +1,6 @@
 package org.calx.index.print;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
@@ -10,22 +8,17 @@ import java.util.HexFormat;
  *
  * @param sequence from 1
  * @param body what is published; commas between its cells, no tab
- * @param hash hexadecimal SHA-256 of the last line's hash (64 zeros before the first), a line feed, the sequence, a tab, and the
+ * @param hash hexadecimal hash of the last line's hash (64 zeros before the first), a line feed, the sequence, a tab, and the
  *     body
- * @param signature hexadecimal Ed25519 signature of the bytes of the hash's text; empty where the next signature in the run stands for it
+ * @param signature hexadecimal signature of the bytes of the hash's text; empty where the next signature in the run stands for it
  */
 record PrintLine(long sequence, String body, String hash, String signature) {
     static final String FIRST_HASH = "0".repeat(64);
     private static final int CELLS = 4;
 
-    static String hash(String previousHash, long sequence, String body) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            String text = previousHash + "\n" + sequence + "\t" + body;
-            return HexFormat.of().formatHex(digest.digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+    static String hash(PrintScheme scheme, String previousHash, long sequence, String body) {
+        String text = previousHash + "\n" + sequence + "\t" + body;
+        return HexFormat.of().formatHex(scheme.hash(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     String text() {

@@ -43,17 +43,18 @@ public final class PrintLog implements AutoCloseable {
     private final Set<Integer> lastOfDays = new HashSet<>();
 
     private int dayOfLast = Integer.MIN_VALUE;
-    private final SigningKey key;
+    private final PrintSigner key;
     private final Instant asOf;
     private final String methodology;
     private final Map<String, LastPrint> last = new HashMap<>();
     private String lastHash = PrintLine.FIRST_HASH;
     private long sequence;
+    private PrintScheme scheme = PrintScheme.ED25519;
     private ZoneId zone = ZoneOffset.UTC;
 
     private record LastPrint(PrintState state, String rest) {}
 
-    private PrintLog(Path file, String methodology, Instant asOf, SigningKey key) throws IOException {
+    private PrintLog(Path file, String methodology, Instant asOf, PrintSigner key) throws IOException {
         this.key = key;
         this.asOf = asOf;
         this.methodology = methodology;
@@ -71,15 +72,15 @@ public final class PrintLog implements AutoCloseable {
      * @throws InputException if the folder's log is of another methodology or is broken
      */
     public static PrintLog open(Path folder, String methodology, Instant asOf, SigningKey key) throws IOException {
-        return open(folder, methodology, asOf, key, ZoneOffset.UTC);
+        return open(folder, methodology, asOf, PrintSigner.of(key), ZoneOffset.UTC);
     }
 
     /** The same for prints that fall due by a market's clock. */
-    public static PrintLog open(Path folder, String methodology, Instant asOf, SigningKey key, ZoneId zone)
+    public static PrintLog open(Path folder, String methodology, Instant asOf, PrintSigner key, ZoneId zone)
             throws IOException {
         PrintLog log = new PrintLog(folder.resolve(FILE), methodology, asOf, key);
         log.zone = zone;
-        log.append("run," + methodology + "," + asOf + "," + key.publicKey().hex()
+        log.append("run," + methodology + "," + asOf + "," + key.publicKey()
                 + (ZoneOffset.UTC.equals(zone.normalized()) ? "" : "," + zone));
         return log;
     }
@@ -127,7 +128,8 @@ public final class PrintLog implements AutoCloseable {
 
     private void append(String body) throws IOException {
         sequence++;
-        lastHash = PrintLine.hash(lastHash, sequence, body);
+        scheme = scheme.next(body);
+        lastHash = PrintLine.hash(scheme, lastHash, sequence, body);
         waiting.add(new PrintLine(sequence, body, lastHash, ""));
         if (waiting.size() == MOST_WAITING) {
             write();
@@ -175,7 +177,8 @@ public final class PrintLog implements AutoCloseable {
         try (BufferedReader text = Files.newBufferedReader(file)) {
             for (String line = text.readLine(); line != null; line = text.readLine()) {
                 PrintLine one = PrintLine.parse(line);
-                if (one == null || !one.hash().equals(PrintLine.hash(lastHash, sequence + 1, one.body()))) {
+                scheme = one == null ? scheme : scheme.next(one.body());
+                if (one == null || !one.hash().equals(PrintLine.hash(scheme, lastHash, sequence + 1, one.body()))) {
                     throw new InputException(file + ", line " + (sequence + 1) + ": the chain is broken");
                 }
                 lastHash = one.hash();

@@ -4,10 +4,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
-import java.security.Signature;
-import java.security.spec.X509EncodedKeySpec;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -16,16 +12,11 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import org.calx.model.PublicKey;
 
 /** Reads a log of prints, checks the chain and every signature, and that a signature stands for every line, and gives what stands. */
 public final class PrintLogReader {
-    /** What comes before the 32 bytes of an Ed25519 key in the X.509 form (RFC 8410). */
-    private static final byte[] X509_HEAD = HexFormat.of().parseHex("302a300506032b6570032100");
-
     /** An input that the last run read. */
     public record Input(String sha256, Path path) {}
 
@@ -37,6 +28,7 @@ public final class PrintLogReader {
     private ZoneId zone = ZoneOffset.UTC;
     private String methodology = "";
     private String publicKey = "";
+    private PrintScheme scheme = PrintScheme.ED25519;
     private long lines;
     private long openLines;
 
@@ -50,9 +42,10 @@ public final class PrintLogReader {
             for (String line = text.readLine(); line != null; line = text.readLine()) {
                 PrintLine one = PrintLine.parse(line);
                 reader.lines++;
+                reader.scheme = one == null ? reader.scheme : reader.scheme.next(one.body());
                 if (one == null
                         || one.sequence() != reader.lines
-                        || !one.hash().equals(PrintLine.hash(hash, one.sequence(), one.body()))) {
+                        || !one.hash().equals(PrintLine.hash(reader.scheme, hash, one.sequence(), one.body()))) {
                     reader.faults.add("line " + reader.lines + ": the chain is broken");
                     return reader;
                 }
@@ -93,23 +86,8 @@ public final class PrintLogReader {
             return;
         }
         openLines = 0;
-        if (!isSigned(line)) {
+        if (!scheme.isSigned(line, publicKey)) {
             faults.add("line " + line.sequence() + ": the signature is not of key " + publicKey);
-        }
-    }
-
-    private boolean isSigned(PrintLine line) {
-        try {
-            byte[] key = PublicKey.ofHex(publicKey).bytes();
-            byte[] encoded = new byte[X509_HEAD.length + key.length];
-            System.arraycopy(X509_HEAD, 0, encoded, 0, X509_HEAD.length);
-            System.arraycopy(key, 0, encoded, X509_HEAD.length, key.length);
-            Signature signature = Signature.getInstance("Ed25519");
-            signature.initVerify(KeyFactory.getInstance("Ed25519").generatePublic(new X509EncodedKeySpec(encoded)));
-            signature.update(line.signedBytes());
-            return signature.verify(HexFormat.of().parseHex(line.signature()));
-        } catch (GeneralSecurityException | IllegalArgumentException _) {
-            return false;
         }
     }
 
@@ -156,7 +134,7 @@ public final class PrintLogReader {
         return methodology;
     }
 
-    /** Key of the last run, hexadecimal. */
+    /** Key of the last run, hexadecimal; an SM2 key begins with {@code sm2:}. */
     public String publicKey() {
         return publicKey;
     }

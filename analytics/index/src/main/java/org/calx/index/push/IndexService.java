@@ -20,6 +20,7 @@ import org.calx.index.input.RowLog;
 import org.calx.index.input.SideInputs;
 import org.calx.index.market.RowCorrection;
 import org.calx.index.methodology.Methodology;
+import org.calx.index.print.PrintSigner;
 import org.calx.index.print.PrintState;
 import org.calx.index.run.IndexRun;
 import org.calx.index.run.Publication;
@@ -37,7 +38,7 @@ public final class IndexService {
 
     private final Path out;
     private final Methodology rules;
-    private final SigningKey signingKey;
+    private final PrintSigner signingKey;
     private final PushStore store;
     private final OwnTradeFiles ownTrades;
     private List<Path> otherInputs;
@@ -52,6 +53,12 @@ public final class IndexService {
      * @param otherInputs files that are read beside what is sent
      */
     public IndexService(Path folder, Methodology rules, List<Path> otherInputs, SigningKey signingKey)
+            throws IOException {
+        this(folder, rules, otherInputs, PrintSigner.of(signingKey));
+    }
+
+    /** The same with a key of either kind. */
+    public IndexService(Path folder, Methodology rules, List<Path> otherInputs, PrintSigner signingKey)
             throws IOException {
         this.out = folder.resolve("out");
         this.rules = rules;

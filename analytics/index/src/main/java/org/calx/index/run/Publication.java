@@ -16,6 +16,7 @@ import java.util.List;
 import org.calx.api.client.SigningKey;
 import org.calx.index.methodology.Methodology;
 import org.calx.index.print.PrintLog;
+import org.calx.index.print.PrintSigner;
 import org.calx.index.print.PrintState;
 
 /** Prints the fixings of a computed folder into its signed log. */
@@ -31,12 +32,12 @@ public final class Publication {
      */
     public static void publish(List<Path> inputs, Methodology rules, Path folder, Instant asOf, SigningKey key)
             throws IOException {
-        publish(inputs, rules, folder, asOf, key, ZoneOffset.UTC);
+        publish(inputs, rules, folder, asOf, PrintSigner.of(key), ZoneOffset.UTC);
     }
 
     /** The same for prints that fall due by a market's clock. */
     public static void publish(
-            List<Path> inputs, Methodology rules, Path folder, Instant asOf, SigningKey key, ZoneId zone)
+            List<Path> inputs, Methodology rules, Path folder, Instant asOf, PrintSigner key, ZoneId zone)
             throws IOException {
         try (PrintLog log = PrintLog.open(folder, rules.name(), asOf, key, zone);
                 BufferedReader fixings = Files.newBufferedReader(folder.resolve("fixings.csv"))) {

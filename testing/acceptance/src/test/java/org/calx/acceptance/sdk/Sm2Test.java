@@ -2,6 +2,7 @@ package org.calx.acceptance.sdk;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.net.URI;
@@ -10,8 +11,15 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.HexFormat;
+import java.util.List;
+import org.calx.api.client.SigningKey;
 import org.calx.gateway.auth.PublicKeys;
+import org.calx.index.print.PrintLog;
+import org.calx.index.print.PrintLogReader;
+import org.calx.index.print.PrintSigner;
 import org.calx.model.ApiKey;
 import org.calx.support.Sm2;
 import org.junit.jupiter.api.BeforeEach;
@@ -79,6 +87,39 @@ class Sm2Test {
     }
 
     @Test
+    void opensslChecksThePrintsOfALogThatChangesToSm2() throws Exception {
+        print(PrintSigner.of(SigningKey.generate()), "2026-07-06");
+        print(PrintSigner.load(folder.resolve("key.pem")), "2026-07-07");
+        print(PrintSigner.load(folder.resolve("key.pem")), "2026-07-08");
+        Path log = folder.resolve(PrintLog.FILE);
+        List<String> lines = Files.readAllLines(log);
+        String[] last = lines.getLast().split("\t");
+        String previousHash = lines.get(lines.size() - 2).split("\t")[2];
+
+        Files.writeString(folder.resolve("line"), previousHash + "\n" + last[0] + "\t" + last[1]);
+        assertThat(openssl("dgst -sm3 line")).contains(last[2]);
+        Files.writeString(folder.resolve("message"), last[2]);
+        Files.write(folder.resolve("signature"), HEX.parseHex(last[3]));
+        assertThat(openssl("pkeyutl -verify -pubin -inkey public.pem -sigfile signature" + SIGNER))
+                .contains("Signature Verified Successfully");
+        assertThat(PrintLogReader.read(log).faults()).isEmpty();
+        assertThat(PrintLogReader.read(log).standing()).hasSize(3);
+
+        String valid = text(PrintLog.FILE);
+        Files.writeString(log, valid.replace(last[3], HEX.formatHex(signedByOpenssl(last[2]))));
+        assertThat(PrintLogReader.read(log).faults()).isEmpty();
+        Files.writeString(log, valid.replace(last[3], HEX.formatHex(signedByOpenssl(previousHash))));
+        assertThat(PrintLogReader.read(log).faults()).singleElement().asString().contains("is not of key sm2:");
+    }
+
+    private void print(PrintSigner key, String day) throws Exception {
+        LocalDate date = LocalDate.parse(day);
+        try (PrintLog log = PrintLog.open(folder, "calx-1", PrintLog.whenFinal(date), key, ZoneOffset.UTC)) {
+            log.print((int) date.toEpochDay(), "H800.CNY", "8.000000,6,8.000000,8.000000,quotes");
+        }
+    }
+
+    @Test
     void aKeyOfAnotherCurveIsRejected() throws Exception {
         openssl("genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out other.pem");
         String other = openssl("pkey -in other.pem -pubout");
@@ -86,6 +127,9 @@ class Sm2Test {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> PublicKeys.terms(other, 0, ""))
                 .withMessageContaining("SM2");
+        assertThatIOException()
+                .isThrownBy(() -> PrintSigner.load(folder.resolve("other.pem")))
+                .withMessageEndingWith("other.pem: not an Ed25519 or SM2 private key in PEM");
     }
 
     @Test
