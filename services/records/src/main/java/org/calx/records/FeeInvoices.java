@@ -3,6 +3,7 @@ package org.calx.records;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.calx.model.Currency;
 import org.calx.service.Invoice;
 import org.calx.service.ServiceRuntime;
@@ -15,8 +16,12 @@ import org.calx.service.method.MethodSpec;
 import org.calx.service.method.ServiceApi;
 import org.calx.service.store.StoreException;
 
-/** The data of the tax invoice for an account's exchange fees of a month. Its months are those of the history's time stamps. */
-record FeeInvoices(ServiceRuntime runtime, Optional<Vat> vat) {
+/**
+ * The data of the tax invoice for an account's exchange fees of a month of venue time.
+ *
+ * @param storedVenueMs the venue's time up to which the store has all fees
+ */
+record FeeInvoices(ServiceRuntime runtime, Optional<Vat> vat, LongSupplier storedVenueMs) {
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
 
     record FeeInvoiceQuery(
@@ -49,6 +54,7 @@ record FeeInvoices(ServiceRuntime runtime, Optional<Vat> vat) {
         Invoice.Request request = new Invoice.Request(query.month(), query.buyer());
         long fromMs = tax.start(request.yearMonth()).toEpochMilli();
         long toMs = tax.start(request.yearMonth().plusMonths(1)).toEpochMilli();
+        Instant stored = Instant.ofEpochMilli(storedVenueMs.getAsLong());
         try {
             return runtime.read(
                     READ_TIMEOUT,
@@ -60,7 +66,8 @@ record FeeInvoices(ServiceRuntime runtime, Optional<Vat> vat) {
                             sql.query(
                                     """
 SELECT type, SUM(commission_micros) FROM transactions
-WHERE account_id = ? AND currency = ? AND timestamp_ms >= ? AND timestamp_ms < ? GROUP BY type ORDER BY type DESC""",
+WHERE account_id = ? AND currency = ? AND COALESCE(venue_ms, timestamp_ms) >= ? AND COALESCE(venue_ms, timestamp_ms) < ?
+GROUP BY type ORDER BY type DESC""",
                                     row -> new Vat.Charged(
                                             "Exchange fees: " + row.getString(1),
                                             Optional.empty(),
@@ -70,10 +77,7 @@ WHERE account_id = ? AND currency = ? AND timestamp_ms >= ? AND timestamp_ms < ?
                                     query.currency(),
                                     fromMs,
                                     toMs),
-                            Instant.ofEpochMilli(sql.first(
-                                            "SELECT timestamp_ms FROM journal ORDER BY event_sequence DESC LIMIT 1",
-                                            row -> row.getLong(1))
-                                    .orElse(0L))));
+                            stored));
         } catch (StoreException e) {
             throw ApiError.SERVICE_UNAVAILABLE.because("the store did not answer: " + e.getMessage());
         }

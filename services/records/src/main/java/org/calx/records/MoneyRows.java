@@ -9,6 +9,7 @@ import org.calx.gateway.shape.TransactionShape;
 import org.calx.view.Changes;
 import org.calx.view.SettlementView;
 import org.calx.view.Transaction;
+import org.calx.view.VenueView;
 import org.calx.view.WithdrawalView;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -16,6 +17,8 @@ import tools.jackson.databind.node.ObjectNode;
 final class MoneyRows {
     private static final String JOURNAL = Tables.JOURNAL.insert();
     private static final String TRANSACTION = Tables.TRANSACTIONS.insert();
+    private static final String VENUE_TIME =
+            "UPDATE transactions SET venue_ms = ? WHERE event_sequence = ? AND account_id = ?";
     private static final String SETTLEMENT = Tables.SETTLEMENTS.insert();
 
     /** An image repeats withdrawals, which must not touch their rows. */
@@ -24,7 +27,7 @@ final class MoneyRows {
 
     private MoneyRows() {}
 
-    static void add(Batch batch, Changes changes) {
+    static void add(Batch batch, Changes changes, VenueView venue) {
         for (SettlementView settlement : changes.settlements()) {
             addSettlement(batch, TransactionShape.settlement(settlement), 0, settlement.eventSequence());
         }
@@ -35,6 +38,11 @@ final class MoneyRows {
                     TRANSACTION,
                     Tables.TRANSACTIONS.split(TransactionShape.transaction(each).without("username")));
             long id = each.eventSequence;
+            long venueNs = venue.venueTimeNs(each.timestampNs);
+            // A fee belongs to the invoice of the venue's month, which in a rehearsal is not the log's.
+            if (each.feeMicros() != 0 && venueNs != each.timestampNs) {
+                batch.add(VENUE_TIME, Prices.ms(venueNs), id, account);
+            }
             switch (each.kind) {
                 case DEPOSIT -> addPayment(batch, "deposit", PaymentShape.deposit(each), account, id, id);
                 case TRANSFER -> addPayment(batch, "transfer", PaymentShape.transfer(each), account, id, id);

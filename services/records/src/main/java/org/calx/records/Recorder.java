@@ -71,6 +71,11 @@ public final class Recorder {
         return imageEvents;
     }
 
+    /** The venue's time at the last event. */
+    long venueMs() {
+        return Prices.ms(venue.venue().venueTimeNs(venue.logNowNs()));
+    }
+
     void replay(long sequence, long timestampNs, boolean lastOfCommand, ExchangeEvent event) {
         if (event instanceof ExchangeEvent.ImageBegin) {
             imageAfter = sequence - 1;
@@ -172,7 +177,7 @@ public final class Recorder {
         if (!changes.trades().isEmpty()) {
             trades.add(transaction, batch, changes);
         }
-        MoneyRows.add(batch, changes);
+        MoneyRows.add(batch, changes, venue.venue());
         for (Fixing fixing : changes.fixings()) {
             ProductView product = venue.listings().product(fixing.productId());
             addFixing(product, new PublishedFixing(fixing, changes.timestampNs()), changes.sequence());

@@ -12,6 +12,7 @@ import org.calx.app.ops.Metrics;
 import org.calx.model.DayEndStep;
 import org.calx.service.Service;
 import org.calx.service.ServiceRuntime;
+import org.calx.service.Vat;
 import org.calx.service.method.ServiceApi;
 import org.calx.service.store.Transaction;
 
@@ -41,12 +42,19 @@ final class Records implements Service {
     private long exportedNs;
     private Thread exporter;
     private volatile boolean hasExportFailed;
+    private volatile long storedVenueMs;
 
-    Records(ServiceRuntime runtime, ServiceApi api, Path statementFolder, Optional<Path> exportFolder) {
+    Records(
+            ServiceRuntime runtime,
+            ServiceApi api,
+            Path statementFolder,
+            Optional<Path> exportFolder,
+            Optional<Vat> vat) {
         export = exportFolder.map(folder -> new Export(folder, this::read));
         this.runtime = runtime;
         statements = new Statements(statementFolder);
         new RecordsApi(runtime, cursor).declare(api);
+        new FeeInvoices(runtime, vat, () -> storedVenueMs).declare(api);
     }
 
     @Override
@@ -78,7 +86,10 @@ final class Records implements Service {
     @Override
     public void beforeCommit(Transaction transaction) {
         recorder.flush(transaction);
-        transaction.afterCommit(() -> cursor.set(lastSequence));
+        transaction.afterCommit(() -> {
+            storedVenueMs = recorder.venueMs();
+            cursor.set(lastSequence);
+        });
     }
 
     @Override

@@ -46,8 +46,7 @@ public final class RecordsProvider implements ServiceProvider {
 
     @Override
     public Service create(ServiceRuntime runtime, ServiceApi api, ConfigFile config) {
-        new FeeInvoices(runtime, Vat.read(config)).declare(api);
-        return new Records(runtime, api, statements(config), export(config));
+        return new Records(runtime, api, statements(config), export(config), Vat.read(config));
     }
 
     @Override

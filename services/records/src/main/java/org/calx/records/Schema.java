@@ -84,6 +84,8 @@ public final class Schema {
         CREATE TABLE statement_confirmations (
             account_id BIGINT NOT NULL, business_date TEXT NOT NULL, digest TEXT NOT NULL, confirmed_ms BIGINT NOT NULL,
             key_id TEXT NOT NULL, PRIMARY KEY (account_id, business_date, digest));
+        """, """
+        ALTER TABLE transactions ADD COLUMN venue_ms BIGINT;
         """);
 
     private Schema() {}

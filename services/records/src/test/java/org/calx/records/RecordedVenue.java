@@ -58,6 +58,9 @@ final class RecordedVenue implements Connection, AutoCloseable {
     Store store;
     ServiceApi api;
 
+    /** Further keys of the service, from its next start. */
+    String config = "";
+
     private final Engine engine;
     private final Path folder;
     private final List<AutoCloseable> opened = new ArrayList<>();
@@ -104,7 +107,8 @@ final class RecordedVenue implements Connection, AutoCloseable {
         CloseHelper.quietClose(store);
         store = engine.open(folder);
         try {
-            Path file = Files.writeString(folder.resolve("records.conf"), "statements = statements\nexport = export\n");
+            Path file = Files.writeString(
+                    folder.resolve("records.conf"), "statements = statements\nexport = export\n" + config);
             runtime = new ServiceRuntime(this, SENDER, null, TIMING, Detail.LISTINGS);
             api = ServiceHost.start(new RecordsProvider(), runtime, store, ConfigFile.readWithAnyKeys(file));
         } catch (IOException e) {
