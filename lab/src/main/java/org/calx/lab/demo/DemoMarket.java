@@ -353,7 +353,8 @@ public final class DemoMarket implements AutoCloseable {
 
     /** What has happened so far. */
     public synchronized DemoReport report() {
-        return DemoReport.of(config, conductor.businessDate(), venue, statistics, prices.attributions());
+        return DemoReport.of(
+                config, conductor.businessDate(), venue, statistics, DemoRates.attributions(prices.attributions()));
     }
 
     /** Ends {@link #run} after its present turn. */

@@ -7,18 +7,26 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.calx.index.IndexFixing;
 
 /** Converts a fixing at the European Central Bank's reference rate of its own day: the last one by then, or the first that is bundled. */
-final class DemoRates {
+public final class DemoRates {
+    private static final String ATTRIBUTION = "Exchange rates: European Central Bank.";
     private static final NavigableMap<LocalDate, PerEuro> RATES = read();
 
     private record PerEuro(BigDecimal usd, BigDecimal cny) {}
 
     private DemoRates() {}
+
+    /** The credits of the demo's prices, and then that of its rates. */
+    public static List<String> attributions(List<String> ofPrices) {
+        return Stream.concat(ofPrices.stream(), Stream.of(ATTRIBUTION)).toList();
+    }
 
     static long usdToCnyMicros(IndexFixing fixing) {
         PerEuro rates = on(fixing.date());

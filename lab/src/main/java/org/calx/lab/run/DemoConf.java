@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.calx.lab.LabException;
 import org.calx.lab.demo.DemoMarket;
+import org.calx.lab.demo.DemoRates;
 import org.calx.service.supervisor.FreePorts;
 import org.calx.support.AtomicFile;
 import org.calx.venue.Deployment;
@@ -144,7 +145,7 @@ final class DemoConf {
                 """.formatted(
                         !hasPriceFeed,
                         choices.runsDays(),
-                        settings.prices().get().attributions().stream()
+                        DemoRates.attributions(settings.prices().get().attributions()).stream()
                                 .map(ConfigUtil::quoteString)
                                 .toList(),
                         choices.readsHistory() ? "whole" : "present",
