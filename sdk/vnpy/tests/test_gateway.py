@@ -72,6 +72,11 @@ class GatewayTest(unittest.TestCase):
         self.until(lambda: self.engine.get_tick(VT_SYMBOL).last_price == 2.51)
         self.until(lambda: self.engine.get_account("CALX.USD").frozen > 0)
 
+        closing = self.send(Direction.SHORT, Offset.CLOSE, 1, 2.55, Status.NOTTRADED)
+        self.until(lambda: self.engine.get_position(held.vt_positionid).frozen == 1)
+        self.engine.cancel_order(closing.create_cancel_request(), "CALX")
+        self.until(lambda: self.engine.get_position(held.vt_positionid).frozen == 0)
+
         # The venue's gateway restarts, and the order fills while it is down.
         missed = self.send(Direction.LONG, Offset.OPEN, 1, 2.50, Status.NOTTRADED)
         urllib.request.build_opener(urllib.request.ProxyHandler({})).open(

@@ -143,6 +143,18 @@ def position(gateway: str, source: Json) -> PositionData:
     )
 
 
+def closing_lots(held: PositionData, working: list[OrderData]) -> float:
+    """The part of a position that working orders would close, which vn.py calls frozen."""
+    lots = sum(
+        order.volume - order.traded
+        for order in working
+        if order.symbol == held.symbol
+        and order.direction is not held.direction
+        and order.offset not in (Offset.NONE, Offset.OPEN)
+    )
+    return float(min(lots, held.volume))
+
+
 def account(gateway: str, summary: Json) -> AccountData:
     """One for each currency. vn.py shows the balance less what is frozen as available."""
     return AccountData(

@@ -211,10 +211,12 @@ class CalxGateway(BaseGateway):
         self.on_order(replace(order))
 
     def _on_positions(self, sources: list[Json]) -> None:
-        """vn.py keeps a position until it is told that it is empty."""
+        """vn.py keeps a position until it gets an empty one."""
         held = [convert.position(self.gateway_name, source) for source in sources if source["size"]]
         before, self._positions = self._positions, {position.vt_positionid: position for position in held}
         for key in before.keys() - self._positions.keys():
-            self.on_position(replace(before[key], volume=0, yd_volume=0, price=0, pnl=0))
+            self.on_position(replace(before[key], volume=0, frozen=0, yd_volume=0, price=0, pnl=0))
+        working = [order for order in self._orders.values() if order.is_active()]
         for position in held:
+            position.frozen = convert.closing_lots(position, working)
             self.on_position(position)
