@@ -3,6 +3,7 @@ package org.calx.app.operate;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -15,6 +16,7 @@ import org.calx.model.ProtocolVersion;
 import org.calx.model.RejectReason;
 import org.calx.operations.day.VenueTime;
 import org.calx.view.AccountView;
+import org.calx.view.ProductView;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -69,6 +71,7 @@ final class DepositCommand implements Callable<Integer> {
                                 : money + " was already deposited to account " + accountId
                                         + " today; if this is another payment, give its --reference");
             }
+            warnOfUnusedDefault(operator.venue().listings().products());
             String balance = OptionNumbers.money(account.balanceMicros(currency));
             return OperatorOptions.reply(
                     operator,
@@ -77,5 +80,14 @@ final class DepositCommand implements Callable<Integer> {
                             "deposited " + money + " to account " + accountId + "; its balance is " + balance,
                             Map.of("account", accountId, "currency", currency, "balance", balance)));
         });
+    }
+
+    /** Cash in one currency is no margin for another, and dollars are what a forgotten option gives. */
+    private void warnOfUnusedDefault(Collection<ProductView> products) {
+        if (currency == Currency.USD
+                && !products.isEmpty()
+                && products.stream().noneMatch(product -> product.spec.currency() == currency)) {
+            System.err.println("calx: no product of this venue trades in USD; --currency names another currency");
+        }
     }
 }
