@@ -9,8 +9,13 @@ import static org.calx.finance.Venue.INVESTOR;
 import static org.calx.finance.Venue.LENDER;
 import static org.calx.finance.Venue.json;
 
+import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.YearMonth;
+import java.util.List;
 import java.util.function.Supplier;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.finance.api.Investing.PoolView;
@@ -20,6 +25,9 @@ import org.calx.finance.api.Lending.LoanState;
 import org.calx.finance.api.Lending.TitleView;
 import org.calx.model.ClearingOrder.CertifyCapacity;
 import org.calx.model.Currency;
+import org.calx.model.ProductClass;
+import org.calx.model.ProductParameters;
+import org.calx.model.ProductSpec;
 import org.calx.model.Side;
 import org.calx.testkit.venue.ClockedVenue;
 import org.junit.jupiter.api.BeforeEach;
@@ -190,6 +198,32 @@ class LoansTest extends VenueTestBase {
         assertThat(venue.loan(id).line().repaid()).isEqualByComparingTo("4380");
         assertThat(venue.loan(id).line().interestPaid().doubleValue()).isCloseTo(4380 * 0.1 * 31 / 360, within(1e-5));
         assertThat(venue.loan(id).covenants().getFirst().state()).isEqualTo(CovenantState.MET);
+    }
+
+    @Test
+    void aHedgeCountsByItsProductsModelAndNotByItsCode() throws IOException {
+        Files.writeString(venue.folder.resolve("finance.conf"), """
+
+                underlyings.H100 { benchmark = H100PCIE, model = H100PCIE, currency = USD }
+                underlyings.EAST { benchmark = "H100.CNY", model = H100, currency = CNY }
+                """, StandardOpenOption.APPEND);
+        venue.finance.restart();
+        venue.done(venue.operator.defineProduct(new ProductSpec(
+                9, "EAST", ProductClass.COMPUTE, ClockedVenue.MARKET, Currency.CNY, 10_000, "GPU-hour")));
+        venue.done(venue.operator.setProductParameters(
+                new ProductParameters(9, 0, 0, 0, 50, 10, 500, 1_000, 0, 10, 10, 3_600_000_000_000L)));
+        venue.list(3, "EAST-31MAR27", 9, YearMonth.of(2027, 3));
+        long id = venue.lend("'hedge_lots': 20, 'covenants': [{'ratio': 'hedge', 'limit': 1, 'first_month': 0}]");
+        for (int account : List.of(Venue.MAKER, BORROWER)) {
+            venue.done(venue.operator.deposit(account, Currency.CNY, 100_000 * Currency.MICROS));
+            Side side = account == BORROWER ? Side.SELL : Side.BUY;
+            venue.order(account, 3, side, 250, 20);
+            venue.order(account, Venue.MARCH, side, 250, 5);
+        }
+        venue.pass(Duration.ofDays(1));
+
+        assertThat(venue.loan(id).covenants().getFirst().state()).isEqualTo(CovenantState.MET);
+        assertThat(venue.loan(id).covenants().getFirst().value().orElseThrow()).isEqualByComparingTo("1");
     }
 
     @Test

@@ -73,11 +73,11 @@ final class Venue implements AutoCloseable {
     final VenueMirror mirror = new VenueMirror(Detail.ACCOUNTS);
     final ExchangeClient operator;
     final HostedService finance;
+    final Path folder;
     long nowS = START.atTime(12, 0).toEpochSecond(ZoneOffset.UTC);
     SimulatedCluster cluster;
     boolean isGridReachable = true;
 
-    private final Path folder;
     private final HostedService grid;
     private final ExchangeClient gateway = clocked.exchange.client(GATEWAY, 1);
     private final EventFeed feed = clocked.exchange.feed(0);

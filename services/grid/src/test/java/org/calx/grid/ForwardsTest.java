@@ -5,6 +5,10 @@ import static org.calx.grid.Market.ALICE;
 import static org.calx.grid.Market.HOUR;
 import static org.calx.grid.Market.SELLER;
 
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +20,7 @@ import org.calx.api.event.ExchangeEvent;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.LeaseView;
 import org.calx.grid.client.SimulatedCluster;
+import org.calx.grid.protocol.Enrolment.Price;
 import org.calx.grid.protocol.Health.NodeState;
 import org.calx.model.ClearingOrder.ListForward;
 import org.calx.model.ClearingOrder.MeterDeliveryHours;
@@ -95,6 +100,28 @@ class ForwardsTest extends MarketTestBase {
                 .as("184 GPU-hours at 2.50, less 0.50 for each of the 8 lost")
                 .isEqualByComparingTo("-456");
         assertThat(market.billed(ALICE)).isZero();
+    }
+
+    @Test
+    void theLeaseIsOfTheModelAndRegionThatTheProductStates() throws IOException {
+        Files.writeString(
+                folder.resolve("grid.conf"),
+                "underlyings.H100 { benchmark = OWN, model = A100PCIE40, region = CNEAST, currency = USD }",
+                StandardOpenOption.APPEND);
+        market.restart();
+        market.cluster(SELLER, "cn-shanghai", 1, price("H100"));
+        market.cluster(SELLER, "cn-chengdu", 1, price("A100-PCIE-40GB"));
+        market.cluster(SELLER, "cn-shanghai", 1, price("A100-PCIE-40GB"));
+        market.pass(10);
+
+        assertThat(market.lease(ALICE, 1))
+                .returns(Optional.of(1L), LeaseView::deliveryId)
+                .returns("A100-PCIE-40GB", LeaseView::model)
+                .returns("CN-SHANGHAI", LeaseView::region);
+    }
+
+    private static Price price(String model) {
+        return new Price(model, BigDecimal.TEN, false, Optional.empty(), 0);
     }
 
     @Test

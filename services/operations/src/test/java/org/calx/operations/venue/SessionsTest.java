@@ -45,9 +45,13 @@ class SessionsTest {
     private static RunVenue start(String now) {
         RunVenue venue = new RunVenue(Instant.parse(now), MONDAY);
         venue.sessions = Map.of("COMPUTE", SESSIONS);
+        startRunner(venue);
+        return venue;
+    }
+
+    private static void startRunner(RunVenue venue) {
         venue.startRunner(new VenueCalendar(
                 Map.of("COMPUTE", SHANGHAI), Map.of("H100", new MonthsAhead(SHANGHAI, 1, 730, 2_500_000))));
-        return venue;
     }
 
     @Test
@@ -85,6 +89,31 @@ class SessionsTest {
 
         assertThat(venue.steps()).last().isEqualTo("2026-12-28T05:30Z 2026-12-28 open");
         assertThat(venue.steps()).hasSize(2);
+    }
+
+    @Test
+    void aCallThatTheRunnerLeftUntilABreakEndsWithTheBreak() {
+        RunVenue venue = start("2026-12-28T00:30:00Z");
+        venue.runUntil("2026-12-28T00:55:00Z");
+        venue.stopRunner();
+        venue.runUntil("2026-12-28T04:00:00Z");
+        startRunner(venue);
+        venue.runUntil("2026-12-28T06:00:00Z");
+
+        assertThat(venue.steps()).endsWith("2026-12-28T00:55Z 2026-12-28 auction", "2026-12-28T05:30Z 2026-12-28 open");
+    }
+
+    @Test
+    void aMarketThatTheRunnerLeftOpenIsClosedForTheRestOfABreak() {
+        RunVenue venue = start("2026-12-28T03:00:00Z");
+        venue.runUntil("2026-12-28T03:10:00Z");
+        venue.stopRunner();
+        venue.runUntil("2026-12-28T04:00:00Z");
+        startRunner(venue);
+        venue.runUntil("2026-12-28T06:00:00Z");
+
+        assertThat(venue.steps()).endsWith("2026-12-28T04:00Z 2026-12-28 closed", "2026-12-28T05:30Z 2026-12-28 open");
+        assertThat(venue.refused).isEmpty();
     }
 
     @Test
