@@ -11,6 +11,7 @@ from vnpy.event import EventEngine
 from vnpy.trader.constant import Direction, Exchange, Offset, OrderType, Product, Status
 from vnpy.trader.engine import MainEngine
 from vnpy.trader.object import OrderRequest, SubscribeRequest
+
 from vnpy_calx import CalxGateway
 
 SYMBOL = "H100-31DEC26"

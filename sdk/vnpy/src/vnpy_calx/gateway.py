@@ -140,7 +140,8 @@ class CalxGateway(BaseGateway):
                 self.on_contract(convert.contract(self.gateway_name, instrument))
 
     async def _query_account(self, client: AsyncClient) -> None:
-        for summary in (await client.send(Request("private/get_account_summaries", {})))["summaries"]:
+        funds: Json = await client.send(Request("private/get_account_summaries", {}))
+        for summary in funds["summaries"]:
             self.on_account(convert.account(self.gateway_name, summary))
 
     async def _query_positions(self, client: AsyncClient) -> None:
@@ -149,7 +150,8 @@ class CalxGateway(BaseGateway):
     async def _query_orders(self, client: AsyncClient) -> None:
         """Loads the open orders, and the end of those that were open."""
         missing = {self._venue_ids[key] for key, order in self._orders.items() if order.is_active() and order.datetime}
-        for order in await client.send(Request("private/get_open_orders", {})):
+        working: list[Json] = await client.send(Request("private/get_open_orders", {}))
+        for order in working:
             missing.discard(order["order_id"])
             self._on_order(order)
         for order_id in missing:
