@@ -2668,5 +2668,10 @@
         <field name="instrumentId" id="4" type="int32"/>
         <field name="priceTicks" id="5" type="int64"/>
         <field name="quantityLots" id="6" type="int64"/>
+        <field name="basisMicros" id="7" type="int64" description="Signed: what a unit of the commodity costs above the futures' price. It moves no money here."/>
+    </sbe:message>
+    <sbe:message name="BasisAgreed" id="403" sinceVersion="13" description="The next BlockTraded is an exchange for physical whose commodity costs its price plus this basis.">
+        <field name="envelope" id="1" type="eventEnvelope"/>
+        <field name="basisMicros" id="2" type="int64" description="Signed, for one unit."/>
     </sbe:message>
 </sbe:messageSchema>

@@ -7,11 +7,14 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.calx.grid.client.AgentClient;
 import org.calx.grid.client.HttpRpc;
 import org.calx.grid.client.RpcException;
@@ -19,110 +22,127 @@ import org.calx.grid.client.SimulatedCluster;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.protocol.Enrolment.Price;
 import org.calx.service.method.ApiJson;
+import org.calx.testkit.process.Launcher;
 import org.calx.testkit.process.Poll;
+import org.calx.testkit.process.Running;
+import org.calx.testkit.service.MailServer;
 import org.calx.testkit.venue.Calx;
 import org.calx.testkit.venue.InProcessVenue;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** A lab hedges September at 2.50, the index rises 30 %, and the lab gets machines at 2.50 plus a basis of 0.10. The GPUs are simulated. */
+/**
+ * A lab signs up and hedges September at 2.50. The index rises 30 %, and the lab gets machines at 2.50 plus a basis of 0.10. The GPUs are
+ * simulated.
+ */
 class HedgeToMachineTest {
     private static final String FUTURE = "'instrument_name': 'H100-30SEP26'";
     private static final Instant MONTH = Instant.parse("2026-09-01T00:00:00Z");
     private static final int PROVIDER = 1;
-    private static final int LAB = 2;
-    private static final int OTHER = 3;
-
-    @TempDir
-    Path temp;
+    private static final int OTHER = 2;
+    private static final int LAB = 3;
 
     private final Map<Integer, JsonNode> keys = new HashMap<>();
     private final Map<Integer, HttpRpc> connections = new HashMap<>();
-    private InProcessVenue venue;
+    private final MailServer mail = new MailServer();
+    private Path folder;
+    private InProcessVenue inProcess;
+    private Running process;
+    private String url;
     private SimulatedCluster cluster;
 
-    @AfterEach
-    void close() {
-        connections.values().forEach(HttpRpc::close);
-        connections.clear();
-        if (venue != null) {
-            venue.close();
-            venue = null;
-        }
-    }
-
-    @Test
-    void theBillShowsThePromisedPrice() throws IOException {
-        play(() -> {});
-    }
-
-    @Test
-    @Tag("long")
-    void aRestartAfterEachStepChangesNothing() throws IOException {
-        play(() -> {
-            close();
-            venue = InProcessVenue.open(temp.resolve("venue"));
-        });
-    }
-
-    private void play(Runnable afterStep) throws IOException {
-        open();
-        call(PROVIDER, "sell", FUTURE + ", 'amount': 16, 'price': 2.50");
-        call(LAB, "buy", FUTURE + ", 'amount': 16, 'price': 2.50");
-        afterStep.run();
-        venue.operate("fixing", "--product", "H100", "--price", "3.25");
-        afterStep.run();
-        JsonNode lease = convert();
-        afterStep.run();
-        resellHalfOfTheFirstDay(lease);
-        afterStep.run();
-        venue.setTime(MONTH);
-        await(LAB, "grid.get_lease", "'lease_id': " + lease, is("running"));
-        JsonNode job = call(LAB, "grid.submit_job", "'request_id': 'job', 'command': 'train', 'lease_id': " + lease);
-        await(LAB, "grid.get_jobs", "", page -> is("succeeded").test(page.at("/jobs/0")));
-        assertThat(job.get("lease_id")).isEqualTo(lease);
-        afterStep.run();
-        venue.setTime(MONTH.plusSeconds(3_600));
-
-        JsonNode billed = await(
-                LAB,
-                "grid.get_lease",
-                "'lease_id': " + lease,
-                found -> found.get("billed").decimalValue().signum() > 0);
-        assertThat(billed.get("billed").decimalValue())
-                .as("8 GPUs for an hour at 3.35")
-                .isEqualByComparingTo("26.80");
-        assertThat(call(LAB, "grid.get_bill", "").toString()).containsPattern("2\\.60* an hour with the hedge");
-    }
-
-    private void open() throws IOException {
-        Path folder = temp.resolve("venue");
+    @BeforeEach
+    void init(@TempDir Path temp) throws IOException {
+        folder = temp.resolve("venue");
         Calx.output(
                 "init",
                 folder,
                 "--with",
-                "compute",
+                "compute,identity",
                 "--hours",
                 "always",
                 "--http",
                 0,
                 "--start",
                 "2026-08-31T12:00:00Z");
-        Files.writeString(
-                folder.resolve("venue.conf"),
-                "services.grid { dispute-window = 0s, silence-timeout = 1h }\n",
-                StandardOpenOption.APPEND);
-        venue = InProcessVenue.open(folder);
-        venue.operate("fixing", "--product", "H100", "--price", "2.50");
+
+        Files.writeString(folder.resolve("venue.conf"), """
+                services.grid { dispute-window = 0s, silence-timeout = 1h }
+                services.identity { %s }
+                """.formatted(mail.signUpConfig()), StandardOpenOption.APPEND);
+    }
+
+    @AfterEach
+    void close() {
+        connections.values().forEach(HttpRpc::close);
+        mail.close();
+        if (inProcess != null) {
+            inProcess.close();
+        }
+        if (process != null) {
+            process.terminate();
+            process.exitCode();
+        }
+    }
+
+    @Test
+    void theStatementShowsThePromisedPrice() throws IOException, GeneralSecurityException {
+        inProcess = InProcessVenue.open(folder);
+        url = inProcess.url();
+        play(() -> {});
+    }
+
+    @Test
+    @Tag("long")
+    void aKillAtEachStepChangesNothing() throws IOException, GeneralSecurityException {
+        Launcher.assumePackaged();
+        startProcess();
+        play(() -> {
+            process.kill();
+            connections.values().forEach(HttpRpc::close);
+            connections.clear();
+            startProcess();
+        });
+    }
+
+    private void startProcess() {
+        process = Launcher.start("up", folder.toString());
+        url = process.awaitLine("listening ");
+    }
+
+    private void play(Runnable crash) throws IOException, GeneralSecurityException {
+        openOthers();
+        keys.put(LAB, new Stranger(url, mail).signUp("ada@lab.example", "Quartz Lab"));
+        crash.run();
+        payIn();
+        hedge();
+        crash.run();
+        operate("fixing", "--product", "H100", "--price", "3.25");
+        crash.run();
+        JsonNode lease = convert(crash);
+        resellHalfOfTheFirstDay(lease, crash);
+        setTime(MONTH);
+        await(LAB, "grid.get_lease", "'lease_id': " + lease, is("running"));
+        call(LAB, "grid.submit_job", "'request_id': 'job', 'command': 'train', 'lease_id': " + lease);
+        crash.run();
+        await(LAB, "grid.get_jobs", "", page -> is("running").test(page.at("/jobs/0")));
+        setTime(MONTH.plusSeconds(3_600));
+        await(LAB, "grid.get_jobs", "", page -> is("succeeded").test(page.at("/jobs/0")));
+        crash.run();
+        checkMoney(lease);
+    }
+
+    private void openOthers() {
+        operate("fixing", "--product", "H100", "--price", "2.50");
         for (int account = PROVIDER; account <= OTHER; account++) {
-            venue.operate("account", "open", "--name", "customer-" + account);
-            venue.operate("deposit", "--account", account, "--amount", 100_000);
+            operate("account", "open", "--name", "customer-" + account);
             keys.put(
                     account,
-                    ApiJson.MAPPER.readTree(venue.operate(
+                    ApiJson.MAPPER.readTree(operate(
                             "key", "create", "--json", "--account", account, "--scopes", "read,trade,provider")));
         }
         String token = call(PROVIDER, "grid.create_join_token", "").get("token").asString();
@@ -133,34 +153,89 @@ class HedgeToMachineTest {
         cluster = joining;
     }
 
+    /** As a bank's connector does with each statement that it fetches. */
+    private void payIn() throws IOException {
+        StringBuilder rows = new StringBuilder("date,amount,currency,balance,reference\n");
+        for (int account = PROVIDER; account <= LAB; account++) {
+            String reference =
+                    call(account, "identity.get_pay_in", "").get("reference").asString();
+            rows.append("2026-08-31,100000,USD,%d,%s\n".formatted(account * 100_000, reference));
+        }
+        operate("reconcile", "--book", "--statement", Files.writeString(folder.resolveSibling("bank.csv"), rows));
+        awaitCash(LAB, "100000");
+    }
+
+    private void hedge() {
+        call(PROVIDER, "sell", FUTURE + ", 'amount': 16, 'price': 2.50");
+        assertThat(call(LAB, "buy", FUTURE + ", 'amount': 16, 'price': 2.50")
+                        .at("/order/filled_amount")
+                        .asInt())
+                .isEqualTo(16);
+    }
+
     /** @return the lease's number */
-    private JsonNode convert() {
+    private JsonNode convert(Runnable crash) {
         call(
                 PROVIDER,
                 "grid.quote_basis",
                 FUTURE + ", 'request_id': 'basis', 'side': 'sell', 'lots': 16, 'basis': 0.10");
-        JsonNode sum = await(
-                LAB,
-                "grid.price_conversion",
-                FUTURE,
-                found -> found.get("index").decimalValue().compareTo(new BigDecimal("3.25")) == 0);
+        JsonNode sum = await(LAB, "grid.price_conversion", FUTURE, has("index", "3.25"));
         assertThat(sum.get("rent").decimalValue()).as("11,680 hours at 3.35").isEqualByComparingTo("39128");
         assertThat(sum.get("all_in_total").decimalValue()).as("at 2.60").isEqualByComparingTo("30368");
         allow(LAB, 39_128);
-        JsonNode conversion =
-                call(LAB, "grid.convert", "'request_id': 'convert', 'lots': 16, 'quote_id': " + sum.get("quote_id"));
-        await(LAB, "grid.get_conversion", "'conversion_id': " + conversion.get("conversion_id"), is("done"));
-        await(LAB, "get_position", FUTURE, position -> position.get("size").asInt() == 0);
+        String request = "'request_id': 'convert', 'lots': 16, 'quote_id': " + sum.get("quote_id");
+        JsonNode conversion = call(LAB, "grid.convert", request);
+        crash.run();
+        assertThat(await(LAB, "grid.convert", request, is("done")).get("lease_id"))
+                .isEqualTo(conversion.get("lease_id"));
+        await(LAB, "get_position", FUTURE, has("size", "0"));
         return conversion.get("lease_id");
     }
 
-    private void resellHalfOfTheFirstDay(JsonNode lease) {
+    private void resellHalfOfTheFirstDay(JsonNode lease, Runnable crash) {
         String terms =
                 "'request_id': 'day', 'gpus': 8, 'hours': 24, 'price': 3.50, 'start_s': " + MONTH.getEpochSecond();
         call(LAB, "grid.sell", terms + ", 'lease_id': " + lease);
         allow(OTHER, 672);
         JsonNode bid = call(OTHER, "grid.buy", terms + ", 'model': 'H100'");
-        await(OTHER, "grid.get_order", "'order_id': " + bid.get("order_id"), is("filled"));
+        crash.run();
+        JsonNode resold = await(OTHER, "grid.get_order", "'order_id': " + bid.get("order_id"), is("filled"));
+        assertThat(resold.get("lease_ids")).hasSize(1);
+    }
+
+    /** Each side of the resale has had 8 GPUs for an hour. */
+    private void checkMoney(JsonNode lease) {
+        await(LAB, "grid.get_lease", "'lease_id': " + lease, has("billed", "26.80"));
+        await(OTHER, "grid.get_spending", "", has("billed", "28.00").and(has("held", "644")));
+        await(PROVIDER, "grid.get_fleet", "", has("earned", "53.60"));
+        assertThat(call(LAB, "grid.get_bill", "").toString()).contains("2.60 an hour with the hedge");
+        Path statement = folder.resolve("statements/2026-08-31/" + LAB + ".txt");
+        Poll.slowlyUntil("the end of day writes the statement", () -> Files.exists(statement));
+        assertThat(statement)
+                .content()
+                .containsPattern("variation .* 8760.00 ")
+                .containsPattern("H100-30SEP26 +rented +16 +11680 +3.25 +0.10 +3.35 +2.50 +2.60 +30368.00");
+        // 100,000 + 8,760 from the futures - 48 of fees - 3.35 for each of the 11,488 hours kept + 0.15 on 8 resold
+        // hours.
+        awaitCash(LAB, "70228.40");
+    }
+
+    private void awaitCash(int account, String amount) {
+        await(account, "get_account_summary", "'currency': 'USD'", has("balance", amount));
+    }
+
+    private String operate(Object... arguments) {
+        return Calx.output(Stream.of(List.of("operate"), List.of(arguments), List.of("--dir", folder))
+                .flatMap(List::stream)
+                .toArray());
+    }
+
+    private void setTime(Instant time) {
+        operate("clock", "--set", time, "--hold");
+    }
+
+    private static Predicate<JsonNode> has(String field, String number) {
+        return found -> found.get(field).decimalValue().compareTo(new BigDecimal(number)) == 0;
     }
 
     private void allow(int account, int amount) {
@@ -206,7 +281,7 @@ class HedgeToMachineTest {
         return connections.computeIfAbsent(
                 account,
                 _ -> new HttpRpc(
-                        venue.url(),
+                        url,
                         key.get("client_id").asString(),
                         key.get("client_secret").asString()));
     }

@@ -304,7 +304,12 @@ public sealed interface ClearingOrder extends OperatorCommand.OfClearing {
 
     /** Clears an exchange for physical in a month future at once. The sender vouches that both accounts have agreed to it. */
     record ExchangeForPhysical(
-            int buyerAccountId, int sellerAccountId, int instrumentId, long priceTicks, long quantityLots)
+            int buyerAccountId,
+            int sellerAccountId,
+            int instrumentId,
+            long priceTicks,
+            long quantityLots,
+            long basisMicros)
             implements ClearingOrder {
         @Override
         public Privilege privilege() {

@@ -87,6 +87,7 @@ public final class Transaction {
 
     ExchangeEvent.Trade trade;
     boolean isAggressor;
+    PhysicalLeg physical;
     SettlementView settlement;
     ExchangeEvent.FundingPaid funding;
     long correctedTradeId;
@@ -132,6 +133,11 @@ public final class Transaction {
     /** The trade of which it is one side, else null. */
     public ExchangeEvent.Trade trade() {
         return trade;
+    }
+
+    /** The commodity's terms, if it is an exchange for physical that states them; else null. */
+    public PhysicalLeg physical() {
+        return physical;
     }
 
     /** Number of the trade of which it is one side, or which it corrects; 0 for none. */

@@ -20,6 +20,7 @@ final class Transactions {
     private final Accounts accounts;
     private final Changes changes;
     private ExchangeEvent.Trade trade;
+    private ExchangeEvent.BasisAgreed basis;
     private int sidesTold;
     private InstrumentView corrected;
     private long correctedTradeId;
@@ -42,6 +43,7 @@ final class Transactions {
                 trade = e;
                 sidesTold = 0;
             }
+            case ExchangeEvent.BasisAgreed e -> basis = e;
             case ExchangeEvent.BlockTraded e -> {
                 trade = withoutOrders(e);
                 sidesTold = 0;
@@ -112,6 +114,7 @@ final class Transactions {
     }
 
     void endCommand() {
+        basis = null;
         trade = null;
         corrected = null;
         settlement = null;
@@ -162,6 +165,11 @@ final class Transactions {
             begin(Kind.TRADE, account, instrument, sequence, timestampNs);
             last.trade = trade;
             last.isAggressor = sidesTold == 1;
+            // The exchange is the first trade of its command.
+            last.physical = basis == null
+                    ? null
+                    : PhysicalLeg.of(basis.basisMicros(), account.position(instrument), changeLots);
+            basis = sidesTold == 1 ? basis : null;
             last.lots = changeLots;
             last.positionLots = event.positionLots();
         } else if (isSold && changeLots != 0) {

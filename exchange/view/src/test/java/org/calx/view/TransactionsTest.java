@@ -8,6 +8,7 @@ import static org.calx.view.EventScript.INSTRUMENT;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.api.event.ExchangeEvent.PositionChanged;
@@ -72,6 +73,42 @@ class TransactionsTest {
                 .forEachRemaining(one -> told.add(
                         one.kind + " " + one.lots() + " of " + one.positionLots() + ", " + one.changeMicros()));
         return told;
+    }
+
+    @Test
+    void onlyTheSideThatClosesAPositionHasAHedgePrice() {
+        VenueMirror mirror = new VenueMirror(Detail.HISTORY);
+        EventScript script = new EventScript(mirror).opened();
+        script.command(
+                new ExchangeEvent.BlockTraded(1, 1, BlockKind.BLOCK, INSTRUMENT, 250, 5, ALICE, BOB, 0, 0),
+                new PositionChanged(ALICE, INSTRUMENT, 5, 9_125_000_000L),
+                new PositionChanged(BOB, INSTRUMENT, -5, -9_125_000_000L));
+        script.command(
+                new ExchangeEvent.BlockTraded(2, 2, BlockKind.BLOCK, INSTRUMENT, 250, 3, BOB, ALICE, 0, 0),
+                new PositionChanged(BOB, INSTRUMENT, -2, -3_650_000_000L),
+                new PositionChanged(ALICE, INSTRUMENT, 2, 3_650_000_000L));
+        assertThat(physical(mirror, ALICE)).isNull();
+
+        script.command(exchangeForPhysical(3, 1, 1));
+        assertThat(physical(mirror, ALICE)).isEqualTo(new PhysicalLeg(-50_000, OptionalLong.of(2_500_000)));
+        assertThat(physical(mirror, BOB)).isEqualTo(physical(mirror, ALICE));
+
+        script.command(exchangeForPhysical(4, 2, -1));
+        assertThat(physical(mirror, ALICE)).isEqualTo(new PhysicalLeg(-50_000, OptionalLong.empty()));
+    }
+
+    private static ExchangeEvent[] exchangeForPhysical(long tradeId, long lots, long aliceAfter) {
+        return new ExchangeEvent[] {
+            new ExchangeEvent.BasisAgreed(-50_000),
+            new ExchangeEvent.BlockTraded(
+                    tradeId, tradeId, BlockKind.EXCHANGE_FOR_PHYSICAL, INSTRUMENT, 250, lots, BOB, ALICE, 0, 0),
+            new PositionChanged(BOB, INSTRUMENT, -aliceAfter, -aliceAfter * 1_825_000_000L),
+            new PositionChanged(ALICE, INSTRUMENT, aliceAfter, aliceAfter * 1_825_000_000L)
+        };
+    }
+
+    private static PhysicalLeg physical(VenueMirror mirror, int account) {
+        return mirror.accounts().get(account).transactionsNewestFirst().next().physical();
     }
 
     @Test

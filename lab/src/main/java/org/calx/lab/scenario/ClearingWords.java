@@ -86,7 +86,8 @@ final class ClearingWords {
                                 account(words),
                                 instrument(words),
                                 named(words, "ticks"),
-                                named(words, "lots"));
+                                named(words, "lots"),
+                                words.take("basis") ? words.nextInt("micros") : 0);
                     case "remove" -> removal(words);
                     case "raise-limits" -> limits(words);
                     case "approve-final" -> new ApproveFinalSettlement(instrument(words), named(words, "fixings"));

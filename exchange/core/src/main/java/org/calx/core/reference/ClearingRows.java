@@ -144,7 +144,8 @@ public final class ClearingRows {
                 c.sellerAccountId(),
                 c.instrumentId(),
                 c.priceTicks(),
-                c.quantityLots());
+                c.quantityLots(),
+                c.basisMicros());
     }
 
     private static void write(SnapshotWriter writer, StagePayoffCode c) {
@@ -231,7 +232,12 @@ public final class ClearingRows {
             case SET_HOLIDAYS -> new SetHolidays(small(reader), small(reader), small(reader));
             case EXCHANGE_FOR_PHYSICAL ->
                 new ExchangeForPhysical(
-                        small(reader), small(reader), small(reader), reader.readLong(), reader.readLong());
+                        small(reader),
+                        small(reader),
+                        small(reader),
+                        reader.readLong(),
+                        reader.readLong(),
+                        reader.readLong());
             case STAGE_PAYOFF_CODE -> PayoffRows.readPart(reader);
             case LIST_PAYOFF -> new ListPayoff(InstrumentRow.read(reader, small(reader)));
             default -> throw new IllegalStateException("snapshot: an order about clearing of unknown kind " + kind);

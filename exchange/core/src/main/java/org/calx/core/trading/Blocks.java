@@ -218,6 +218,7 @@ public final class Blocks {
         RejectReason reason = buyerId == sellerId ? RejectReason.INVALID_PARAMETER : checkLegs(buyerId, buys);
         reason = reason == RejectReason.NONE ? checkLegs(sellerId, buys.opposite()) : reason;
         reason = reason == RejectReason.NONE ? checkAtFixing(order.instrumentId(), order.priceTicks()) : reason;
+
         reason = reason == RejectReason.NONE ? checkExposure(buyerId, buys) : reason;
         reason = reason == RejectReason.NONE ? checkExposure(sellerId, buys.opposite()) : reason;
         if (reason == RejectReason.NONE) {
@@ -225,6 +226,7 @@ public final class Blocks {
             table.remove(block);
             reserve(buyerId, buys);
             reserve(sellerId, buys.opposite());
+            events.basisAgreed(order.basisMicros());
             clear(block, sellerId);
         }
         return reason;

@@ -288,7 +288,12 @@ public final class Conversions {
                 grid.sql(),
                 TAG + conversion.id,
                 commands -> commands.exchangeForPhysical(
-                        conversion.seller, conversion.buyer, instrumentId, priceTicks, conversion.lots));
+                        conversion.seller,
+                        conversion.buyer,
+                        instrumentId,
+                        priceTicks,
+                        conversion.lots,
+                        conversion.basisMicros));
     }
 
     /** Stores the exchange's answer, if it is to a conversion. It touches no document, as answers also arrive while a new process catches up. */

@@ -74,6 +74,10 @@ public final class ChineseStatement {
                 3,
                 closed.stream().map(ChineseStatement::closing));
         table(
+                List.of("期转现", "租赁", "手数", "数量", "指数", "基差", "租价", "套保价", "综合单价", "综合总额"),
+                2,
+                Conversion.of(cash).stream().map(each -> each.row(each.rents() ? "租入" : "租出")));
+        table(
                 List.of("持仓汇总", "买持", "卖持", "开仓均价", "今结算", "浮动盈亏", "保证金占用"),
                 1,
                 statement.positions().stream()

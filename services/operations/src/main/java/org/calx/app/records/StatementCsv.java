@@ -55,6 +55,7 @@ public final class StatementCsv {
             part.lines().forEach(line -> line(part.currency(), "default_fund_" + Words.kind(line), line));
             balance(part.currency(), "closing_default_fund", part.closingMicros());
         }
+        Conversion.of(statement).forEach(this::conversion);
         for (HeldPosition held : statement.positions()) {
             row(
                     held.instrument().product.spec.currency(),
@@ -71,6 +72,25 @@ public final class StatementCsv {
                     "",
                     "");
         }
+    }
+
+    private void conversion(Conversion conversion) {
+        Transaction trade = conversion.trade();
+        String price = conversion.allInPrice().orElse(conversion.rentPrice()).toPlainString();
+        row(
+                trade.currency,
+                "conversion",
+                Words.time(trade),
+                "",
+                Words.symbol(trade),
+                trade.lots(),
+                price,
+                "",
+                "",
+                "",
+                "",
+                trade.tradeId(),
+                "");
     }
 
     private void balance(Currency currency, String kind, long micros) {

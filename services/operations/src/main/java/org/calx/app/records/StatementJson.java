@@ -34,7 +34,23 @@ public final class StatementJson {
         statement.positions().forEach(held -> positions.add(position(held)));
         ArrayNode results = json.putArray("results");
         statement.results().forEach(result -> results.add(result(result, Words.date(statement.monthFromDay()))));
+        Conversion.of(statement)
+                .forEach(each -> json.withArrayProperty("conversions").add(conversion(each)));
         return JSON.writeValueAsString(json);
+    }
+
+    private static ObjectNode conversion(Conversion conversion) {
+        return JSON.createObjectNode()
+                .put("tradeId", conversion.trade().tradeId())
+                .put("instrument", Words.symbol(conversion.trade()))
+                .put("rents", conversion.rents())
+                .put("units", conversion.units())
+                .put("index", conversion.index())
+                .put("basis", conversion.basis())
+                .put("rentPrice", conversion.rentPrice())
+                .put("hedgePrice", conversion.hedgePrice().orElse(null))
+                .put("allInPrice", conversion.allInPrice().orElse(null))
+                .put("allInTotal", conversion.allInTotal().orElse(null));
     }
 
     private static ObjectNode cash(CashStatement cash) {

@@ -38,6 +38,9 @@ public final class StatementText {
         for (CashStatement part : statement.defaultFund()) {
             table(cash(part, part.currency() + " in the default fund"), 3, out);
         }
+        if (!Conversion.of(statement).isEmpty()) {
+            table(conversions(Conversion.of(statement)), 2, out);
+        }
         if (!statement.positions().isEmpty()) {
             table(positions(statement.positions()), 1, out);
         }
@@ -81,6 +84,23 @@ public final class StatementText {
                         + cause.settlement().instrument().spec.symbol();
             default -> cause.lots() + " " + what;
         };
+    }
+
+    private static List<List<String>> conversions(List<Conversion> conversions) {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of(
+                "conversions",
+                "",
+                "lots",
+                "units",
+                "index",
+                "basis",
+                "rent",
+                "hedge price",
+                "all-in price",
+                "all-in total"));
+        conversions.forEach(each -> rows.add(each.row(each.rents() ? "rented" : "rented out")));
+        return rows;
     }
 
     private static List<List<String>> positions(List<HeldPosition> positions) {
