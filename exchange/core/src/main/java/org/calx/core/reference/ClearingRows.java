@@ -136,6 +136,11 @@ public final class ClearingRows {
                 c.dailyFeeMicros());
     }
 
+    private static ExchangeForPhysical readExchange(SnapshotReader reader) {
+        return new ExchangeForPhysical(
+                small(reader), small(reader), small(reader), reader.readLong(), reader.readLong(), reader.readLong());
+    }
+
     private static void write(SnapshotWriter writer, ExchangeForPhysical c) {
         write(
                 writer,
@@ -230,14 +235,7 @@ public final class ClearingRows {
                 new RaiseLimits(small(reader), small(reader), small(reader), small(reader), small(reader));
             case APPROVE_FINAL_SETTLEMENT -> new ApproveFinalSettlement(small(reader), small(reader));
             case SET_HOLIDAYS -> new SetHolidays(small(reader), small(reader), small(reader));
-            case EXCHANGE_FOR_PHYSICAL ->
-                new ExchangeForPhysical(
-                        small(reader),
-                        small(reader),
-                        small(reader),
-                        reader.readLong(),
-                        reader.readLong(),
-                        reader.readLong());
+            case EXCHANGE_FOR_PHYSICAL -> readExchange(reader);
             case STAGE_PAYOFF_CODE -> PayoffRows.readPart(reader);
             case LIST_PAYOFF -> new ListPayoff(InstrumentRow.read(reader, small(reader)));
             default -> throw new IllegalStateException("snapshot: an order about clearing of unknown kind " + kind);
