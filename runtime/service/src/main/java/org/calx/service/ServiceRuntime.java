@@ -294,6 +294,11 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
         stream.store().purge();
     }
 
+    /** For a service whose slowest answers matter more than its throughput; see {@link Store#keepCheckpointsShort}. */
+    public void keepCheckpointsShort() {
+        stream.store().keepCheckpointsShort();
+    }
+
     /** Reads the store from any thread, without delaying the service; see {@link Store#read}. */
     public <T> T read(Duration timeout, Function<Transaction, T> work) {
         return stream.store().read(timeout, work);

@@ -155,6 +155,7 @@ final class GridService implements Service {
 
     @Override
     public void onActive() {
+        grid.runtime.keepCheckpointsShort();
         grid.load();
         escrow.resume();
         forwards.refresh();

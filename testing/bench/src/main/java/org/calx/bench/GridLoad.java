@@ -185,6 +185,15 @@ final class GridLoad implements AutoCloseable {
                 false);
     }
 
+    /** Runs an action whenever a trade has been stored and is published. */
+    void onTrade(Runnable action) {
+        api.listen(message -> {
+            if (message.channel().startsWith("grid.trades.")) {
+                action.run();
+            }
+        });
+    }
+
     /** The number of the book's latest trade. */
     long trades() {
         return as(Caller.ANONYMOUS)

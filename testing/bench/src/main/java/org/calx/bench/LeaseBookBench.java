@@ -25,11 +25,18 @@ final class LeaseBookBench {
     private int offers;
     private int bids;
 
-    /** @param cpu the thread's own time, which other programs on the machine do not lengthen */
-    private record Times(Histogram elapsed, Histogram cpu) {}
+    private long tradedNs;
+
+    /**
+     * @param elapsed until the trade is stored and published
+     * @param settled until the bid's surplus is released too
+     * @param cpu the thread's own time of that, which other programs on the machine do not lengthen
+     */
+    private record Times(Histogram elapsed, Histogram settled, Histogram cpu) {}
 
     private LeaseBookBench(GridLoad rig) {
         this.rig = rig;
+        rig.onTrade(() -> tradedNs = System.nanoTime());
     }
 
     /** @param matches timed in each book; as many go before, untimed */
@@ -57,8 +64,9 @@ final class LeaseBookBench {
                     .put(
                             "p99Ratio",
                             large.elapsed.getValueAtPercentile(99) / (double) small.elapsed.getValueAtPercentile(99))
-                    .put("matchCpuP99Ms", large.cpu.getValueAtPercentile(99) / NS_PER_MS)
-                    .put("smallMatchCpuP99Ms", small.cpu.getValueAtPercentile(99) / NS_PER_MS)
+                    .put("settledP99Ms", large.settled.getValueAtPercentile(99) / NS_PER_MS)
+                    .put("settledCpuP99Ms", large.cpu.getValueAtPercentile(99) / NS_PER_MS)
+                    .put("smallSettledCpuP99Ms", small.cpu.getValueAtPercentile(99) / NS_PER_MS)
                     .put(
                             "conditions",
                             conditions
@@ -66,7 +74,8 @@ final class LeaseBookBench {
                                     .put(
                                             "load",
                                             "48 windows and 100 simulated clusters in 100 regions; bids and offers for one node cross in turn, and each is replaced;"
-                                                    + " elapsed time of one thread from the call to the stored lease, with the exchange's hold and release and SQLite, without HTTP or a gateway"));
+                                                    + " elapsed time of one thread from the call to the stored and published trade, with the exchange's hold and SQLite, without HTTP or a gateway;"
+                                                    + " settled adds the release of the bid's surplus"));
         }
     }
 
@@ -93,18 +102,20 @@ final class LeaseBookBench {
     }
 
     private Times matches(int count) {
-        Times times = new Times(new Histogram(3), new Histogram(3));
+        Times times = new Times(new Histogram(3), new Histogram(3), new Histogram(3));
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         long tradesBefore = rig.trades();
         for (int i = 0; i < count; i++) {
             boolean buys = i % 2 == 0;
             int window = i / 2 % WINDOWS;
-            long beforeNs = rig.busyNs();
+
             long cpuBeforeNs = threads.getCurrentThreadCpuTime();
+            long beforeNs = System.nanoTime();
             order(buys, window, MID_CENTS + (buys ? PRICE_LEVELS : -PRICE_LEVELS));
             rig.work();
+            times.settled.recordValue(System.nanoTime() - beforeNs);
             times.cpu.recordValue(threads.getCurrentThreadCpuTime() - cpuBeforeNs);
-            times.elapsed.recordValue(rig.busyNs() - beforeNs);
+            times.elapsed.recordValue(Math.max(0, tradedNs - beforeNs));
             rest(!buys, window);
             rig.work();
         }

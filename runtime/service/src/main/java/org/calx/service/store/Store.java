@@ -32,6 +32,7 @@ public final class Store implements AutoCloseable {
     /** SQLite's default, and the length of the write-ahead log during bulk writes; in pages of 4 KiB. */
     private static final int CHECKPOINT_PAGES = 1_000;
 
+    private static final int SHORT_CHECKPOINT_PAGES = 100;
     private static final int BULK_CHECKPOINT_PAGES = 50_000;
     private static final int BULK_ROWS = 2_000;
     private static final String SQLITE_BEGIN = "BEGIN IMMEDIATE";
@@ -44,7 +45,8 @@ public final class Store implements AutoCloseable {
     private final Optional<Path> file;
     private final StoreKey storeKey;
     private boolean inTransaction;
-    private boolean isBulk;
+    private int usualCheckpointPages = CHECKPOINT_PAGES;
+    private int checkpointPages = CHECKPOINT_PAGES;
 
     private Store(Readers.Connector connector, String name, String begin, String beginReading, Optional<Path> file)
             throws SQLException {
@@ -261,10 +263,16 @@ public final class Store implements AutoCloseable {
 
     /** Bulk writes change the same index pages in commit after commit, and a later checkpoint copies each only once. */
     private void adaptCheckpoints(Transaction transaction) {
-        if (begin.equals(SQLITE_BEGIN) && isBulk != transaction.batchedRows() >= BULK_ROWS) {
-            isBulk = !isBulk;
-            transaction.number("PRAGMA wal_autocheckpoint = " + (isBulk ? BULK_CHECKPOINT_PAGES : CHECKPOINT_PAGES));
+        int pages = transaction.batchedRows() >= BULK_ROWS ? BULK_CHECKPOINT_PAGES : usualCheckpointPages;
+        if (begin.equals(SQLITE_BEGIN) && pages != checkpointPages) {
+            checkpointPages = pages;
+            transaction.number("PRAGMA wal_autocheckpoint = " + pages);
         }
+    }
+
+    /** Makes SQLite checkpoint more often. That writes more in all, but the commit that has to do it waits less. */
+    public void keepCheckpointsShort() {
+        usualCheckpointPages = SHORT_CHECKPOINT_PAGES;
     }
 
     /**

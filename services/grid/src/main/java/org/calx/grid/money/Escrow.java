@@ -76,7 +76,9 @@ public final class Escrow {
     /** Stores the exchange's answer. It touches nothing in memory, as answers also arrive while a new process catches up. */
     public void answer(Transaction transaction, long movementId, RejectReason reason) {
         payments.answerLater(transaction, movementId, reason);
-        hasAnswers = true;
+        // Nothing waits for the answer to a payment or a release, so it gets no commit of its own.
+        hasAnswers |=
+                transaction.number("SELECT COUNT(*) FROM calx_payment WHERE id = ? AND step <> 'PAY'", movementId) > 0;
     }
 
     /** Looks for answers that an earlier process has stored. */
