@@ -132,7 +132,7 @@ export type Methods = {
   /** Creates a token with which one cluster joins the account. */ 'private/grid.create_join_token': { params: Record<string, never>; result: JoinToken };
   /** Returns the account's clusters, earnings and bond. */ 'private/grid.get_fleet': { params: Record<string, never>; result: Fleet };
   /** Lists a cluster's nodes with their health. */ 'private/grid.get_nodes': { params: { cluster_id: number }; result: Array<NodeView> };
-  /** Lists the leases that the account has sold. */ 'private/grid.get_sales': { params: { count?: number; continuation?: string }; result: LeasePage };
+  /** Lists the leases that the account has sold, and their resold parts. */ 'private/grid.get_sales': { params: { count?: number; continuation?: string }; result: LeasePage };
   /** Sets a cluster's price of a model, for new leases. */ 'private/grid.set_price': { params: { cluster_id: number; price: GridPrice }; result: GridPrice };
   /** Sets the bond that backs guaranteed leases. */ 'private/grid.set_bond': { params: { amount: Decimal | number }; result: Fleet };
   /** Withdraws a node, or a whole cluster, that has no lease. */ 'private/grid.remove': { params: { cluster_id: number; node?: string }; result: string };

@@ -141,7 +141,7 @@ def get_received_leases() -> Request[list[ReceivedLease]]: "Lists all reserved a
 def create_join_token() -> Request[JoinToken]: "Creates a token with which one cluster joins the account."; return Request("private/grid.create_join_token", locals())
 def get_fleet() -> Request[Fleet]: "Returns the account's clusters, earnings and bond."; return Request("private/grid.get_fleet", locals())
 def get_nodes(*, cluster_id: int) -> Request[list[NodeView]]: "Lists a cluster's nodes with their health."; return Request("private/grid.get_nodes", locals())
-def get_sales(*, count: int | None = None, continuation: str | None = None) -> Request[LeasePage]: "Lists the leases that the account has sold."; return Request("private/grid.get_sales", locals())
+def get_sales(*, count: int | None = None, continuation: str | None = None) -> Request[LeasePage]: "Lists the leases that the account has sold, and their resold parts."; return Request("private/grid.get_sales", locals())
 def set_price(*, cluster_id: int, price: Mapping[str, Any]) -> Request[GridPrice]: "Sets a cluster's price of a model, for new leases."; return Request("private/grid.set_price", locals())
 def set_bond(*, amount: Price) -> Request[Fleet]: "Sets the bond that backs guaranteed leases."; return Request("private/grid.set_bond", locals())
 def remove(*, cluster_id: int, node: str | None = None) -> Request[str]: "Withdraws a node, or a whole cluster, that has no lease."; return Request("private/grid.remove", locals())

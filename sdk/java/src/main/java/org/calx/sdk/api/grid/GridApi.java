@@ -305,7 +305,7 @@ public final class GridApi {
                 .with("cluster_id", clusterId);
     }
 
-    /** Lists the leases that the account has sold. Optional: count, continuation. */
+    /** Lists the leases that the account has sold, and their resold parts. Optional: count, continuation. */
     public static Request<LeasePage> getSales() {
         return Request.of("private/grid.get_sales", LeasePage.class);
     }

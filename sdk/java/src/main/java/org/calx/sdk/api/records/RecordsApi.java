@@ -6,14 +6,6 @@ import org.calx.sdk.Request;
 public final class RecordsApi {
     private RecordsApi() {}
 
-    /** Returns the data of a month's VAT invoice for exchange fees. */
-    public static Request<Invoice> getInvoice(String month, String currency, Party buyer) {
-        return Request.of("private/records.get_invoice", Invoice.class)
-                .with("month", month)
-                .with("currency", currency)
-                .with("buyer", buyer);
-    }
-
     /** Pages through the market's history, of expired instruments too. Optional: instrument_name, currency, kind, query, order_id, include_unfilled, start_timestamp, end_timestamp, start_seq, end_seq, start_id, end_id, resolution, oldest_first, count, offset, continuation, after_event. */
     public static Request<HistoryPage> publicGetHistory(String subject) {
         return Request.of("public/records.get_history", HistoryPage.class).with("subject", subject);
@@ -44,5 +36,13 @@ public final class RecordsApi {
     public static Request<StatementConfirmation> getStatementConfirmation(String date) {
         return Request.of("private/records.get_statement_confirmation", StatementConfirmation.class)
                 .with("date", date);
+    }
+
+    /** Returns the data of a month's VAT invoice for exchange fees. */
+    public static Request<Invoice> getInvoice(String month, String currency, Party buyer) {
+        return Request.of("private/records.get_invoice", Invoice.class)
+                .with("month", month)
+                .with("currency", currency)
+                .with("buyer", buyer);
     }
 }
