@@ -105,7 +105,7 @@ public final class InitCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "NAME",
             description =
-                    "Switch on only these of compute, finance, supervision, analytics, payoffs, records, identity, risk, options and fix (default: all).")
+                    "Switch on only these of compute, finance, supervision, analytics, payoffs, records, identity, risk, options, fix and home (default: all).")
     private List<String> with;
 
     @Option(names = "--without", split = ",", paramLabel = "NAME", description = "Leave these switched off.")

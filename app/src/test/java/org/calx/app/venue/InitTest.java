@@ -47,7 +47,15 @@ class InitTest {
 
         assertThat(numbers)
                 .containsOnlyKeys(
-                        "grid", "finance", "supervision", "analytics", "contracts", "records", "identity", "risk");
+                        "grid",
+                        "finance",
+                        "supervision",
+                        "analytics",
+                        "contracts",
+                        "records",
+                        "identity",
+                        "risk",
+                        "home");
         assertThat(numbers.values().stream().flatMap(text -> Stream.of(text.split(" "))))
                 .doesNotHaveDuplicates()
                 .doesNotContain(Integer.toString(
@@ -72,7 +80,7 @@ class InitTest {
         VenueDefinition venue = ServiceCheck.read(folder);
         assertThat(venue.services())
                 .map(RegisteredService::name)
-                .containsExactlyInAnyOrder("finance", "records", "identity", "risk");
+                .containsExactlyInAnyOrder("finance", "records", "identity", "risk", "home");
         assertThat(venue.fix()).isEmpty();
         assertThat(venue.calendarText()).doesNotContain("options");
     }
@@ -81,7 +89,7 @@ class InitTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "--with kafka | takes compute, finance, supervision, analytics, payoffs, records, identity, risk, options, fix, not 'kafka'",
+                "--with kafka | takes compute, finance, supervision, analytics, payoffs, records, identity, risk, options, fix, home, not 'kafka'",
                 "--with compute --without grid | compute is named by both",
                 "--port 20000 --http 20030 | among 20000 to 20049",
                 "--processes one --nodes 3 | must be separate for more than one node",
@@ -156,7 +164,7 @@ class InitTest {
         assertThat(mistakes).hasSize(10);
         assertThat(VenueFile.read(folder).services())
                 .as("a backup can still list the stores")
-                .hasSize(11);
+                .hasSize(12);
     }
 
     @ParameterizedTest

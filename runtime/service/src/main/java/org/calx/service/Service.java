@@ -4,6 +4,10 @@ import java.util.List;
 import java.util.Map;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.app.ops.Metrics;
+import org.calx.service.account.Contact;
+import org.calx.service.account.HeldCashMove;
+import org.calx.service.account.Holdings;
+import org.calx.service.account.PaymentPurpose;
 import org.calx.service.store.Transaction;
 
 /**
@@ -74,6 +78,21 @@ public interface Service {
      */
     default Erasure erase(int accountId) {
         return Erasure.NOTHING;
+    }
+
+    /** For a service with a store: what an account has here, for its Home page. */
+    default Holdings holdings(int accountId) {
+        return Holdings.NONE;
+    }
+
+    /** For a service with a store: what a movement of an account's held cash was for, for its Activity page. */
+    default PaymentPurpose purpose(Transaction transaction, int accountId, HeldCashMove move) {
+        return PaymentPurpose.UNKNOWN;
+    }
+
+    /** For the service that knows people: those who get an account's notifications without asking. */
+    default List<Contact> contacts(int accountId) {
+        return List.of();
     }
 
     /** What needs an operator now, beside the {@link StoredProblems}. */

@@ -10,6 +10,7 @@ import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.config.ConfigFile;
 import org.calx.app.config.HostPort;
+import org.calx.service.account.AccountQuestions;
 import org.calx.service.method.ApiServer;
 import org.calx.service.method.ServiceApi;
 import org.calx.service.method.Wire;
@@ -88,6 +89,7 @@ public final class ServiceHost {
         if (store == null) {
             runtime.start(service);
         } else {
+            AccountQuestions.declare(api, runtime, service);
             prepare(provider, store, file);
             runtime.start(service, store);
         }

@@ -14,6 +14,7 @@ import org.calx.api.client.ExchangeClient;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.service.account.Notices;
 import org.calx.service.store.Store;
 import org.calx.service.store.Transaction;
 
@@ -29,10 +30,11 @@ final class StoredStream implements AutoCloseable {
 
     private static final long RETAIN_EVERY_NS = TimeUnit.MINUTES.toNanos(1);
     private static final long RETAIN_FOR_NS = TimeUnit.DAYS.toNanos(7);
-    static final List<String> MIGRATIONS = List.of("""
+    static final List<String> MIGRATIONS =
+            List.of("""
         CREATE TABLE calx_cursor (owner BIGINT NOT NULL, last_event BIGINT);
         INSERT INTO calx_cursor (owner) VALUES (0);
-        """ + Outbox.TABLE, CallGuard.TABLE + StoredProblems.TABLE);
+        """ + Outbox.TABLE, CallGuard.TABLE + StoredProblems.TABLE, Notices.TABLE);
 
     private record Event(long sequence, long timestampNs, boolean lastOfCommand, ExchangeEvent event) {}
 

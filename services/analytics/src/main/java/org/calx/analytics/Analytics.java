@@ -68,6 +68,7 @@ final class Analytics implements Service {
         this.factorFile = factorFile;
         this.utilisation = utilisation;
         api.method(GET_OUTLOOK, this::outlook);
+        new Indices(runtime).declare(api);
     }
 
     @Override

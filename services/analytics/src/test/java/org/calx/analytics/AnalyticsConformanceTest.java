@@ -34,5 +34,13 @@ class AnalyticsConformanceTest extends ServiceConformance {
     protected void assertOutcome() {
         JsonNode outlook = venue.call(Caller.ANONYMOUS, "public/analytics.get_outlook", "{'product': 'H100'}");
         assertThat(outlook.path("fixings").findValuesAsString("date")).containsExactly("2027-01-13", "2027-01-14");
+        JsonNode indices = venue.call(Caller.ANONYMOUS, "public/analytics.get_indices", "{}");
+        assertThat(indices.findValuesAsString("unit")).containsExactly("gpu_hour", "mwh");
+        assertThat(indices.at("/0/last/contributors").asInt()).isEqualTo(5);
+        assertThat(venue.call(Caller.ANONYMOUS, "public/analytics.get_index_file", "{'product': 'H100'}")
+                        .path("content")
+                        .asString())
+                .isEqualTo(
+                        "date,price,currency,contributors,status\n2027-01-13,2.50,USD,5,final\n2027-01-14,2.50,USD,5,final\n");
     }
 }

@@ -27,8 +27,10 @@ import org.calx.finance.api.Lending.RequestLoan;
 import org.calx.finance.api.Lending.TitleView;
 import org.calx.finance.api.Lending.TransferTitle;
 import org.calx.finance.api.Repaying.DueInstalment;
+import org.calx.finance.api.Repaying.LoanDay;
 import org.calx.finance.api.Repaying.PayoffQuote;
 import org.calx.finance.credit.Foreclosure;
+import org.calx.finance.credit.LoanWatch;
 import org.calx.finance.credit.Loans;
 import org.calx.finance.credit.Repayments;
 import org.calx.finance.credit.Title;
@@ -198,6 +200,17 @@ record CreditMethods(FinanceService service, Methods methods) {
                         List.of(new DueInstalment(
                                 Books.plusMonths(Examples.TIME_S, 1), Examples.number("833.33"), principal))),
                 (books, account, loan) -> new Repayments(books).quote(account, loan.id()));
+        methods.list(
+                READ,
+                "get_loan_history",
+                "Lists a loan's loan-to-value on each day since its first draw, and now.",
+                new Id(1),
+                new LoanDay(
+                        Examples.TIME_S,
+                        principal,
+                        Optional.of(Examples.number("200000.00")),
+                        Optional.of(Examples.number("0.5000"))),
+                (books, account, loan) -> new LoanWatch(books).history(account, loan.id()));
         methods.command(
                 "repay",
                 "Repays part of a loan: arrears first, then principal with its interest up to now. Later instalments fall.",

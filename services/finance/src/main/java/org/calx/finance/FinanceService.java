@@ -16,6 +16,7 @@ import org.calx.finance.api.Lending.LoanState;
 import org.calx.finance.credit.Deadlines;
 import org.calx.finance.credit.Facility;
 import org.calx.finance.credit.Foreclosure;
+import org.calx.finance.credit.LoanWatch;
 import org.calx.finance.credit.Loans;
 import org.calx.finance.credit.Servicing;
 import org.calx.finance.delivery.Deliveries;
@@ -34,6 +35,9 @@ import org.calx.service.Peer;
 import org.calx.service.Problem;
 import org.calx.service.Service;
 import org.calx.service.ServiceRuntime;
+import org.calx.service.account.HeldCashMove;
+import org.calx.service.account.Holdings;
+import org.calx.service.account.PaymentPurpose;
 import org.calx.service.store.Transaction;
 
 /** Routes events and the exchange's answers, and does the timed work once a minute of venue time. */
@@ -108,6 +112,16 @@ final class FinanceService implements Service {
     @Override
     public List<String> obligations(int accountId) {
         return transact(books -> new Interests(books).of(accountId));
+    }
+
+    @Override
+    public Holdings holdings(int accountId) {
+        return transact(books -> Overview.holdings(books, accountId));
+    }
+
+    @Override
+    public PaymentPurpose purpose(Transaction sql, int accountId, HeldCashMove move) {
+        return Overview.purpose(sql, accountId, move);
     }
 
     @Override
@@ -193,6 +207,7 @@ final class FinanceService implements Service {
         gridLink.ifPresent(link -> link.refresh(books));
         new Receivables(books).advance();
         new Servicing(books).advance();
+        new LoanWatch(books).advance();
         new Pools(books).advance();
         new Policies(books).advance();
         new Swaps(books).advance();

@@ -99,6 +99,7 @@ public final class GridProvider implements ServiceProvider {
         new BookMethods(service, methods).declare(api);
         new ConversionMethods(service, methods).declare();
         new BudgetMethods(service.grid, methods).declare(api);
+        new ChartMethods(service, methods).declare();
         new CreditMethods(service, methods).declare();
         new LeaseSync(service, methods).declare(api);
         new TitleSync(service.grid).declare(api);

@@ -30,6 +30,7 @@ import org.calx.grid.market.JobRentals;
 import org.calx.grid.market.LeaseBook;
 import org.calx.grid.market.Leases;
 import org.calx.grid.market.Lifecycle;
+import org.calx.grid.market.MarketHistory;
 import org.calx.grid.market.Matcher;
 import org.calx.grid.market.Offers;
 import org.calx.grid.market.Plans;
@@ -37,6 +38,7 @@ import org.calx.grid.market.Pricing;
 import org.calx.grid.market.Registry;
 import org.calx.grid.market.Repairs;
 import org.calx.grid.market.Resales;
+import org.calx.grid.market.UsageHistory;
 import org.calx.grid.money.Bills;
 import org.calx.grid.money.BookTrades;
 import org.calx.grid.money.Disputes;
@@ -53,6 +55,9 @@ import org.calx.grid.state.Node;
 import org.calx.service.Erasure;
 import org.calx.service.Problem;
 import org.calx.service.Service;
+import org.calx.service.account.HeldCashMove;
+import org.calx.service.account.Holdings;
+import org.calx.service.account.PaymentPurpose;
 import org.calx.service.store.Transaction;
 
 /** Puts the parts of the service together, and runs their timed work. */
@@ -90,6 +95,8 @@ final class GridService implements Service {
     Consumer<BookDepth> depthSubscribers = _ -> {};
     final IdleLeases idleLeases;
     final Disputes disputes;
+    final MarketHistory marketHistory;
+    final UsageHistory usageHistory;
     private final Lifecycle lifecycle;
     private final Forwards forwards;
 
@@ -109,6 +116,8 @@ final class GridService implements Service {
         pricing = new Pricing(grid);
         matcher = new Matcher(grid, pricing, carbon);
         offers = new Offers(grid, matcher, pricing, carbon, certificates);
+        marketHistory = new MarketHistory(grid, offers, matcher);
+        usageHistory = new UsageHistory(grid);
         leases = new Leases(grid, matcher, pricing, escrow, settlement, bills);
         repairs = new Repairs(grid, matcher);
         resales = new Resales(grid, leases, settlement);
@@ -147,6 +156,16 @@ final class GridService implements Service {
     public Erasure erase(int accountId) {
         jobFiles.files().erase(accountId);
         return grid.transact(() -> new Departure(grid).erase(accountId));
+    }
+
+    @Override
+    public Holdings holdings(int accountId) {
+        return grid.transact(() -> new Overview(grid).holdings(accountId));
+    }
+
+    @Override
+    public PaymentPurpose purpose(Transaction transaction, int accountId, HeldCashMove move) {
+        return new Overview(grid).purpose(transaction, accountId, move);
     }
 
     <T> T transact(Function<Grid, T> work) {
@@ -203,6 +222,8 @@ final class GridService implements Service {
         tunnels.doWork();
         idleLeases.doWork();
         disputes.doWork();
+        marketHistory.doWork();
+        usageHistory.doWork();
         boolean hasSkipped = grid.nowS() > lastVenueS + FILES_EVERY_S;
         if (hasSkipped || nowS / FORWARDS_EVERY_S != lastS / FORWARDS_EVERY_S) {
             forwards.doWork();

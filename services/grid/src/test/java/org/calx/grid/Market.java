@@ -71,7 +71,7 @@ final class Market implements AutoCloseable {
     final AgentApi agents = new AgentClient(as(Caller.ANONYMOUS));
     long nowS = START.getEpochSecond();
 
-    private final HostedService grid;
+    final HostedService grid;
     private final ExchangeClient gateway = venue.exchange.client(GATEWAY, 1);
     private final EventFeed feed = venue.exchange.feed(0);
 

@@ -9,6 +9,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.calx.service.Secrets;
+import org.calx.service.account.Notice;
+import org.calx.service.account.Notices;
 import org.calx.service.method.Access;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.Caller;
@@ -224,7 +226,12 @@ final class BankAccounts {
                     usableMs,
                     by.name());
         }
-        return find(transaction, accountId, address).orElseThrow();
+        BankAccount stored = find(transaction, accountId, address).orElseThrow();
+        if (known.isEmpty() || registered && !known.get().registered()) {
+            Notice notice = Notice.of(Notice.Topic.NEW_BANK_ACCOUNT).about(stored.id());
+            Notices.add(context.runtime, transaction, accountId, stored.id() + " " + context.nowMs(), notice);
+        }
+        return stored;
     }
 
     private BankAccount remove(Transaction transaction, int accountId, String address) {

@@ -10,6 +10,8 @@ import org.calx.service.Peer;
 import org.calx.service.Problem;
 import org.calx.service.Service;
 import org.calx.service.ServiceRuntime;
+import org.calx.service.account.Contact;
+import org.calx.service.mail.Mail;
 import org.calx.service.method.ServiceApi;
 import org.calx.service.store.Transaction;
 
@@ -18,6 +20,7 @@ final class IdentityService implements Service {
     private static final long PRUNE_EVERY_MS = 60_000;
 
     private final Context context;
+    private final Users users;
     private final Sessions sessions;
     private final Customers customers;
     private final Confirmations confirmations;
@@ -28,7 +31,7 @@ final class IdentityService implements Service {
     IdentityService(
             ServiceRuntime runtime, ServiceApi api, Settings settings, InstantSource clock, Optional<Peer> grid) {
         context = new Context(runtime, settings, clock);
-        Users users = new Users(context);
+        users = new Users(context);
         sessions = new Sessions(context, users);
         UserAdmin admin = new UserAdmin(context, users, sessions);
         BankAccounts bankAccounts = new BankAccounts(context, users);
@@ -55,6 +58,17 @@ final class IdentityService implements Service {
         return new Erasure(
                 List.of("name", "bank accounts", "users and their sign-ins", "e-mail addresses and accepted terms"),
                 List.of());
+    }
+
+    /** Users whose name is an e-mail address, and who may manage the account. */
+    @Override
+    public List<Contact> contacts(int accountId) {
+        return context.runtime.transact(transaction -> users.ofAccount(transaction, accountId)).stream()
+                .filter(user -> user.invitationMs() == 0
+                        && (user.scopes() & ApiKey.MANAGE) != 0
+                        && Mail.isAddress(user.username()))
+                .map(user -> new Contact(user.id(), user.username()))
+                .toList();
     }
 
     @Override

@@ -41,5 +41,9 @@ class IdentityConformanceTest extends ServiceConformance {
                 .containsOnlyOnce(PERSONAL);
         assertThat(venue.call(OPERATOR, "private/identity.get_users", "{}").toString())
                 .containsOnlyOnce("quintana");
+        assertThat(venue.call(OPERATOR, "private/identity.calx_notices", "{'names': []}")
+                        .toString())
+                .containsOnlyOnce("new_bank_account")
+                .doesNotContain(PERSONAL);
     }
 }

@@ -38,6 +38,7 @@ public final class Recorder {
     private final VenueMirror venue = new VenueMirror(Detail.ORDERS);
     private final Batch batch = new Batch();
     private final Minutes minutes = new Minutes();
+    private final HoldRows holds = new HoldRows();
     private final OrderRows orders = new OrderRows();
     private final TradeRows trades = new TradeRows(orders);
 
@@ -106,6 +107,7 @@ public final class Recorder {
     }
 
     private void note(long sequence, long timestampNs, ExchangeEvent event) {
+        holds.add(batch, sequence, timestampNs, event);
         switch (event) {
             case ExchangeEvent.Posted entry -> MoneyRows.add(batch, entry, sequence, timestampNs);
             case ExchangeEvent.OrderRefused detail -> refused = detail;

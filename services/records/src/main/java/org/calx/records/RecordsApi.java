@@ -139,6 +139,10 @@ final class RecordsApi {
     }
 
     private <T> T read(Function<Transaction, T> work) {
+        return read(runtime, work);
+    }
+
+    static <T> T read(ServiceRuntime runtime, Function<Transaction, T> work) {
         try {
             return runtime.read(READ_TIMEOUT, work);
         } catch (StoreException e) {

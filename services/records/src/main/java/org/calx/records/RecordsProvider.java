@@ -2,8 +2,11 @@ package org.calx.records;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.calx.app.config.ConfigFile;
 import org.calx.service.Service;
 import org.calx.service.ServiceProvider;
@@ -26,7 +29,22 @@ public final class RecordsProvider implements ServiceProvider {
 
     @Override
     public Set<String> configKeys() {
-        return Set.of("statements", "export", Vat.KEY);
+        return Stream.of(
+                        Set.of("statements", "export", Vat.KEY),
+                        senderKeys().keySet(),
+                        peerKeys().keySet())
+                .flatMap(Set::stream)
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public Map<String, String> senderKeys() {
+        return Activity.PAYERS.stream().collect(Collectors.toMap(name -> name + "-sender", name -> name));
+    }
+
+    @Override
+    public Map<String, String> peerKeys() {
+        return Activity.PEERS.stream().collect(Collectors.toMap(name -> name, name -> name));
     }
 
     @Override
@@ -41,11 +59,13 @@ public final class RecordsProvider implements ServiceProvider {
 
     @Override
     public Set<String> outsideKeys() {
-        return Set.of("statements", "export");
+        return Stream.concat(Stream.of("statements", "export"), Activity.PEERS.stream())
+                .collect(Collectors.toSet());
     }
 
     @Override
     public Service create(ServiceRuntime runtime, ServiceApi api, ConfigFile config) {
+        new Activity(config, runtime.client().senderId()).declare(api, runtime);
         return new Records(runtime, api, statements(config), export(config), Vat.read(config));
     }
 

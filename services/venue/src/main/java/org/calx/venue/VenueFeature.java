@@ -15,7 +15,8 @@ public enum VenueFeature {
     IDENTITY("identity"),
     RISK("risk"),
     OPTIONS("options"),
-    FIX("fix");
+    FIX("fix"),
+    HOME("home");
 
     private final String key;
 

@@ -6,7 +6,6 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Base64;
-import java.util.UUID;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -34,7 +33,7 @@ public record Mail(String to, String subject, String text) {
     }
 
     /** The message as RFC 5322 writes it. */
-    String render(String from, Instant time) {
+    String render(String from, Instant time, String id) {
         return String.join(
                 "\r\n",
                 "Date: "
@@ -43,7 +42,7 @@ public record Mail(String to, String subject, String text) {
                                 .replace("GMT", "+0000"),
                 "From: " + from,
                 "To: " + to,
-                "Message-ID: <" + UUID.randomUUID() + from.substring(from.indexOf('@')) + ">",
+                "Message-ID: <" + id + from.substring(from.indexOf('@')) + ">",
                 "Subject: " + encodedSubject(),
                 "Auto-Submitted: auto-generated",
                 "MIME-Version: 1.0",

@@ -11,6 +11,7 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.time.Instant;
 import java.util.Set;
+import java.util.UUID;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.apache.commons.net.smtp.AuthenticatingSMTPClient;
@@ -101,8 +102,13 @@ public final class Mailer {
      * @throws IOException with a message that names the cause, and no recipient
      */
     public void send(Mail mail) throws IOException {
+        send(mail, UUID.randomUUID().toString());
+    }
+
+    /** The same with the first part of its {@code Message-ID}, by which mailboxes recognise a repeat. @param id letters, digits, - and _ */
+    public void send(Mail mail, String id) throws IOException {
         try {
-            new Conversation().send(mail);
+            new Conversation().send(mail, id);
         } catch (RecipientRejectedException e) {
             throw e;
         } catch (IOException | GeneralSecurityException e) {
@@ -122,7 +128,7 @@ public final class Mailer {
             client.setDefaultTimeout(TIMEOUT_MS);
         }
 
-        void send(Mail mail) throws IOException, GeneralSecurityException {
+        void send(Mail mail, String id) throws IOException, GeneralSecurityException {
             try {
                 open();
                 require(client.setSender(from), "the sender");
@@ -131,7 +137,7 @@ public final class Mailer {
                     throw new RecipientRejectedException(client.getReplyCode());
                 }
                 require(hasRecipient, "the recipient");
-                require(client.sendShortMessageData(mail.render(from, Instant.now())), "the message");
+                require(client.sendShortMessageData(mail.render(from, Instant.now(), id)), "the message");
                 quit();
             } finally {
                 client.disconnect();

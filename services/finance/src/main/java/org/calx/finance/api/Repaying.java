@@ -2,6 +2,7 @@ package org.calx.finance.api;
 
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Optional;
 import org.calx.service.method.Field;
 
 /** What a loan still costs. */
@@ -11,6 +12,18 @@ public interface Repaying {
             @Field(value = "When it is due.", unit = "s") long dueS,
             @Field("Its interest.") BigDecimal interest,
             @Field("Its principal.") BigDecimal principal) {}
+
+    /** A loan's debt and collateral at one time. */
+    record LoanDay(
+            @Field(value = "When.", unit = "s") long timeS,
+
+            @Field("The term loan's principal, less the reserve and swept revenue.")
+            BigDecimal debt,
+
+            @Field("The value of the working GPUs; absent without a curve.")
+            Optional<BigDecimal> collateralValue,
+
+            @Field("The debt divided by that value.") Optional<BigDecimal> ltv) {}
 
     /** What it takes to end a loan now, and what it costs otherwise. */
     record PayoffQuote(

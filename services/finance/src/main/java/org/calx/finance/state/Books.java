@@ -48,7 +48,11 @@ public final class Books {
             CASE WHEN to_account > 0 AND reason IS NOT NULL THEN time_s ELSE 0 END, FALSE FROM movement;
         DROP TABLE movement;
         """,
-            Requests.MIGRATION + "INSERT INTO calx_request_result SELECT * FROM request; DROP TABLE request;");
+            Requests.MIGRATION + "INSERT INTO calx_request_result SELECT * FROM request; DROP TABLE request;",
+            """
+            CREATE TABLE loan_day (loan BIGINT, day BIGINT, time_s BIGINT NOT NULL, debt_micros BIGINT NOT NULL,
+                value_micros BIGINT NOT NULL, PRIMARY KEY (loan, day));
+            """);
 
     public static final long DAY_S = 86_400;
 

@@ -29,6 +29,8 @@ import org.calx.grid.state.Lease;
 import org.calx.grid.state.Node;
 import org.calx.grid.state.Placement;
 import org.calx.model.RejectReason;
+import org.calx.service.account.Notice;
+import org.calx.service.account.Notices;
 import org.calx.service.method.ApiException;
 
 /** Starts, extends and ends leases. */
@@ -357,6 +359,8 @@ public final class Leases {
 
     /** A lease whose job is requeued keeps its money, and waits for {@link JobRentals#resume}. */
     private void preempt(Lease lease) {
+        Notice notice = Notice.of(Notice.Topic.PREEMPTION).about(lease.id);
+        Notices.add(grid.runtime, grid.sql(), lease.holder(), "lease " + lease.id + " at " + grid.nowS(), notice);
         if (lease.jobs.stream().noneMatch(job -> job.isRequeued)) {
             end(lease, "preempted");
             return;

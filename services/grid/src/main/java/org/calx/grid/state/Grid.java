@@ -21,6 +21,8 @@ import org.calx.service.CustomerCountries;
 import org.calx.service.NotActiveException;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.Vat;
+import org.calx.service.account.Notice;
+import org.calx.service.account.Notices;
 import org.calx.service.store.Transaction;
 
 /** The service's whole state, and the transactions that change it. */
@@ -285,6 +287,10 @@ public final class Grid {
         changed(job).state = state;
         job.message = message;
         leases.get(job.leaseId).jobs.remove(job);
+        if (!job.isCheck) {
+            Notice ended = Notice.of(Notice.Topic.JOB_ENDED).about(job.id).inState(state.name());
+            Notices.add(runtime, sql(), job.accountId, "job " + job.id, ended);
+        }
     }
 
     /** Adds a line to a lease's history. */

@@ -64,6 +64,16 @@ public final class Schema {
         ALTER TABLE book_trade ADD COLUMN indexed_lease BIGINT;
         """;
 
+    /** A spot price or a reading of -1 is unknown. */
+    private static final String SAMPLES = """
+            CREATE TABLE price_sample (model TEXT, time_s BIGINT, micros BIGINT NOT NULL, spot_micros BIGINT NOT NULL,
+                capacity INTEGER NOT NULL, available INTEGER NOT NULL, simulated BOOLEAN NOT NULL, is_hourly BOOLEAN NOT NULL,
+                PRIMARY KEY (model, time_s));
+            CREATE TABLE usage_sample (lease BIGINT, time_s BIGINT, utilisation INTEGER NOT NULL, memory INTEGER NOT NULL,
+                watts INTEGER NOT NULL, PRIMARY KEY (lease, time_s));
+            CREATE INDEX usage_sample_time ON usage_sample (time_s);
+            """;
+
     /** Never edit one; append. */
     public static final List<String> MIGRATIONS = List.of(
             Stream.of("account", "cluster", "node", "lease", "job", "auction")
@@ -104,7 +114,8 @@ public final class Schema {
             "CREATE TABLE real_time (lease BIGINT); INSERT INTO real_time SELECT id FROM lease LIMIT 1;",
             LEASE_BOOK,
             BUDGETS_AND_CREDITS,
-            RESALES);
+            RESALES,
+            SAMPLES);
 
     private Schema() {}
 }

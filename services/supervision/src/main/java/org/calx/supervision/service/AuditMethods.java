@@ -22,14 +22,17 @@ import org.calx.supervision.history.Replay;
 /** The API of the audit log: checkpoints, receipts and the life of an order. */
 final class AuditMethods {
     private static final int PAGE = 50;
-    private static final List<String> SIDES = List.of("aggressor", "resting", "buyer", "seller", "payee");
+    private static final List<String> SIDES =
+            List.of("aggressor", "resting", "buyer", "seller", "payee", "debit", "credit");
 
     /** What a receipt can be about. */
     enum Subject {
         TRADE,
         ORDER,
         DELIVERY,
-        HOLD;
+        HOLD,
+        /** A line of the account's activity, by the number of its event. */
+        TRANSACTION;
 
         AuditLog.Key key() {
             return AuditLog.Key.valueOf(name());
@@ -80,7 +83,7 @@ final class AuditMethods {
                 ServiceMethods.query(
                                 "get_receipts",
                                 Access.READ,
-                                "Returns proofs of the account's trade, order, delivery or held funds.")
+                                "Returns proofs of the account's trade, order, delivery, held funds or transaction.")
                         .params(Wanted.class)
                         .returns(Receipts.class)
                         .errors(Cases.NOT_FOUND)
@@ -134,17 +137,24 @@ final class AuditMethods {
 
     /** The entries of a subject that name this account. @throws ApiException if there is none */
     static List<AuditLog.Logged> entriesOf(Transaction transaction, Subject kind, long id, int accountId) {
-        List<AuditLog.Logged> entries = AuditLog.find(transaction, kind.key(), id);
+        boolean isIndexed = kind != Subject.TRANSACTION;
+        List<AuditLog.Logged> entries = isIndexed
+                ? AuditLog.find(transaction, kind.key(), id)
+                : TransactionEntries.of(transaction, id, accountId);
         List<AuditLog.Logged> own = entries.stream()
-                .filter(logged -> logged.entry().fields().entrySet().stream()
-                        .anyMatch(field -> field.getKey().matches(".*[aA]ccountId")
-                                && field.getValue().equals("" + accountId)))
+                .filter(logged -> !isIndexed || names(logged, accountId))
                 .toList();
         // The counterparty of an order's trade has no claim to that order.
         if (own.isEmpty() || kind == Subject.ORDER && own.getFirst() != entries.getFirst()) {
             throw Cases.NOT_FOUND.because("the account has no " + kind.name().toLowerCase(Locale.ROOT) + " " + id);
         }
         return own;
+    }
+
+    static boolean names(AuditLog.Logged logged, int accountId) {
+        return logged.entry().fields().entrySet().stream()
+                .anyMatch(field -> field.getKey().matches(".*[aA]ccountId")
+                        && field.getValue().equals("" + accountId));
     }
 
     /** Trading is anonymous: the other side's account, order and fee stay behind their commitments. */

@@ -89,7 +89,7 @@ final class Disputes {
                 ServiceMethods.command(
                                 "open_dispute",
                                 Access.TRADE,
-                                "Disputes one of the account's trades, orders, deliveries or holds, within 30 days.")
+                                "Disputes one of the account's trades, orders, deliveries, holds or transactions, within 30 days.")
                         .params(Complaint.class)
                         .returns(Dispute.class)
                         .errors(Cases.NOT_FOUND, Cases.WRONG_STATE)

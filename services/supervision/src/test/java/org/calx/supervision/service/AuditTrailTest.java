@@ -100,6 +100,31 @@ class AuditTrailTest {
             assertThatThrownBy(
                             () -> venue.call(Caller.account(99, "other"), "get_receipts", "kind", "hold", "id", lease))
                     .hasMessageContaining("no hold");
+
+            long paid = Long.parseLong(venue.store
+                    .transact(t -> AuditLog.find(t, AuditLog.Key.HOLD, lease))
+                    .getLast()
+                    .entry()
+                    .fields()
+                    .get("eventSequence"));
+            assertThat(Receipt.parse(venue.call(TRADER, "get_receipts", "kind", "transaction", "id", paid)
+                                    .at("/receipts/1")
+                                    .asString())
+                            .verify(log, List.of()))
+                    .containsEntry("amountMicros", "2000000")
+                    .doesNotContainKeys("creditAccountId", "creditBalanceMicros", "debitBalanceMicros");
+            assertThat(venue.call(SupervisedVenue.MAKER, "get_receipts", "kind", "transaction", "id", paid + 1)
+                            .path("receipts"))
+                    .as("the payee does not see the payer's hold")
+                    .hasSize(1);
+            assertThat(venue.call(TRADER, "open_dispute", "kind", "transaction", "id", paid, "text", "too much")
+                            .path("kind")
+                            .asString())
+                    .isEqualTo("transaction");
+            for (long id : List.of(paid + 1, 0L, 1L, Long.MAX_VALUE)) {
+                assertThatThrownBy(() -> venue.call(TRADER, "get_receipts", "kind", "transaction", "id", id))
+                        .hasMessageContaining("no transaction");
+            }
         }
     }
 

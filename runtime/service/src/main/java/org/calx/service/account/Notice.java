@@ -1,0 +1,60 @@
+package org.calx.service.account;
+
+import java.math.BigDecimal;
+import java.util.Locale;
+import java.util.Optional;
+import org.calx.model.Currency;
+import org.calx.service.method.Field;
+import org.calx.support.Money;
+
+/** Something that a customer should hear of at once. It holds no personal data and no text that a customer has chosen. */
+public record Notice(
+        @Field("What has happened.") Topic kind,
+
+        @Field("The id of the lease, job, loan, key or bank account.")
+        Optional<String> subject,
+
+        @Field("How it stands, such as `missed`, `failed` or `overdue`.")
+        Optional<String> state,
+
+        @Field("What must be paid.") Optional<BigDecimal> amount,
+        @Field("The currency concerned.") Optional<String> currency,
+
+        @Field(value = "The deadline, in venue time.", unit = "s")
+        Optional<Long> dueS) {
+    /** New topics are appended. */
+    public enum Topic {
+        MARGIN_CALL,
+        LIQUIDATION,
+        PREEMPTION,
+        JOB_ENDED,
+        INSTALMENT_DUE,
+        NEW_KEY,
+        NEW_BANK_ACCOUNT,
+        /** Where notifications go has changed. */
+        TARGET_CHANGED,
+        TEST
+    }
+
+    /** With nothing else. */
+    public static Notice of(Topic kind) {
+        return new Notice(
+                kind, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    public Notice about(Object id) {
+        return new Notice(kind, Optional.of(id.toString()), state, amount, currency, dueS);
+    }
+
+    public Notice inState(String word) {
+        return new Notice(kind, subject, Optional.of(word.toLowerCase(Locale.ROOT)), amount, currency, dueS);
+    }
+
+    public Notice in(Currency concerned) {
+        return new Notice(kind, subject, state, amount, Optional.of(concerned.name()), dueS);
+    }
+
+    public Notice due(Money owed, long timeS) {
+        return new Notice(kind, subject, state, Optional.of(owed.decimal()), currency, Optional.of(timeS));
+    }
+}

@@ -1,0 +1,155 @@
+package org.calx.grid;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.calx.grid.api.Renting.LeaseState;
+import org.calx.grid.state.Account;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
+import org.calx.service.account.HeldCashMove;
+import org.calx.service.account.Holdings;
+import org.calx.service.account.Holdings.Attention;
+import org.calx.service.account.Holdings.BilledUsage;
+import org.calx.service.account.Holdings.Concern;
+import org.calx.service.account.Holdings.OpenJob;
+import org.calx.service.account.Holdings.OpenLease;
+import org.calx.service.account.PaymentPurpose;
+import org.calx.service.store.Transaction;
+
+/** What the Home and Activity pages show of an account's compute. */
+record Overview(Grid grid) {
+    private static final long ENDING_SOON_S = Duration.ofDays(1).toSeconds();
+
+    /** A charge is booked when its payment is sent, which is a moment before the exchange makes it. */
+    private static final long MAX_PAYMENT_DELAY_S = 300;
+
+    /** Needs a transaction. The leases that end first come first. */
+    Holdings holdings(int accountId) {
+        Account account = grid.accounts.get(accountId);
+        List<Lease> leases = (account == null ? Stream.<Lease>empty() : account.leases.stream())
+                .filter(lease -> !lease.isOver() && lease.origin != Lease.Origin.AUCTION)
+                .sorted(Comparator.comparingLong(lease -> lease.endS))
+                .limit(Holdings.MAX_ITEMS)
+                .toList();
+        return new Holdings(
+                leases.stream().map(this::lease).toList(),
+                grid.jobs.open().stream()
+                        .filter(job -> job.accountId == accountId && job.isOpen())
+                        .limit(Holdings.MAX_ITEMS)
+                        .map(job -> new OpenJob(job.id, job.name, job.leaseId, word(job.state.name())))
+                        .toList(),
+                List.of(),
+                List.of(),
+                usage(accountId),
+                leases.stream()
+                        .filter(lease -> lease.state == LeaseState.RUNNING && lease.endS - grid.nowS() <= ENDING_SOON_S)
+                        .map(lease -> new Attention(
+                                Concern.LEASE_ENDING,
+                                Optional.of(lease.id),
+                                currency(),
+                                Optional.empty(),
+                                lease.endS,
+                                lease.endS - grid.nowS()))
+                        .toList());
+    }
+
+    private OpenLease lease(Lease lease) {
+        return new OpenLease(
+                lease.id,
+                word(lease.state.name()),
+                lease.model,
+                lease.units,
+                lease.startS,
+                lease.endS,
+                currency(),
+                Amounts.decimal(lease.priceMicros()),
+                Amounts.decimal(lease.heldMicros),
+                grid.cluster(lease.clusterId).simulated);
+    }
+
+    private List<BilledUsage> usage(int accountId) {
+        LocalDate first = LocalDate.ofInstant(Instant.ofEpochSecond(grid.nowS()), ZoneOffset.UTC)
+                .withDayOfMonth(1);
+        return grid.sql()
+                .query(
+                        "SELECT model, SUM(unit_s), SUM(micros) FROM charge WHERE account = ? AND booked_s >= ? GROUP BY model ORDER BY model",
+                        row -> new BilledUsage(
+                                row.getString(1), currency(), hours(row.getLong(2)), Amounts.decimal(row.getLong(3))),
+                        accountId,
+                        first.atStartOfDay().toEpochSecond(ZoneOffset.UTC));
+    }
+
+    /** The reference is the number of a lease or of a bid in the book, or 0 for a bond. */
+    PaymentPurpose purpose(Transaction sql, int accountId, HeldCashMove move) {
+        long id = move.reference();
+        if (id == 0) {
+            return PaymentPurpose.of("bond", null, 0);
+        }
+        if (move.kind() == HeldCashMove.Kind.PAID || move.kind() == HeldCashMove.Kind.RECEIVED) {
+            return charge(sql, accountId, move).orElse(PaymentPurpose.of(null, "lease", id));
+        }
+        boolean isBid = isParty(sql, "lease_order", id, accountId);
+        if (isBid && isParty(sql, "lease", id, accountId)) {
+            // Both have this number, and the log does not say which was meant.
+            return PaymentPurpose.UNKNOWN;
+        }
+        return PaymentPurpose.of(null, isBid ? "bid" : "lease", id);
+    }
+
+    private static boolean isParty(Transaction sql, String table, long id, int accountId) {
+        return sql.number(
+                        "SELECT COUNT(*) FROM " + table + " WHERE id = ? AND ? IN (account, counterparty)",
+                        id,
+                        accountId)
+                > 0;
+    }
+
+    /** The charge of the same amount that was booked nearest in time. A payment that is split between providers has none. */
+    private Optional<PaymentPurpose> charge(Transaction sql, int accountId, HeldCashMove move) {
+        long logNs = TimeUnit.MILLISECONDS.toNanos(move.timeMs());
+        long timeS = TimeUnit.NANOSECONDS.toSeconds(
+                grid.followsVenueClock() ? grid.runtime.venue().venue().venueTimeNs(logNs) : logNs);
+        return sql.first(
+                """
+                SELECT kind, from_s, to_s, unit_s FROM charge WHERE account = (SELECT account FROM lease WHERE id = ?)
+                    AND booked_s BETWEEN ? AND ? AND lease = ? AND ABS(micros) = ? AND ? IN (account, seller)
+                ORDER BY ABS(booked_s - ?) LIMIT 1""",
+                row -> new PaymentPurpose(
+                        Optional.of(word(row.getString(1))),
+                        Optional.of("lease"),
+                        Optional.of(move.reference()),
+                        Optional.of(row.getLong(2)),
+                        Optional.of(row.getLong(3)),
+                        Optional.of(hours(row.getLong(4))).filter(hours -> hours.signum() != 0)),
+                move.reference(),
+                timeS - MAX_PAYMENT_DELAY_S,
+                timeS + MAX_PAYMENT_DELAY_S,
+                move.reference(),
+                move.micros(),
+                accountId,
+                timeS);
+    }
+
+    private String currency() {
+        return grid.settings.currency().name();
+    }
+
+    private static BigDecimal hours(long unitS) {
+        return BigDecimal.valueOf(unitS).divide(BigDecimal.valueOf(Amounts.HOUR_S), 4, RoundingMode.HALF_EVEN);
+    }
+
+    private static String word(String constant) {
+        return constant.toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,78 @@
+package org.calx.records.home;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
+import org.calx.api.event.ExchangeEvent;
+import org.calx.model.Currency;
+import org.calx.model.WithdrawalStatus;
+import org.calx.records.home.Summary.TotalDay;
+import org.calx.records.home.Summary.Wealth;
+import org.calx.support.Money;
+import org.calx.view.AccountView;
+import org.calx.view.CollateralView;
+import org.calx.view.VenueMirror;
+import org.calx.view.WithdrawalView;
+
+/** An account's money in one currency, all from one view of the ledger, so that its parts add up whatever other services do. */
+record Balances(VenueMirror venue, AccountView account, Currency currency) {
+    /** One for each currency that the account has had. */
+    static List<Balances> of(VenueMirror venue, AccountView account) {
+        return Stream.of(Currency.values())
+                .filter(account::has)
+                .map(currency -> new Balances(venue, account, currency))
+                .toList();
+    }
+
+    long totalMicros() {
+        return account.equityMicros(currency)
+                + heldMicros(_ -> true)
+                + account.optionValueMicros(currency)
+                + setAsideMicros();
+    }
+
+    private long heldMicros(IntPredicate isAgent) {
+        return venue.obligations().holds(account.accountId).stream()
+                .filter(hold -> hold.currency() == currency && isAgent.test(hold.agentSenderId()))
+                .mapToLong(ExchangeEvent.HoldChanged::heldMicros)
+                .sum();
+    }
+
+    private long setAsideMicros() {
+        long withdrawingMicros = venue.payments().newestFirst(account.accountId).stream()
+                .filter(asked -> asked.currency() == currency && asked.status() == WithdrawalStatus.REQUESTED)
+                .mapToLong(WithdrawalView::amountMicros)
+                .sum();
+        long pledgedMicros = account.collateral().holdings().values().stream()
+                .filter(held ->
+                        held.kind().terms().isCash() && held.kind().terms().asset() == currency)
+                .mapToLong(CollateralView.Holding::faceMicros)
+                .sum();
+        return withdrawingMicros + pledgedMicros + account.fundPartMicros(currency);
+    }
+
+    Wealth wealth(Settings settings, List<TotalDay> history) {
+        long equityMicros = account.equityMicros(currency);
+        long marginMicros = account.requirementMicros(currency);
+        return new Wealth(
+                currency.name(),
+                decimal(totalMicros()),
+                decimal(equityMicros),
+                decimal(account.balanceMicros(currency)),
+                decimal(account.floatingMicros(currency)),
+                decimal(marginMicros),
+                decimal(equityMicros - marginMicros),
+                decimal(heldMicros(_ -> true)),
+                decimal(heldMicros(agent -> agent == settings.gridSender())),
+                decimal(heldMicros(agent -> agent == settings.financeSender())),
+                decimal(heldMicros(agent -> agent != settings.gridSender() && agent != settings.financeSender())),
+                decimal(account.optionValueMicros(currency)),
+                decimal(setAsideMicros()),
+                history);
+    }
+
+    static BigDecimal decimal(long micros) {
+        return new Money(micros).decimal();
+    }
+}

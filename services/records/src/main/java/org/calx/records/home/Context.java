@@ -1,0 +1,56 @@
+package org.calx.records.home;
+
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.calx.service.ServiceRuntime;
+import org.calx.service.account.AccountQuestions;
+import org.calx.service.account.Contact;
+import org.calx.service.method.ApiError;
+import org.calx.service.store.Transaction;
+
+/**
+ * What the service's parts share.
+ *
+ * @param clock wall time, for retries and limits
+ * @param peers the other services that the venue runs, by name
+ */
+record Context(ServiceRuntime runtime, Settings settings, InstantSource clock, Map<String, AccountQuestions> peers) {
+    private static final long TIMEOUT_S = 10;
+
+    long nowMs() {
+        return clock.millis();
+    }
+
+    /** Runs a transaction on the service's thread, for a blocking handler. */
+    <T> T transactAndWait(Function<Transaction, T> work) {
+        try {
+            return CompletableFuture.supplyAsync(() -> runtime.transact(work), runtime)
+                    .orTimeout(TIMEOUT_S, TimeUnit.SECONDS)
+                    .join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause
+                    ? cause
+                    : ApiError.SERVICE_UNAVAILABLE.because("the service is busy; try again");
+        }
+    }
+
+    /** An account's people; empty if the identity service is off or does not answer. */
+    CompletableFuture<Optional<List<Contact>>> contacts(int accountId) {
+        AccountQuestions identity = peers.get("identity");
+        return identity == null || settings.mailer().isEmpty()
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : identity.contacts(accountId).handle((people, _) -> Optional.ofNullable(people));
+    }
+
+    /** Ends the service's sleep once something that it waits for is done. */
+    <T> CompletableFuture<T> waking(CompletableFuture<T> awaited) {
+        awaited.whenComplete((_, _) -> runtime.execute(() -> {}));
+        return awaited;
+    }
+}

@@ -1,0 +1,77 @@
+package org.calx.records.home;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.calx.api.event.ExchangeEvent;
+import org.calx.service.Erasure;
+import org.calx.service.Problem;
+import org.calx.service.Service;
+import org.calx.service.ServiceMethods;
+import org.calx.service.method.ServiceApi;
+import org.calx.service.store.Transaction;
+
+/** Puts the service's parts together. */
+final class HomeService implements Service {
+    private static final long PRUNE_EVERY_MS = Duration.ofMinutes(10).toMillis();
+
+    private final Context context;
+    private final EquityHistory history;
+    private final Dispatcher dispatcher;
+    private final Router router;
+    private final Sources sources;
+    private long prunedMs;
+
+    HomeService(Context context, ServiceApi api) {
+        this.context = context;
+        history = new EquityHistory(context.runtime());
+        dispatcher = new Dispatcher(context);
+        router = new Router(context, dispatcher);
+        sources = new Sources(context, router);
+        ServiceMethods<Transaction> methods = new ServiceMethods<>(context.runtime(), api, context.runtime()::transact);
+        new Summaries(context).declare(methods);
+        Notifications.declare(methods);
+        new TargetMethods(context, router).declare(methods);
+    }
+
+    @Override
+    public void onActive() {
+        history.onActive();
+        sources.onActive();
+        router.wake();
+        dispatcher.wake();
+    }
+
+    @Override
+    public void onEvent(Transaction sql, long sequence, long timestampNs, ExchangeEvent event) {
+        history.onEvent(sequence, event);
+        sources.onEvent(sql, timestampNs, event);
+    }
+
+    @Override
+    public int doWork(long nowNs) {
+        if (Math.abs(context.nowMs() - prunedMs) > PRUNE_EVERY_MS) {
+            prunedMs = context.nowMs();
+            context.runtime().transact(sql -> Notifications.prune(sql, prunedMs) + Targets.prune(sql, prunedMs));
+        }
+        return history.doWork(context.nowMs()) + sources.doWork() + router.doWork() + dispatcher.doWork();
+    }
+
+    @Override
+    public Erasure erase(int accountId) {
+        context.runtime().transact(sql -> Notifications.erase(sql, accountId) + Targets.erase(sql, accountId));
+        return new Erasure(List.of("notifications and their addresses"), List.of());
+    }
+
+    @Override
+    public List<Problem> problems() {
+        return dispatcher.problem().stream().toList();
+    }
+
+    @Override
+    public Map<String, Object> status(long nowNs) {
+        long pending =
+                context.runtime().transact(sql -> sql.number("SELECT COUNT(*) FROM delivery WHERE state = 'PENDING'"));
+        return Map.of("pendingDeliveries", pending);
+    }
+}

@@ -1,0 +1,142 @@
+package org.calx.records.home;
+
+import java.math.RoundingMode;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import org.calx.service.account.Notice;
+import org.calx.service.mail.Mail;
+
+/** Writes a notification as mail. The first line of a text is its subject. */
+final class MailTexts {
+    /** The state of the notice that carries a new mailbox's code. */
+    static final String ADDED = "added";
+
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    /** @param page the part of the web page that it links to; null for no link */
+    private record Text(String page, String english, String chinese) {}
+
+    private MailTexts() {}
+
+    static Mail write(Settings settings, Target target, Notifications.Stored notification) {
+        Notice notice = notification.notice();
+        Text text = text(notice.kind(), notice.state().orElse(""));
+        boolean isChinese = target.language() == Target.Language.ZH;
+        String[] parts = (isChinese ? text.chinese() : text.english())
+                .replace(
+                        "{amount}",
+                        notice.amount()
+                                .map(amount -> String.format(Locale.ROOT, "%,.2f", amount.setScale(2, RoundingMode.UP)))
+                                .orElse(""))
+                .replace("{currency}", notice.currency().orElse(""))
+                .replace(
+                        "{due}",
+                        notice.dueS()
+                                .map(dueS -> TIME.format(Instant.ofEpochSecond(dueS)))
+                                .orElse(""))
+                .replace("{code}", target.code())
+                .replace("{id}", notice.subject().orElse(""))
+                .split("\n", 2);
+        String link = settings.pageUrl().isEmpty() || text.page() == null
+                ? ""
+                : "\n\n" + settings.pageUrl() + "#"
+                        + text.page().replace("{id}", notice.subject().orElse(""));
+        String footer = isChinese ? "\n\n%s，账户 %d，%s\n" : "\n\n%s, account %d, %s\n";
+        return new Mail(
+                target.address(),
+                "[" + settings.venueName() + "] " + parts[0],
+                parts[1]
+                        + link
+                        + String.format(
+                                Locale.ROOT,
+                                footer,
+                                settings.venueName(),
+                                notification.accountId(),
+                                TIME.format(Instant.ofEpochMilli(notification.timeMs()))));
+    }
+
+    private static Text text(Notice.Topic topic, String state) {
+        return switch (topic) {
+            case MARGIN_CALL, LIQUIDATION -> margin(state);
+            case PREEMPTION ->
+                new Text(
+                        "compute/leases/{id}",
+                        "Spot lease {id} was preempted\nIts machines went to a standard lease. You are not billed for time without machines.",
+                        "竞价租约 {id} 已被抢占\n其机器已分配给标准租约。没有机器的时间不计费。");
+            case JOB_ENDED -> job(state);
+            case INSTALMENT_DUE -> instalment(state);
+            case NEW_KEY ->
+                new Text(
+                        "security/keys",
+                        "New API key\nThe key {id} was added to your account. If nobody of yours did this, revoke it and contact the venue.",
+                        "新增 API 密钥\n您的账户新增了密钥 {id}。如非您方操作，请立即撤销并联系交易场所。");
+            case NEW_BANK_ACCOUNT ->
+                new Text(
+                        "security/banks",
+                        "New bank account\nA bank account was added for withdrawals. If nobody of yours did this, contact the venue at once.",
+                        "新增银行账户\n您的账户新增了用于提现的银行账户。如非您方操作，请立即联系交易场所。");
+            case TARGET_CHANGED -> change(state);
+            case TEST -> new Text("notifications", "Test\nNotifications reach this address.", "测试\n通知可以送达此邮箱。");
+        };
+    }
+
+    private static Text margin(String state) {
+        return switch (state) {
+            case "issued" ->
+                new Text(
+                        "home",
+                        "Margin call: {amount} {currency}\nPay in {amount} {currency} or reduce your positions by {due}. After that they may be liquidated.",
+                        "追加保证金通知：{amount} {currency}\n请在 {due} 前存入 {amount} {currency} 或减仓，否则持仓可能被强行平仓。");
+            case "missed" ->
+                new Text(
+                        "home",
+                        "Margin call missed\nThe call for {amount} {currency} was due at {due}. Your positions may be liquidated at any time.",
+                        "追加保证金已逾期\n{amount} {currency} 的追加保证金已于 {due} 到期，您的持仓随时可能被强行平仓。");
+            default ->
+                new Text(
+                        "home",
+                        "Your positions are being liquidated\nThe venue is closing your positions in {currency}, because their margin is not covered.",
+                        "您的持仓正被强行平仓\n因保证金不足，交易场所正在对您的 {currency} 持仓强行平仓。");
+        };
+    }
+
+    private static Text job(String state) {
+        return switch (state) {
+            case "succeeded" ->
+                new Text("compute/leases", "Job {id} has succeeded\nIts output is ready.", "作业 {id} 已成功\n其输出已可查看。");
+            case "cancelled" ->
+                new Text(
+                        "compute/leases",
+                        "Job {id} was cancelled\nIt was stopped, or its lease has ended.",
+                        "作业 {id} 已取消\n作业已被停止，或其租约已结束。");
+            default -> new Text("compute/leases", "Job {id} has failed\nIts page shows why.", "作业 {id} 已失败\n原因见其页面。");
+        };
+    }
+
+    private static Text instalment(String state) {
+        return "overdue".equals(state)
+                ? new Text(
+                        "finance/loans/{id}",
+                        "Loan {id} is overdue\n{amount} {currency} could not be collected. Provide the cash and the allowance by {due}, or the loan defaults.",
+                        "贷款 {id} 已逾期\n{amount} {currency} 未能扣款。请在 {due} 前备足资金和扣款额度，否则贷款将违约。")
+                : new Text(
+                        "finance/loans/{id}",
+                        "Loan {id}: {amount} {currency} is due\nThe instalment is collected at {due}. Keep enough free cash and allowance for it.",
+                        "贷款 {id}：应还 {amount} {currency}\n本期还款将于 {due} 扣款，请备足可用资金和扣款额度。");
+    }
+
+    private static Text change(String state) {
+        return ADDED.equals(state)
+                ? new Text(
+                        null,
+                        "Confirm this address\nTo get an account's notifications here, enter the code {code} within a day. If you did not ask for this, ignore it.",
+                        "请确认此邮箱\n如需在此接收账户通知，请在一天内输入验证码 {code}。如非本人操作，请忽略此邮件。")
+                : new Text(
+                        "notifications",
+                        "Notifications were turned off\nThis address no longer gets some or all of them. If nobody of yours did this, contact the venue.",
+                        "通知已关闭\n此邮箱不再接收部分或全部通知。如非您方操作，请联系交易场所。");
+    }
+}

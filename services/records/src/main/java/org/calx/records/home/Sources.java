@@ -1,0 +1,155 @@
+package org.calx.records.home;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.calx.api.event.ExchangeEvent;
+import org.calx.model.AccountStatus;
+import org.calx.model.ApiKey;
+import org.calx.model.KeyKind;
+import org.calx.model.MarginCallStatus;
+import org.calx.service.account.Notice;
+import org.calx.service.account.Notices;
+import org.calx.service.store.Transaction;
+import org.calx.support.Money;
+
+/** Turns the exchange's events, and the notices in other services' outboxes, into notifications. */
+final class Sources {
+    private static final long ASK_EVERY_MS = 3_000;
+
+    private final Context context;
+    private final Router router;
+    private final List<Outbox> outboxes = new ArrayList<>();
+
+    /** A key's terms come just before it, in the same command. */
+    private String sessionKeyId = "";
+
+    /** Another service's notices. The next call confirms those that the last one has brought, once they are stored. */
+    private static final class Outbox {
+        private String service;
+        private List<String> stored = List.of();
+        private CompletableFuture<List<Notices.Waiting>> answer;
+        private long askedMs;
+    }
+
+    Sources(Context context, Router router) {
+        this.context = context;
+        this.router = router;
+        for (String service : context.peers().keySet()) {
+            outboxes.add(new Outbox());
+            outboxes.getLast().service = service;
+        }
+    }
+
+    /** A new store has read the venue's past, which is no news. Its keys are noted, because state images repeat them. */
+    void onActive() {
+        context.runtime().transact(sql -> {
+            if (sql.update("UPDATE progress SET has_begun = TRUE WHERE has_begun = FALSE") > 0) {
+                context.runtime().venue().keys().all().forEach(key -> isNew(sql, key));
+            }
+            return null;
+        });
+    }
+
+    void onEvent(Transaction sql, long timestampNs, ExchangeEvent event) {
+        switch (event) {
+            case ExchangeEvent.MarginCallChanged call
+            when call.status() == MarginCallStatus.ISSUED || call.status() == MarginCallStatus.MISSED ->
+                add(
+                        sql,
+                        call.accountId(),
+                        "call " + call.currency() + " " + call.issuedNs() + " " + call.status(),
+                        timestampNs,
+                        Notice.of(Notice.Topic.MARGIN_CALL)
+                                .inState(call.status().name())
+                                .in(call.currency())
+                                .due(new Money(call.amountMicros()), TimeUnit.NANOSECONDS.toSeconds(call.dueNs())));
+            // A liquidation may take many orders, and one message an hour says enough.
+            case ExchangeEvent.AccountLiquidated closed ->
+                add(
+                        sql,
+                        closed.accountId(),
+                        "liquidation " + closed.currency() + " " + TimeUnit.NANOSECONDS.toHours(timestampNs),
+                        timestampNs,
+                        Notice.of(Notice.Topic.LIQUIDATION).in(closed.currency()));
+            case ExchangeEvent.ApiKeyTermsSet terms ->
+                sessionKeyId = terms.kind() == KeyKind.SESSION ? terms.keyId() : "";
+            case ExchangeEvent.ApiKeyRegistered(ApiKey key) -> {
+                if (!key.keyId().equals(sessionKeyId) && isNew(sql, key)) {
+                    add(
+                            sql,
+                            key.accountId(),
+                            "key " + key.keyId(),
+                            timestampNs,
+                            Notice.of(Notice.Topic.NEW_KEY).about(key.keyId()));
+                }
+            }
+            default -> {}
+        }
+    }
+
+    private static boolean isNew(Transaction sql, ApiKey key) {
+        return !key.isRevoked()
+                && key.accountId() != ApiKey.STAFF_ACCOUNT
+                && sql.update("INSERT INTO known_key VALUES (?) ON CONFLICT DO NOTHING", key.keyId()) > 0;
+    }
+
+    private void add(Transaction sql, int accountId, String cause, long timestampNs, Notice notice) {
+        if (sql.number("SELECT COUNT(*) FROM progress WHERE has_begun") > 0) {
+            Notifications.add(
+                    sql,
+                    accountId,
+                    "exchange " + accountId + " " + cause,
+                    TimeUnit.NANOSECONDS.toMillis(timestampNs),
+                    notice);
+            router.wake();
+        }
+    }
+
+    int doWork() {
+        int work = 0;
+        for (Outbox outbox : outboxes) {
+            if (outbox.answer != null && outbox.answer.isDone()) {
+                work += store(outbox);
+            } else if (outbox.answer == null && Math.abs(context.nowMs() - outbox.askedMs) >= ASK_EVERY_MS) {
+                outbox.askedMs = context.nowMs();
+                outbox.answer = context.peers().get(outbox.service).notices(outbox.stored);
+            }
+        }
+        return work;
+    }
+
+    /** A service that does not answer keeps its notices, and its own health shows that it is down. */
+    private int store(Outbox outbox) {
+        List<Notices.Waiting> notices =
+                outbox.answer.exceptionally(_ -> List.of()).join();
+        outbox.answer = null;
+        if (!notices.isEmpty()) {
+            context.runtime().transact(sql -> {
+                notices.stream()
+                        .filter(waiting -> !isClosed(waiting.accountId()))
+                        .forEach(waiting -> Notifications.add(
+                                sql,
+                                waiting.accountId(),
+                                outbox.service + " " + waiting.accountId() + " " + waiting.name(),
+                                waiting.timeMs(),
+                                waiting.notice()));
+                return null;
+            });
+            router.wake();
+            outbox.askedMs = 0;
+        }
+        outbox.stored = notices.stream().map(Notices.Waiting::name).toList();
+        return notices.size();
+    }
+
+    private boolean isClosed(int accountId) {
+        return context.runtime()
+                .venue()
+                .accounts()
+                .find(accountId)
+                .filter(account -> account.status() == AccountStatus.CLOSED)
+                .isPresent();
+    }
+}

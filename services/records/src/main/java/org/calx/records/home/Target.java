@@ -1,0 +1,81 @@
+package org.calx.records.home;
+
+import java.util.HexFormat;
+import java.util.List;
+import org.calx.service.Secrets;
+import org.calx.service.account.Notice;
+
+/**
+ * A mailbox or webhook of an account.
+ *
+ * @param personId the user whose sign-in address it is; 0 for one that was added
+ * @param secret signs a webhook; a mailbox's confirmation code and all message ids derive from it
+ */
+record Target(
+        long id,
+        int accountId,
+        int personId,
+        Channel channel,
+        String address,
+        String secret,
+        List<Subscription> kinds,
+        Language language,
+        TargetState state,
+        int wrongCodes) {
+    private static final int CODE_DIGITS = 8;
+    private static final int ID_DIGITS = 32;
+
+    enum Channel {
+        EMAIL,
+        WEBHOOK
+    }
+
+    enum Language {
+        EN,
+        ZH
+    }
+
+    enum TargetState {
+        UNCONFIRMED,
+        ACTIVE,
+        /** It has said that it is gone for good. */
+        DISABLED,
+        /** It stays until what is on its way has been sent. */
+        REMOVED
+    }
+
+    /** The topics that a target chooses. The others concern the target itself. */
+    enum Subscription {
+        MARGIN_CALL,
+        LIQUIDATION,
+        PREEMPTION,
+        JOB_ENDED,
+        INSTALMENT_DUE,
+        NEW_KEY,
+        NEW_BANK_ACCOUNT
+    }
+
+    boolean wants(Notice.Topic topic) {
+        return state == TargetState.ACTIVE
+                && kinds.stream().anyMatch(kind -> kind.name().equals(topic.name()));
+    }
+
+    /** What proves that the account's user can read this mailbox. */
+    String code() {
+        return digest("code").substring(0, CODE_DIGITS);
+    }
+
+    /** The same for each attempt, also after a restore, and different for every other message. */
+    String messageId(String notificationName) {
+        return "msg_" + digest("message " + notificationName).substring(0, ID_DIGITS);
+    }
+
+    private String digest(String purpose) {
+        return HexFormat.of().formatHex(Secrets.sha256(purpose + "\n" + secret));
+    }
+
+    @Override
+    public String toString() {
+        return "target " + id;
+    }
+}

@@ -1,0 +1,90 @@
+package org.calx.records.home;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.http.HttpTimeoutException;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.calx.records.home.Dispatcher.Outcome;
+import org.calx.service.Secrets;
+import org.calx.service.method.ApiJson;
+import org.calx.support.Http;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Signs and posts notifications as the Standard Webhooks specification says. It follows no redirect. Thread-safe. */
+final class Webhooks {
+    private static final String SECRET_PREFIX = "whsec_";
+    private static final String HMAC = "HmacSHA256";
+    private static final int SECRET_BYTES = 32;
+    private static final int MAX_REPLY_BYTES = 1 << 20;
+
+    private final Http http = new Http(Duration.ofSeconds(15), MAX_REPLY_BYTES);
+
+    static String newSecret() {
+        return SECRET_PREFIX + Base64.getEncoder().encodeToString(Secrets.randomBytes(SECRET_BYTES));
+    }
+
+    /** Whether a URL is exactly one of the origins, or a path and query there. */
+    static boolean isAllowed(List<String> origins, String url) {
+        try {
+            URI uri = new URI(url);
+            return uri.getHost() != null
+                    && uri.getRawFragment() == null
+                    && origins.contains(uri.getScheme() + "://" + uri.getRawAuthority());
+        } catch (URISyntaxException _) {
+            return false;
+        }
+    }
+
+    /** The value of the header {@code webhook-signature}. */
+    static String signature(String secret, String id, long timeS, String body) {
+        try {
+            Mac mac = Mac.getInstance(HMAC);
+            mac.init(new SecretKeySpec(Base64.getDecoder().decode(secret.substring(SECRET_PREFIX.length())), HMAC));
+            return "v1,"
+                    + Base64.getEncoder().encodeToString(mac.doFinal((id + "." + timeS + "." + body).getBytes(UTF_8)));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Blocks until the target has answered. An error names neither its URL nor anything of its reply but the status. */
+    Outcome send(Target target, Notifications.Stored notification, Instant now) {
+        String id = target.messageId(notification.name());
+        String body = body(notification);
+        try {
+            int status = http.send(Http.postJson(URI.create(target.address()), body.getBytes(UTF_8))
+                            .header("webhook-id", id)
+                            .header("webhook-timestamp", Long.toString(now.getEpochSecond()))
+                            .header("webhook-signature", signature(target.secret(), id, now.getEpochSecond(), body)))
+                    .status();
+            return status >= HttpURLConnection.HTTP_OK && status < HttpURLConnection.HTTP_MULT_CHOICE
+                    ? Outcome.SENT
+                    : new Outcome("it answers with status " + status, status == HttpURLConnection.HTTP_GONE);
+        } catch (IOException e) {
+            return new Outcome(
+                    e instanceof HttpTimeoutException ? "it does not answer in time" : "the connection fails", false);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return new Outcome("the venue was stopping", false);
+        }
+    }
+
+    private static String body(Notifications.Stored notification) {
+        ObjectNode data = ApiJson.MAPPER.valueToTree(notification.notice());
+        ObjectNode body = ApiJson.MAPPER.createObjectNode();
+        body.set("type", data.remove("kind"));
+        body.put("timestamp", Instant.ofEpochMilli(notification.timeMs()).toString());
+        body.set("data", data.put("account_id", notification.accountId()));
+        return ApiJson.MAPPER.writeValueAsString(body);
+    }
+}
