@@ -42,6 +42,8 @@ public final class Upgrade implements AutoCloseable {
     /** Makes {@code calx up} carry out a {@link Handover}. */
     public static final String UP_OPTION = "--upgrading";
 
+    private static final int BACKUP_ATTEMPTS = 3;
+
     private final VenueFolder folder;
     private final String mainClass;
     private final Consumer<String> report;
@@ -163,11 +165,18 @@ public final class Upgrade implements AutoCloseable {
                         "--out",
                         file.toAbsolutePath().toString());
         try {
-            Process backup =
-                    new ProcessBuilder(command).redirectErrorStream(true).start();
-            String output = new String(backup.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-            if (backup.onExit().join().exitValue() != 0) {
-                throw new UserError(ExitCode.FAILED, "the running build wrote no backup: " + output);
+            for (int attempt = 1; ; attempt++) {
+                Process backup =
+                        new ProcessBuilder(command).redirectErrorStream(true).start();
+                String output = new String(backup.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+                int code = backup.onExit().join().exitValue();
+                if (code == ExitCode.OK) {
+                    return;
+                }
+                // A busy node may miss the old build's short timeouts.
+                if (code != ExitCode.UNAVAILABLE || attempt == BACKUP_ATTEMPTS) {
+                    throw new UserError(ExitCode.FAILED, "the running build wrote no backup: " + output);
+                }
             }
         } catch (IOException e) {
             throw new UserError(
