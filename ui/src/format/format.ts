@@ -31,6 +31,7 @@ export function createFormat(language: Language) {
   const day = times({ year: 'numeric', month: 'short', day: 'numeric' });
   const shortDay = times({ month: 'short', day: 'numeric' });
   const month = times({ year: 'numeric', month: 'short' });
+  const dayOfWeek = times({ weekday: 'short' });
   const weekday = times({ weekday: 'short', year: 'numeric', month: 'short', day: 'numeric' });
 
   return {
@@ -77,6 +78,7 @@ export function createFormat(language: Language) {
     minute: (millis: number | null) => (millis === null ? NONE : minute.format(millis)),
     day: (millis: number | null) => (millis === null ? NONE : day.format(millis)),
     shortDay: (millis: number) => shortDay.format(millis),
+    weekday: (millis: number) => dayOfWeek.format(millis),
     month: (millis: number | null) => (millis === null ? NONE : month.format(millis)),
     /** A business date, given as YYYY-MM-DD. */
     businessDate: (date: string | null) => {

@@ -13,4 +13,4 @@ export { List, Loaded, SignInFirst } from './List';
 export { Body, Columns, Note, Page, Row, Stack } from './Page';
 export { requestId, useAction } from './useAction';
 export { ONCE, usePolled, type Answer } from './usePolled';
-export { Badge, Code, decimalsOf, Facts, Meter, Money, Stats, Time, type Tone } from './values';
+export { Badge, Code, decimalsOf, Facts, Meter, Money, Stats, Tiles, Time, type Tone } from './values';

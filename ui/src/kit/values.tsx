@@ -36,7 +36,7 @@ export function Money({ value, currency, decimals = MIN_DECIMALS, signed }: Mone
 }
 
 /** A moment in UTC, from milliseconds or seconds since 1970. */
-export function Time({ ms, s, dateOnly }: { ms?: number; s?: number; dateOnly?: boolean }) {
+export function Time({ ms, s, dateOnly, seconds }: { ms?: number; s?: number; dateOnly?: boolean; seconds?: boolean }) {
   const format = useFormat();
   const millis = ms ?? (s === undefined ? undefined : s * 1000);
   if (millis === undefined) return NONE;
@@ -44,7 +44,7 @@ export function Time({ ms, s, dateOnly }: { ms?: number; s?: number; dateOnly?: 
   return (
     <time dateTime={exact} title={exact}>
       {format.day(millis)}
-      {!dateOnly && ` ${format.minute(millis)} UTC`}
+      {!dateOnly && ` ${seconds ? format.clock(millis) : format.minute(millis)} UTC`}
     </time>
   );
 }
@@ -124,3 +124,25 @@ export function Code({ children }: { children: string }) {
     </div>
   );
 }
+
+interface TilesProps {
+  label: string;
+  chosen: string;
+  onChoose: (name: string) => void;
+  items: { name: string; value: string; unit: string; note: ReactNode }[];
+}
+
+/** A choice among things that each have a price. */
+export const Tiles = ({ label, chosen, onChoose, items }: TilesProps) => (
+  <div className={css.tiles} role="group" aria-label={label}>
+    {items.map(({ name, value, unit, note }) => (
+      <button key={name} type="button" aria-pressed={name === chosen} onClick={() => onChoose(name)}>
+        <b>{name}</b>{' '}
+        <span>
+          <strong>{value}</strong> {unit}
+        </span>{' '}
+        <span>{note}</span>
+      </button>
+    ))}
+  </div>
+);

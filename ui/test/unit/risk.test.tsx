@@ -3,7 +3,7 @@ import type { ComponentType } from 'react';
 import { expect, it, vi } from 'vitest';
 import { NoticesView } from '../../src/sections/risk/NoticesView';
 import type { Change, Report } from '../../src/sections/risk/report';
-import { RiskView } from '../../src/sections/risk/RiskView';
+import { RiskPage } from '../../src/sections/risk/RiskView';
 import { ExchangeContext } from '../../src/services/context';
 import type { Exchange } from '../../src/services/exchange';
 
@@ -40,12 +40,11 @@ it('an operator approves a rise, and sees a member in arrears', async () => {
     ratings: [],
     alerts: [],
   };
-  const { call, page } = show(RiskView, report);
+  const { call, page } = show(() => <RiskPage name="fund" />, report);
 
   await page.findByText('30.00 %');
   fireEvent.click(page.getByText('Approve'));
   expect(call).toHaveBeenCalledWith('private/risk.decide', { change_id: 7, approve: true });
-  fireEvent.click(page.getByText('Stress and fund'));
   expect(page.getByText('8,000.00').className).toBe('down');
   page.unmount();
 });

@@ -1,13 +1,8 @@
-import { useState } from 'react';
 import { useStore } from 'zustand';
-import { readDecimal } from '../../format/readNumber';
+import { Form, Note, Panel } from '../../kit';
 import { useExchange } from '../../services/context';
 import { CURRENCIES } from '../../services/operate/command';
-import { Panel } from '../shared/Panel';
-import css from './access.module.css';
-import { Form } from './parts';
 import { useTexts } from './texts';
-import { useAction } from './useAction';
 
 const MICROS = 1_000_000;
 const DAY_MS = 86_400_000;
@@ -16,40 +11,30 @@ interface AccountPanelProps {
   accountId: number;
   name: string;
   depositReference?: string;
-  onChange: () => void;
 }
 
 /** What an operator signs for one account: deposits and its status. */
-export function AccountPanel({ accountId, name, depositReference, onChange }: AccountPanelProps) {
+export function AccountPanel({ accountId, name, depositReference }: AccountPanelProps) {
   const texts = useTexts();
   const { operator } = useExchange();
   const signs = useStore(operator.store, (state) => state.operator?.role === 'operator');
-  const { run, busy, fault } = useAction(onChange);
-  const [done, setDone] = useState(false);
-  const sign = async (command: () => Promise<unknown>) => {
-    setDone(false);
-    const succeeded = await run(command);
-    setDone(succeeded);
-    return succeeded;
-  };
 
   // The exchange books a reference once, so a second click or a second operator cannot pay twice.
-  const deposit = ({ amount, currency, reference }: Record<'amount' | 'currency' | 'reference', string>) =>
-    sign(() => {
-      const amountMicros = Math.round((readDecimal(amount) ?? 0) * MICROS);
-      if (amountMicros < 1 || !Number.isSafeInteger(amountMicros)) throw new Error(texts.badAmount);
-      const bookingDay = Math.floor(Date.now() / DAY_MS);
-      const values = { accountId, currency: CURRENCIES.indexOf(currency), amountMicros, bookingDay };
-      return operator.act('BookDeposit', values, reference.trim());
-    });
+  const deposit = ({ amount, currency, reference }: Record<'amount' | 'currency' | 'reference', string>) => {
+    const amountMicros = Math.round(Number(amount) * MICROS);
+    if (amountMicros < 1 || !Number.isSafeInteger(amountMicros)) throw new Error(texts.badAmount);
+    const bookingDay = Math.floor(Date.now() / DAY_MS);
+    const values = { accountId, currency: CURRENCIES.indexOf(currency), amountMicros, bookingDay };
+    return operator.act('BookDeposit', values, reference.trim());
+  };
 
   return (
     <Panel title={`${name} (${accountId})`}>
-      {depositReference && <p className={css.note}>{`${texts.quote} ${depositReference}`}</p>}
-      {!signs && <p className={css.note}>{texts.needsKey}</p>}
+      {depositReference && <Note>{`${texts.quote} ${depositReference}`}</Note>}
+      {!signs && <Note>{texts.needsKey}</Note>}
       <Form
         fields={[
-          { name: 'amount', label: texts.amount, inputMode: 'decimal' },
+          { name: 'amount', label: texts.amount, number: 'decimal' },
           {
             name: 'currency',
             label: texts.currency,
@@ -58,7 +43,8 @@ export function AccountPanel({ accountId, name, depositReference, onChange }: Ac
           { name: 'reference', label: texts.reference, maxLength: 64 },
         ]}
         submit={texts.deposit}
-        busy={busy || !signs}
+        disabled={!signs}
+        done={texts.done}
         onSubmit={deposit}
       />
       <Form
@@ -66,15 +52,10 @@ export function AccountPanel({ accountId, name, depositReference, onChange }: Ac
           { name: 'status', label: texts.status, options: { 0: texts.active, 1: texts.restricted, 2: texts.frozen } },
         ]}
         submit={texts.setStatus}
-        busy={busy || !signs}
-        onSubmit={({ status }) => sign(() => operator.act('SetAccountStatus', { accountId, status: Number(status) }))}
+        disabled={!signs}
+        done={texts.done}
+        onSubmit={({ status }) => operator.act('SetAccountStatus', { accountId, status: Number(status) })}
       />
-      {done && (
-        <p className={css.note} role="status">
-          {texts.done}
-        </p>
-      )}
-      {fault}
     </Panel>
   );
 }

@@ -1,10 +1,8 @@
 import { useState } from 'react';
+import { Ask, List, Time, usePolled, type Column } from '../../kit';
 import { useExchange } from '../../services/context';
-import { Panel } from '../shared/Panel';
-import { Table, type Column } from '../shared/Table';
-import { Form, RowButton, ShownOnce, Time } from './parts';
+import { ShownOnce } from './ShownOnce';
 import { useTexts } from './texts';
-import { useRows } from './useAction';
 
 interface ApiKey {
   id: string;
@@ -29,14 +27,13 @@ export function KeysPanel({ accountId }: { accountId?: number }) {
   const texts = useTexts();
   const { api } = useExchange();
   const methods = accountId ? CUSTOMERS : OWN;
-  const { rows, run, busy, fault } = useRows<ApiKey>(methods.list, { account_id: accountId });
+  const keys = usePolled<ApiKey[]>(methods.list, { account_id: accountId });
   const [created, setCreated] = useState<string[]>([]);
 
-  const issue = (method: string, params: object) =>
-    run(async () => {
-      const key = await api.call<ApiKey>(method, params);
-      setCreated(key.client_secret ? [key.id, key.client_secret] : []);
-    });
+  const issue = async (method: string, params: object) => {
+    const key = await api.call<ApiKey>(method, params);
+    setCreated(key.client_secret ? [key.id, key.client_secret] : []);
+  };
   const create = ({ scope, days, ips, publicKey }: Record<'scope' | 'days' | 'ips' | 'publicKey', string>) =>
     issue(methods.create, {
       account_id: accountId,
@@ -45,7 +42,7 @@ export function KeysPanel({ accountId }: { accountId?: number }) {
       ip_whitelist: ips.trim() ? ips.split(/[\s,]+/).filter(Boolean) : undefined,
       public_key: publicKey || undefined,
     });
-  const revoke = (id: string, cancel: boolean) => run(() => api.call(methods.revoke, { id, cancel }));
+  const revoke = (id: string, cancel: boolean) => api.call(methods.revoke, { id, cancel });
 
   const columns: Column<ApiKey>[] = [
     { key: 'id', head: texts.clientId, start: true, cell: (key) => key.id + (key.public_key ? ' (Ed25519)' : '') },
@@ -58,25 +55,21 @@ export function KeysPanel({ accountId }: { accountId?: number }) {
     },
     { key: 'ips', head: texts.ips, start: true, cell: (key) => key.ip_whitelist.join(', ') || texts.any },
     { key: 'creator', head: texts.createdBy, start: true, cell: (key) => key.created_by ?? texts.operator },
-    {
-      key: 'act',
-      head: texts.actions,
-      sticky: true,
-      cell: ({ id, public_key: publicKey }) => (
-        <>
-          {!accountId && !publicKey && (
-            <RowButton
-              text={texts.rotate}
-              confirm={texts.confirmRevoke}
-              onClick={() => issue('private/reset_api_key', { id })}
-            />
-          )}
-          <RowButton text={texts.revoke} confirm={texts.confirmRevoke} onClick={() => revoke(id, false)} />
-          <RowButton text={texts.revokeCancel} confirm={texts.confirmCancel} onClick={() => revoke(id, true)} />
-        </>
-      ),
-    },
   ];
+  const actions = ({ id, public_key: publicKey }: ApiKey) => (
+    <>
+      {!accountId && !publicKey && (
+        <Ask
+          small
+          label={texts.rotate}
+          description={texts.confirmRevoke}
+          onSubmit={() => issue('private/reset_api_key', { id })}
+        />
+      )}
+      <Ask small label={texts.revoke} description={texts.confirmRevoke} onSubmit={() => revoke(id, false)} />
+      <Ask small label={texts.revokeCancel} description={texts.confirmCancel} onSubmit={() => revoke(id, true)} />
+    </>
+  );
   const scopes = {
     'trade:read': texts.read,
     'trade:read_write': texts.trade,
@@ -85,22 +78,31 @@ export function KeysPanel({ accountId }: { accountId?: number }) {
     'account:read provider': texts.provide,
   };
 
+  const add = (
+    <Ask
+      small
+      primary
+      label={texts.createKey}
+      fields={[
+        { name: 'scope', label: texts.scopes, options: scopes },
+        { name: 'days', label: texts.days, type: 'number', min: 1, max: 36_500, required: false },
+        { name: 'ips', label: texts.ipsHint, placeholder: '192.0.2.0/24', required: false, wide: true },
+        { name: 'publicKey', label: texts.publicKey, required: false, wide: true },
+      ]}
+      onSubmit={create}
+    />
+  );
   return (
-    <Panel title={texts.keys}>
-      <Table label={texts.keys} columns={columns} rows={rows} rowKey={(key) => key.id} />
-      <Form
-        fields={[
-          { name: 'scope', label: texts.scopes, options: scopes },
-          { name: 'days', label: texts.days, type: 'number', min: 1, max: 36_500, required: false },
-          { name: 'ips', label: texts.ipsHint, placeholder: '192.0.2.0/24', required: false },
-          { name: 'publicKey', label: texts.publicKey, required: false },
-        ]}
-        submit={texts.createKey}
-        busy={busy}
-        onSubmit={create}
-      />
+    <List
+      title={accountId ? texts.keys : texts.activeKeys}
+      answer={keys}
+      columns={columns}
+      rowKey={(key) => key.id}
+      empty={texts.noKeys}
+      actions={add}
+      rowActions={actions}
+    >
       <ShownOnce values={created} />
-      {fault}
-    </Panel>
+    </List>
   );
 }

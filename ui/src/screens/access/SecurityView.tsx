@@ -1,15 +1,10 @@
 import { useStore } from 'zustand';
-import { useVisitor } from '../../sections/useVisitor';
-import { isPersonal } from '../../services/account/session';
+import { Ask, List, Page, SignInFirst, Time, usePolled } from '../../kit';
+import { useRoute } from '../../sections/useRoute';
 import { useExchange } from '../../services/context';
-import { Panel } from '../shared/Panel';
-import { Table, type Column } from '../shared/Table';
-import css from './access.module.css';
-import { BankAccountsTable, type BankAccount } from './BankAccountsTable';
+import { BankAccounts, type BankAccount } from './BankAccounts';
 import { KeysPanel } from './KeysPanel';
-import { Form, RowButton, Time } from './parts';
 import { useTexts } from './texts';
-import { useRows } from './useAction';
 
 interface Session {
   id: string;
@@ -19,61 +14,66 @@ interface Session {
 
 /** A customer's keys and bank accounts, and a person's sessions. */
 export function SecurityView() {
-  const { roles } = useVisitor();
-  const { status, clientId } = useStore(useExchange().session.store);
-  const isPerson = clientId !== null && isPersonal(clientId);
-  if (status !== 'signedIn') return <main className={css.page} />;
+  const texts = useTexts();
+  const page = useRoute()[0] as 'keys' | 'banks' | 'sessions' | '';
+  if (!page) {
+    return (
+      <Page title={texts.keys}>
+        <SignInFirst>{texts.needsManage}</SignInFirst>
+      </Page>
+    );
+  }
   return (
-    <main className={css.page}>
-      {roles.includes('manage') && <KeysPanel />}
-      {isPerson && roles.includes('withdraw') && <BankAccountsPanel />}
-      {isPerson && <SessionsPanel currentId={clientId} />}
-    </main>
+    <Page title={texts[page]} lead={texts[`${page}Lead`]}>
+      {page === 'keys' && <KeysPanel />}
+      {page === 'banks' && <OwnBankAccounts />}
+      {page === 'sessions' && <Sessions />}
+    </Page>
   );
 }
 
-function BankAccountsPanel() {
+function OwnBankAccounts() {
   const texts = useTexts();
   const { api } = useExchange();
-  const { rows, run, busy, fault } = useRows<BankAccount>('private/identity.get_bank_accounts');
+  const add = (
+    <Ask
+      small
+      primary
+      label={texts.addBank}
+      fields={[
+        { name: 'address', label: texts.address, maxLength: 64, wide: true },
+        { name: 'code', label: texts.code, inputMode: 'numeric', autoComplete: 'one-time-code' },
+      ]}
+      onSubmit={(values) => api.call('private/identity.add_bank_account', values)}
+    />
+  );
   return (
-    <Panel title={texts.banks}>
-      <BankAccountsTable
-        rows={rows}
-        onRemove={(address) => run(() => api.call('private/identity.remove_bank_account', { address }))}
-      />
-      <Form
-        fields={[
-          { name: 'address', label: texts.address, maxLength: 64 },
-          { name: 'code', label: texts.code, inputMode: 'numeric', autoComplete: 'one-time-code' },
-        ]}
-        submit={texts.addBank}
-        busy={busy}
-        onSubmit={(values) => run(() => api.call('private/identity.add_bank_account', values))}
-      />
-      {fault}
-    </Panel>
+    <BankAccounts
+      answer={usePolled<BankAccount[]>('private/identity.get_bank_accounts')}
+      add={add}
+      onRemove={(address) => api.call('private/identity.remove_bank_account', { address })}
+    />
   );
 }
 
-function SessionsPanel({ currentId }: { currentId: string }) {
+function Sessions() {
   const texts = useTexts();
-  const { api } = useExchange();
-  const { rows, run, fault } = useRows<Session>('private/identity.get_sessions');
-  const end = (id: string) => run(() => api.call('private/identity.end_session', { id }));
-  const columns: Column<Session>[] = [
-    { key: 'since', head: texts.since, start: true, cell: (row) => <Time ms={row.created_at} /> },
-    { key: 'from', head: texts.from, start: true, cell: (row) => row.address },
-    {
-      key: 'act',
-      head: texts.actions,
-      cell: ({ id }) => (id === currentId ? texts.current : <RowButton text={texts.end} onClick={() => end(id)} />),
-    },
-  ];
+  const { api, session } = useExchange();
+  const currentId = useStore(session.store, (state) => state.clientId);
+  const end = (id: string) => api.call('private/identity.end_session', { id });
   return (
-    <Panel title={texts.sessions}>
-      <Table label={texts.sessions} columns={columns} rows={rows} rowKey={(row) => row.id} />
-      {fault}
-    </Panel>
+    <List<Session>
+      title={texts.openSessions}
+      answer={usePolled<Session[]>('private/identity.get_sessions')}
+      rowKey={(row) => row.id}
+      empty={texts.needsManage}
+      rowActions={({ id }) =>
+        id === currentId ? texts.current : <Ask small label={texts.end} onSubmit={() => end(id)} />
+      }
+      columns={[
+        { key: 'since', head: texts.since, start: true, cell: (row) => <Time ms={row.created_at} /> },
+        { key: 'from', head: texts.from, start: true, cell: (row) => row.address },
+      ]}
+    />
   );
 }

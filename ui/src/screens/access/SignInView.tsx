@@ -1,13 +1,10 @@
 import { useCallback, useEffect, useState } from 'react';
+import { Body, Code, Form, Note, Page, Panel, useAction } from '../../kit';
 import { keepSignIn, pendingSignIn } from '../../services/account/signInLinks';
 import { useExchange } from '../../services/context';
 import { SignUpLink } from '../header/SignUpLink';
-import { Panel } from '../shared/Panel';
-import css from './access.module.css';
-import { Form } from './parts';
 import { QrCode } from './QrCode';
 import { useTexts } from './texts';
-import { useAction } from './useAction';
 
 interface Credentials {
   client_id: string;
@@ -24,10 +21,10 @@ interface Invited {
 
 const HOME: Record<string, string> = {
   admin: '#account',
-  member: '#trade',
-  trader: '#trade',
-  viewer: '#trade',
+  provider: '#compute/provide',
   operator: '#operate',
+  compliance: '#compliance',
+  regulator: '#compliance',
 };
 const TRIES = 4;
 const RETRY_MS = 250;
@@ -55,7 +52,7 @@ export function SignInView() {
           signOutUrl,
         });
         if (session.store.getState().status === 'signedIn') {
-          window.location.replace(HOME[answer.role] ?? '#security');
+          window.location.replace(HOME[answer.role] ?? '#home');
           return;
         }
         await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
@@ -83,27 +80,30 @@ export function SignInView() {
     return () => clearTimeout(timer);
   }, [api, run, start, texts.ssoRefused]);
 
-  const toProvider = ({ code }: { code?: string }) =>
-    run(async () => {
-      const { url, flow } = await api.call<{ url: string; flow: string }>('public/identity.start_oidc');
-      keepSignIn({ token: pendingSignIn().token, totp_code: code || undefined, flow });
-      if (/^https?:/.test(url)) window.location.assign(url);
-    });
+  const toProvider = async ({ code }: { code?: string }) => {
+    const { url, flow } = await api.call<{ url: string; flow: string }>('public/identity.start_oidc');
+    keepSignIn({ token: pendingSignIn().token, totp_code: code || undefined, flow });
+    if (/^https?:/.test(url)) window.location.assign(url);
+  };
   const code = { name: 'code', label: texts.code, inputMode: 'numeric', autoComplete: 'one-time-code' } as const;
 
   return (
-    <main className={`${css.page} ${css.narrow}`}>
-      <Panel title={invited ? `${texts.accept}: ${invited.username}` : texts.signIn}>
+    <Page
+      narrow
+      title={invited ? texts.accept : texts.signIn}
+      lead={invited?.username}
+      actions={!invited && <SignUpLink />}
+    >
+      {fault}
+      <Panel title={texts.withPassword}>
         {invited ? (
           <>
-            <p className={css.note}>
+            <Body>
+              <Note>{texts.enrol}</Note>
               <QrCode text={invited.totp_uri} label={texts.qrCode} />
-            </p>
-            <p className={css.note}>
-              {texts.enrol}
-              <code>{invited.totp_secret}</code>
+              <Code>{invited.totp_secret}</Code>
               <a href={invited.totp_uri}>{texts.openApp}</a>
-            </p>
+            </Body>
             <Form
               fields={[
                 {
@@ -116,8 +116,8 @@ export function SignInView() {
                 code,
               ]}
               submit={texts.accept}
-              busy={busy}
-              onSubmit={(values) => run(() => start('accept_invitation', { ...values, token: pendingSignIn().token }))}
+              disabled={busy}
+              onSubmit={(values) => start('accept_invitation', { ...values, token: pendingSignIn().token })}
             />
           </>
         ) : (
@@ -128,21 +128,21 @@ export function SignInView() {
               code,
             ]}
             submit={texts.signIn}
-            busy={busy}
-            onSubmit={(values) => run(() => start('sign_in', values))}
+            disabled={busy}
+            onSubmit={(values) => start('sign_in', values)}
           />
         )}
-        {hasOidc && (
+      </Panel>
+      {hasOidc && (
+        <Panel title={texts.withProvider}>
           <Form
             fields={invited ? [{ ...code, label: texts.ssoCode, required: false }] : []}
             submit={texts.sso}
-            busy={busy}
+            disabled={busy}
             onSubmit={toProvider}
           />
-        )}
-        {fault}
-        {!invited && <SignUpLink />}
-      </Panel>
-    </main>
+        </Panel>
+      )}
+    </Page>
   );
 }

@@ -1,48 +1,58 @@
 import { useState } from 'react';
-import button from '../shared/button.module.css';
+import { Ask, Badge, Button, Columns, List, Meter, Stack, usePolled } from '../../kit';
 import { firstForm, formOf, windowOf, type WindowForm } from './bookForm';
-import type { BookTrade, BookWindow, CurveMonth, Depth, LeaseOrder, Level, Side } from './bookTypes';
-import { Listing } from './Listing';
+import type { BookTrade, BookWindow, Depth, LeaseOrder, Level, Side } from './bookTypes';
 import { OrderPanel } from './OrderPanel';
-import { useBookWords } from './useBookWords';
-import { useAction, usePolled } from './useGrid';
-
-const SMALL = `${button.plain} ${button.small}`;
+import { CurveChart } from './PriceCharts';
+import type { Info } from './types';
+import { useGrid } from './useGrid';
 
 /** The lease book: one window's depth beside the order form, and then the rest of the market. */
-export function BookView({ nowS, currency, signedIn }: { nowS: number; currency: string; signedIn: boolean }) {
-  const [form, setForm] = useState(() => firstForm(nowS));
+export function BookView({ now_s, currency }: Info) {
+  const { signedIn } = useGrid();
+  const [form, setForm] = useState(() => firstForm(now_s));
   return (
     <>
-      <DepthPanel form={form} />
-      <OrderPanel form={form} onChange={setForm} currency={currency} signedIn={signedIn} />
-      <WindowsPanel onShow={setForm} />
-      <CurvePanel model={form.model} />
-      <TradesPanel />
-      {signedIn && <OrdersPanel />}
+      <Columns aside="end">
+        <Stack>
+          <DepthPanel form={form} />
+          <WindowsPanel onShow={setForm} />
+          {signedIn && <OrdersPanel />}
+        </Stack>
+        <OrderPanel form={form} onChange={setForm} currency={currency} />
+      </Columns>
+      <Columns>
+        <CurveChart model={form.model} />
+        <TradesPanel />
+      </Columns>
     </>
   );
 }
 
 function DepthPanel({ form }: { form: WindowForm }) {
-  const { t, b, money, whole } = useBookWords();
+  const { t, b, prices, whole, span } = useGrid();
   const params = windowOf(form);
   const { value, error } = usePolled<Depth>('public/grid.get_book', params);
   const sided = (side: Side, levels: Level[]) => levels.map((level) => ({ ...level, side }));
+  const levels = value && [...sided('sell', value.offers.toReversed()), ...sided('buy', value.bids)];
+  const price = prices(levels?.map((level) => level.price) ?? []);
+  const largest = Math.max(1, ...(levels ?? []).map(({ gpus }) => gpus));
   const remarks = (level: Level) =>
     [level.automatic && b.automatic, level.all_or_nothing && b.allOrNothing, level.simulated && t.simulated]
       .filter(Boolean)
       .join(', ');
+  const side = (level: { side: Side }) => <span className={level.side === 'buy' ? 'up' : 'down'}>{b[level.side]}</span>;
   return (
-    <Listing<Level & { side: Side }>
+    <List<Level & { side: Side }>
       title={b.depth}
-      rows={value && [...sided('sell', value.offers.toReversed()), ...sided('buy', value.bids)]}
-      empty={b.noDepth}
-      error={params ? error : b.chooseWindow}
+      actions={value && <span className="muted">{`${form.model}, ${span(value)} UTC`}</span>}
+      answer={params ? { value: levels, error } : { value: [] }}
+      rowKey={(_, index) => index}
+      empty={params ? b.noDepth : b.chooseWindow}
       columns={[
-        { key: 'side', head: b.side, start: true, cell: ({ side }) => b[side] },
-        { key: 'price', head: t.price, cell: ({ price }) => money(price) },
-        { key: 'gpus', head: t.gpus, cell: ({ gpus }) => whole(gpus) },
+        { key: 'side', head: b.side, start: true, cell: side },
+        { key: 'price', head: t.price, cell: (level) => price(level.price) },
+        { key: 'gpus', head: t.gpus, start: true, cell: ({ gpus }) => <Meter share={gpus / largest}>{whole(gpus)}</Meter> },
         { key: 'grade', head: t.grade, start: true, cell: ({ grade }) => grade.toUpperCase() },
         { key: 'region', head: t.region, start: true, cell: ({ region }) => region },
         { key: 'remarks', head: t.remarks, start: true, cell: remarks },
@@ -52,106 +62,76 @@ function DepthPanel({ form }: { form: WindowForm }) {
 }
 
 function WindowsPanel({ onShow }: { onShow: (form: WindowForm) => void }) {
-  const { t, b, money, span } = useBookWords();
-  const { value, error } = usePolled<BookWindow[]>('public/grid.get_windows');
-  const show = (window: BookWindow) => (
-    <button type="button" className={SMALL} onClick={() => onShow(formOf(window))}>
-      {b.show}
-    </button>
-  );
+  const { t, b, prices, span } = useGrid();
+  const windows = usePolled<BookWindow[]>('public/grid.get_windows');
+  const price = prices(windows.value?.flatMap(({ bid, offer }) => [bid, offer]) ?? []);
   return (
-    <Listing<BookWindow>
+    <List<BookWindow>
       title={b.windows}
-      rows={value}
+      answer={windows}
+      rowKey={(row) => [row.model, row.node_gpus, row.start_s, row.end_s].join()}
       empty={b.noWindows}
-      error={error}
+      rowActions={(window) => (
+        <Button small onClick={() => onShow(formOf(window))}>
+          {b.show}
+        </Button>
+      )}
       columns={[
         { key: 'model', head: t.model, start: true, cell: (row) => `${row.node_gpus} × ${row.model}` },
         { key: 'window', head: b.window, start: true, cell: span },
-        { key: 'bid', head: b.buy, cell: ({ bid }) => money(bid) },
-        { key: 'offer', head: b.sell, cell: ({ offer }) => money(offer) },
-        { key: 'show', head: b.depth, sticky: true, cell: show },
-      ]}
-    />
-  );
-}
-
-function CurvePanel({ model }: { model: string }) {
-  const { t, b, money, whole } = useBookWords();
-  const { value, error } = usePolled<CurveMonth[]>('public/grid.get_curve', model ? { model } : null);
-  return (
-    <Listing<CurveMonth>
-      title={b.curve}
-      rows={value}
-      empty={b.noTrades}
-      error={error}
-      columns={[
-        {
-          key: 'month',
-          head: b.month,
-          start: true,
-          cell: (row) => (row.simulated ? `${row.month} (${t.simulated})` : row.month),
-        },
-        { key: 'leases', head: b.leasePrice, cell: (row) => money(row.lease_price) },
-        { key: 'hours', head: b.gpuHours, cell: (row) => whole(row.gpu_hours) },
-        { key: 'future', head: b.future, cell: (row) => money(row.future_price) },
+        { key: 'bid', head: b.buy, cell: ({ bid }) => price(bid) },
+        { key: 'offer', head: b.sell, cell: ({ offer }) => price(offer) },
       ]}
     />
   );
 }
 
 function TradesPanel() {
-  const { t, b, money, span, provider } = useBookWords();
-  const { value, error } = usePolled<BookTrade[]>('public/grid.get_book_trades');
+  const { t, b, prices, span, provider } = useGrid();
+  const trades = usePolled<BookTrade[]>('public/grid.get_book_trades', { count: 10 });
+  const price = prices(trades.value?.map((trade) => trade.price) ?? []);
   return (
-    <Listing<BookTrade>
+    <List<BookTrade>
       title={b.trades}
-      rows={value}
+      answer={trades}
+      rowKey={(trade) => trade.trade_id}
       empty={b.noTrades}
-      error={error}
       columns={[
         { key: 'model', head: t.model, start: true, cell: (row) => `${row.gpus} × ${row.model}` },
         { key: 'region', head: t.region, start: true, cell: (row) => provider({ ...row, provider: row.region }) },
         { key: 'window', head: b.window, start: true, cell: span },
-        { key: 'price', head: t.price, cell: ({ price }) => money(price) },
+        { key: 'price', head: t.price, cell: (row) => price(row.price) },
       ]}
     />
   );
 }
 
 function OrdersPanel() {
-  const { t, b, money, span } = useBookWords();
-  const { api, run, busy, error } = useAction();
-  const page = usePolled<{ orders: LeaseOrder[] }>('private/grid.get_orders', { count: 20 });
-  const state = ({ order_id, state, reason }: LeaseOrder) =>
-    state === 'open' ? (
-      <button
-        type="button"
-        className={SMALL}
-        disabled={busy}
-        onClick={() => run(() => api.call('private/grid.cancel_order', { order_id }))}
-      >
-        {b.cancel}
-      </button>
-    ) : (
-      [b.states[state], reason].filter(Boolean).join(': ')
-    );
+  const { t, b, prices, span, call, mayTrade } = useGrid();
+  const { value, error } = usePolled<{ orders: LeaseOrder[] }>('private/grid.get_orders', { count: 20 });
+  const price = prices(value?.orders.map((order) => order.price) ?? []);
+  const state = (order: LeaseOrder) => (
+    <>
+      <Badge tone={order.state === 'open' ? 'info' : 'plain'}>{b.states[order.state]}</Badge> {order.reason}
+    </>
+  );
   return (
-    <div>
-      {error && <p role="alert">{error}</p>}
-      <Listing<LeaseOrder>
-        title={b.orders}
-        rows={page.value?.orders}
-        empty={b.noOrders}
-        error={page.error}
-        columns={[
-          { key: 'side', head: b.side, start: true, cell: (row) => `${b[row.side]} ${row.model}` },
-          { key: 'filled', head: b.filled, cell: (row) => `${row.filled_gpus} / ${row.gpus}` },
-          { key: 'price', head: t.price, cell: ({ price }) => money(price) },
-          { key: 'window', head: b.window, start: true, cell: span },
-          { key: 'state', head: b.state, sticky: true, cell: state },
-        ]}
-      />
-    </div>
+    <List<LeaseOrder>
+      title={b.orders}
+      answer={{ value: value?.orders, error }}
+      rowKey={(order) => order.order_id}
+      empty={b.noOrders}
+      rowActions={({ order_id, state }) =>
+        mayTrade &&
+        state === 'open' && <Ask small label={b.cancel} onSubmit={() => call('cancel_order', { order_id })} />
+      }
+      columns={[
+        { key: 'side', head: b.side, start: true, cell: (row) => `${b[row.side]} ${row.model}` },
+        { key: 'window', head: b.window, start: true, cell: span },
+        { key: 'filled', head: b.filled, cell: (row) => `${row.filled_gpus} / ${row.gpus}` },
+        { key: 'price', head: t.price, cell: (row) => price(row.price) },
+        { key: 'state', head: t.state, start: true, cell: state },
+      ]}
+    />
   );
 }

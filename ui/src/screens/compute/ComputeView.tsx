@@ -1,52 +1,34 @@
-import { useState } from 'react';
-import { useVisitor } from '../../sections/useVisitor';
-import { Empty } from '../shared/Empty';
-import { Segmented } from '../shared/Segmented';
+import { Failure, Page, SignInFirst, usePolled } from '../../kit';
+import { useRoute } from '../../sections/useRoute';
 import { BookView } from './BookView';
-import css from './compute.module.css';
 import { ConvertView } from './ConvertView';
 import { FleetView } from './FleetView';
-import { LeasesPanel } from './LeasesPanel';
-import { ActivityPanel, OffersPanel } from './MarketPanels';
-import { RentPanel } from './RentPanel';
-import type { Info, Offer } from './types';
-import { useBookWords } from './useBookWords';
-import { usePolled } from './useGrid';
+import { LeasePage } from './LeasePage';
+import { LeasesPage } from './LeasesPage';
+import { RentPage } from './RentPage';
+import type { Info } from './types';
+import { useGrid } from './useGrid';
 
 /** The compute market, for a buyer and for a provider. */
 export function ComputeView() {
-  const { t, b } = useBookWords();
-  const signedIn = useVisitor().roles.length > 0;
-  const [side, setSide] = useState<'rent' | 'book' | 'convert' | 'provide'>('rent');
-  const offers = usePolled<Offer[]>('public/grid.get_prices', side === 'rent' ? {} : null);
-  const info = usePolled<Info>('public/grid.get_info').value;
-  const currency = info?.currency ?? '';
+  const { t, signedIn } = useGrid();
+  const [page, id] = useRoute();
+  const { value: info, error } = usePolled<Info>('public/grid.get_info');
+  const { title, lead } = t.pages[page as keyof typeof t.pages];
+  if (!info || (!signedIn && page !== 'rent' && page !== 'book')) {
+    return (
+      <Page title={title} lead={lead}>
+        {info ? <SignInFirst>{t.signIn}</SignInFirst> : <Failure text={error} />}
+      </Page>
+    );
+  }
+  if (page === 'leases') return id ? <LeasePage key={id} leaseId={Number(id)} info={info} /> : <LeasesPage {...info} />;
+  if (page === 'provide') return <FleetView {...info} />;
   return (
-    <main className={css.main}>
-      <div className={css.sides}>
-        <Segmented
-          label={t.view}
-          value={side}
-          onChange={setSide}
-          options={[
-            { value: 'rent', text: t.renting },
-            { value: 'book', text: b.tab },
-            { value: 'convert', text: b.hedgeTab },
-            { value: 'provide', text: t.providing },
-          ]}
-        />
-      </div>
-      {side === 'rent' && (
-        <>
-          <OffersPanel offers={offers} currency={currency} />
-          <RentPanel models={[...new Set(offers.value?.map(({ model }) => model))]} currency={currency} />
-          {signedIn ? <LeasesPanel /> : <Empty>{t.signIn}</Empty>}
-          <ActivityPanel />
-        </>
-      )}
-      {side === 'book' && info && <BookView nowS={info.now_s} currency={currency} signedIn={signedIn} />}
-      {side === 'convert' && (signedIn ? <ConvertView /> : <Empty>{t.signIn}</Empty>)}
-      {side === 'provide' && (signedIn ? <FleetView currency={currency} /> : <Empty>{t.signIn}</Empty>)}
-    </main>
+    <Page title={title} lead={lead}>
+      {page === 'rent' && <RentPage {...info} />}
+      {page === 'book' && <BookView {...info} />}
+      {page === 'convert' && <ConvertView />}
+    </Page>
   );
 }

@@ -1,134 +1,149 @@
 import { useState } from 'react';
-import { useVisitor } from '../../sections/useVisitor';
-import button from '../shared/button.module.css';
-import { Empty } from '../shared/Empty';
-import { Panel } from '../shared/Panel';
-import { Table, type Column } from '../shared/Table';
-import css from './compute.module.css';
-import { LeaseTable } from './LeaseTable';
-import type { Cluster, Fleet, FleetNode, Lease } from './types';
-import { useAction, usePolled, useWords } from './useGrid';
+import { Ask, Button, List, Loaded, Meter, Money, Page, Stats, usePolled } from '../../kit';
+import { JoinGuide } from './JoinGuide';
+import { LeaseTable, StateBadge } from './LeaseTable';
+import type { Cluster, Fleet, FleetNode, Info } from './types';
+import { useGrid } from './useGrid';
 
 const NODES_SHOWN = 200;
+const GOOD_HEALTH = 80;
 
-/** A provider's clusters, earnings, nodes and sales. */
-export function FleetView({ currency }: { currency: string }) {
-  const { t, format, money, provider } = useWords();
-  const mayProvide = useVisitor().roles.includes('provider');
-  const { api, run, busy, error } = useAction();
-  const { value: fleet, error: noFleet } = usePolled<Fleet>('private/grid.get_fleet');
-  const sales = usePolled<{ leases: Lease[] }>('private/grid.get_sales', { count: 20 }).value?.leases;
+/** A provider's earnings, clusters, nodes and sales. */
+export function FleetView({ currency }: Info) {
+  const { t, call, allow, mayProvide } = useGrid();
+  const answer = usePolled<Fleet>('private/grid.get_fleet');
+  const fleet = answer.value;
+  const actions = mayProvide && !!fleet?.clusters.length && (
+    <Ask
+      label={t.setBond}
+      description={t.bondNote}
+      fields={[{ name: 'amount', label: `${t.bond} (${currency})`, number: 'amount', defaultValue: fleet.bond }]}
+      onSubmit={async ({ amount }) => {
+        await allow(Number(amount));
+        await call('set_bond', { amount: Number(amount) });
+      }}
+    />
+  );
+  return (
+    <Page {...t.pages.provide} actions={actions}>
+      <Loaded answer={answer}>{(known) => known.clusters.length > 0 && <Running fleet={known} currency={currency} />}</Loaded>
+      <JoinGuide clusters={fleet?.clusters ?? []} currency={currency} />
+    </Page>
+  );
+}
+
+function Running({ fleet, currency }: { fleet: Fleet; currency: string }) {
+  const { t, format, price, money, provider, mayProvide } = useGrid();
   const [chosen, setChosen] = useState<number>();
-  const [token, setToken] = useState('');
-  const open = fleet?.clusters.find((cluster) => cluster.cluster_id === chosen) ?? fleet?.clusters[0];
-
-  const small = `${button.plain} ${button.small}`;
-  const name = (cluster: Cluster) => (
-    <button type="button" className={small} onClick={() => setChosen(cluster.cluster_id)}>
-      {provider({ provider: cluster.name, simulated: cluster.simulated })}
-    </button>
+  const { clusters } = fleet;
+  const open = clusters.find((cluster) => cluster.cluster_id === chosen) ?? clusters[0]!;
+  const sum = (key: 'nodes' | 'healthy_nodes' | 'units' | 'leased_units') =>
+    clusters.reduce((total, cluster) => total + cluster[key], 0);
+  const leasedShare = sum('leased_units') / (sum('units') || 1);
+  const leased = ({ leased_units: used, units }: Cluster) => (
+    <Meter share={used / (units || 1)}>{`${used} / ${units}`}</Meter>
   );
-  const leased = ({ leased_units: used, units }: Cluster) =>
-    `${used} / ${units} (${format.share(used / (units || 1))})`;
-  const columns: Column<Cluster>[] = [
-    { key: 'name', head: t.cluster, start: true, cell: name },
-    { key: 'region', head: t.region, start: true, cell: ({ region }) => region },
-    { key: 'engine', head: t.engine, start: true, cell: ({ engine }) => engine },
-    { key: 'healthy', head: t.healthyNodes, cell: (cluster) => `${cluster.healthy_nodes} / ${cluster.nodes}` },
-    { key: 'leased', head: t.leased, cell: leased },
-    {
-      key: 'price',
-      head: t.price,
-      cell: ({ prices }) => prices.map(({ model, price }) => `${model} ${money(price)}`).join(', '),
-    },
-  ];
-  const createToken = async () =>
-    setToken((await api.call<{ token: string }>('private/grid.create_join_token', {})).token);
-  const actions = mayProvide && (
-    <button type="button" className={small} disabled={busy} onClick={() => run(createToken)}>
-      {t.token}
-    </button>
-  );
-  const sums = fleet && {
-    earnedThisMonth: fleet.earned_this_month,
-    earned: fleet.earned,
-    bond: fleet.bond,
-    owed: fleet.owed,
-  };
+  const prices = (cluster: Cluster) => cluster.prices.map((each) => `${each.model} ${price(each.price)}`).join(', ');
   return (
     <>
-      <Panel title={t.fleet} actions={actions} className={css.wide}>
-        <div className={css.body}>
-          <dl className={css.sums}>
-            {Object.entries(sums ?? {}).map(([key, amount]) => (
-              <div key={key}>
-                <dt className="muted">{t[key as keyof NonNullable<typeof sums>]}</dt>
-                <dd>
-                  {money(amount)} {currency}
-                </dd>
-              </div>
-            ))}
-          </dl>
-          {token && (
-            <p>
-              {t.tokenNote} <code>{token}</code>
-            </p>
-          )}
-          {error && <p role="alert">{error}</p>}
-        </div>
-        {fleet && open ? (
-          <Table
-            label={t.fleet}
-            columns={columns}
-            rows={fleet.clusters}
-            rowKey={(cluster) => String(cluster.cluster_id)}
-          />
-        ) : (
-          <Empty>{noFleet ?? (fleet ? t.noClusters : t.loading)}</Empty>
+      <Stats
+        items={[
+          { label: t.earnedThisMonth, value: <Money value={fleet.earned_this_month} currency={currency} /> },
+          {
+            label: t.earned,
+            value: <Money value={fleet.earned} currency={currency} />,
+            note: fleet.owed > 0 && `${t.owed} ${money(fleet.owed)}`,
+          },
+          { label: t.healthyNodes, value: `${sum('healthy_nodes')} / ${sum('nodes')}` },
+          { label: t.leased, value: format.share(leasedShare), note: <Meter share={leasedShare} /> },
+          { label: t.bond, value: <Money value={fleet.bond} currency={currency} /> },
+        ]}
+      />
+      <List<Cluster>
+        title={t.fleet}
+        answer={{ value: clusters }}
+        rowKey={(cluster) => cluster.cluster_id}
+        empty={t.join.title}
+        rowActions={(cluster) => (
+          <>
+            {mayProvide && <PriceDialog cluster={cluster} />}
+            {clusters.length > 1 && (
+              <Button small disabled={cluster === open} onClick={() => setChosen(cluster.cluster_id)}>
+                {t.nodes}
+              </Button>
+            )}
+          </>
         )}
-      </Panel>
-      {open && <NodesPanel cluster={open} />}
-      {!!sales?.length && (
-        <Panel title={t.sales} className={css.wide}>
-          <LeaseTable label={t.sales} leases={sales} />
-        </Panel>
-      )}
+        columns={[
+          { key: 'name', head: t.cluster, start: true, cell: (row) => provider({ ...row, provider: row.name }) },
+          { key: 'region', head: t.region, start: true, cell: ({ region }) => region },
+          { key: 'engine', head: t.engine, start: true, spare: true, cell: ({ engine }) => engine },
+          { key: 'healthy', head: t.healthyNodes, cell: (row) => `${row.healthy_nodes} / ${row.nodes}` },
+          { key: 'leased', head: t.leased, start: true, cell: leased },
+          { key: 'price', head: t.price, cell: prices },
+        ]}
+      />
+      <Nodes cluster={open} />
+      <LeaseTable sold empty={t.noSales} />
     </>
   );
 }
 
+/** One dialog for each model. The venue replaces a model's whole price, so what is not asked for is sent as it was. */
+function PriceDialog({ cluster }: { cluster: Cluster }) {
+  const { t, call } = useGrid();
+  return cluster.prices.map((old) => (
+    <Ask
+      key={old.model}
+      small
+      label={t.setPrice(old.model)}
+      description={old.dynamic ? t.floorNote : t.priceChange}
+      fields={[
+        { name: 'price', label: t.tiers.standard, number: 'decimal', defaultValue: old.price },
+        { name: 'spot', label: t.spotPrice, number: 'decimal', required: false, defaultValue: old.spot_price },
+      ]}
+      onSubmit={({ price, spot }) =>
+        call('set_price', {
+          cluster_id: cluster.cluster_id,
+          price: { ...old, price: Number(price), spot_price: spot ? Number(spot) : undefined },
+        })
+      }
+    />
+  ));
+}
+
 /** A cluster's nodes, the least healthy first. */
-function NodesPanel({ cluster }: { cluster: Cluster }) {
-  const { t, format, whole } = useWords();
-  const { value: nodes, error } = usePolled<FleetNode[]>('private/grid.get_nodes', { cluster_id: cluster.cluster_id });
-  const percent = (value?: number) => (value === undefined ? whole(value) : format.share(value / 100));
-  const state = (node: FleetNode) => (
-    <span className={node.state === 'failed' ? 'down' : ''}>{t.states[node.state]}</span>
-  );
+function Nodes({ cluster }: { cluster: Cluster }) {
+  const { t, format, whole } = useGrid();
+  const { value, error } = usePolled<FleetNode[]>('private/grid.get_nodes', { cluster_id: cluster.cluster_id });
+  const percent = (share?: number) => (share === undefined ? whole(share) : format.share(share / 100));
   const remarks = ({ reason, anomalies }: FleetNode) =>
     [reason, ...anomalies.map((name) => t.anomalies[name])].filter(Boolean).join(', ');
-  const columns: Column<FleetNode>[] = [
-    { key: 'name', head: t.node, start: true, cell: ({ name }) => name },
-    { key: 'model', head: t.model, start: true, cell: ({ model }) => model },
-    { key: 'grade', head: t.grade, start: true, cell: ({ grade }) => grade.toUpperCase() },
-    { key: 'state', head: t.state, start: true, cell: state },
-    { key: 'health', head: t.health, cell: (node) => whole(node.health_index) },
-    { key: 'risk', head: t.risk, cell: (node) => percent(node.failure_risk_percent) },
-    { key: 'leased', head: t.leased, cell: (node) => `${node.leased_units} / ${node.units}` },
-    { key: 'busy', head: t.busy, cell: (node) => percent(node.utilisation_percent) },
-    { key: 'heat', head: '°C', cell: (node) => whole(node.temperature_c) },
-    { key: 'power', head: 'W', cell: (node) => whole(node.power_w) },
-    { key: 'remarks', head: t.remarks, start: true, cell: remarks },
-  ];
-  const shown = nodes?.toSorted((a, b) => a.health_index - b.health_index).slice(0, NODES_SHOWN);
-  const count = shown && <span className="muted">{`${shown.length} / ${cluster.nodes}`}</span>;
+  const health = ({ health_index: index }: FleetNode) => (
+    <Meter share={index / 100} tone={index < GOOD_HEALTH ? 'warn' : 'good'}>
+      {index}
+    </Meter>
+  );
+  const shown = value?.toSorted((a, b) => a.health_index - b.health_index).slice(0, NODES_SHOWN);
   return (
-    <Panel title={`${t.nodes}: ${cluster.name}`} actions={count} className={css.wide}>
-      {shown ? (
-        <Table label={t.nodes} columns={columns} rows={shown} rowKey={({ name }) => name} />
-      ) : (
-        <Empty>{error ?? t.loading}</Empty>
-      )}
-    </Panel>
+    <List<FleetNode>
+      title={`${t.nodes}: ${cluster.name}`}
+      actions={shown && <span className="muted">{`${shown.length} / ${cluster.nodes}`}</span>}
+      answer={{ value: shown, error }}
+      rowKey={({ name }) => name}
+      empty={t.noNodes}
+      columns={[
+        { key: 'name', head: t.node, start: true, cell: ({ name }) => name },
+        { key: 'model', head: t.model, start: true, cell: (node) => `${node.model} ${node.grade.toUpperCase()}` },
+        { key: 'state', head: t.state, start: true, cell: ({ state }) => <StateBadge state={state} /> },
+        { key: 'health', head: t.health, start: true, cell: health },
+        { key: 'risk', head: t.risk, cell: (node) => percent(node.failure_risk_percent) },
+        { key: 'leased', head: t.leased, cell: (node) => `${node.leased_units} / ${node.units}` },
+        { key: 'busy', head: t.busy, cell: (node) => percent(node.utilisation_percent) },
+        { key: 'heat', head: '°C', cell: (node) => whole(node.temperature_c) },
+        { key: 'power', head: 'W', cell: (node) => whole(node.power_w) },
+        { key: 'remarks', head: t.remarks, start: true, cell: remarks },
+      ]}
+    />
   );
 }

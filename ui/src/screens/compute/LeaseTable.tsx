@@ -1,38 +1,52 @@
-import button from '../shared/button.module.css';
-import { Table, type Column } from '../shared/Table';
+import type { ReactNode } from 'react';
+import { Badge, List, usePolled, type Tone } from '../../kit';
+import type { TEXTS } from './texts';
 import type { Lease } from './types';
-import { useWords } from './useGrid';
+import { useGrid } from './useGrid';
 
-/** Leases, newest first. With `onOpen`, each number is a button. */
-export function LeaseTable({
-  label,
-  leases,
-  onOpen,
-}: {
-  label: string;
-  leases: Lease[];
-  onOpen?: (id: number) => void;
-}) {
-  const { t, money, time, provider } = useWords();
-  const number = ({ lease_id: id }: Lease) =>
-    onOpen ? (
-      <button type="button" className={`${button.plain} ${button.small}`} onClick={() => onOpen(id)}>
-        {t.lease} {id}
-      </button>
-    ) : (
-      id
-    );
-  const columns: Column<Lease>[] = [
-    { key: 'id', head: t.lease, start: true, cell: number },
-    { key: 'state', head: t.state, start: true, cell: ({ state }) => t.states[state] },
-    { key: 'what', head: t.machines, start: true, cell: ({ gpus, model }) => `${gpus} × ${model}` },
-    { key: 'tier', head: t.tier, start: true, spare: true, cell: ({ tier }) => t.tiers[tier] },
-    { key: 'provider', head: t.provider, start: true, cell: provider },
-    { key: 'start', head: t.start, spare: true, cell: (lease) => time(lease.start_s) },
-    { key: 'end', head: t.end, cell: (lease) => time(lease.end_s) },
-    { key: 'price', head: t.price, cell: ({ price }) => money(price) },
-    { key: 'held', head: t.held, cell: ({ held }) => money(held) },
-    { key: 'billed', head: t.billed, cell: ({ billed }) => money(billed) },
-  ];
-  return <Table label={label} columns={columns} rows={leases} rowKey={(lease) => String(lease.lease_id)} />;
+type State = keyof typeof TEXTS.en.states;
+
+const LEASES_SHOWN = 100;
+const TONES: Partial<Record<State, Tone>> = {
+  running: 'good',
+  succeeded: 'good',
+  healthy: 'good',
+  reserved: 'info',
+  queued: 'info',
+  pending: 'info',
+  draining: 'warn',
+  tenant_fault: 'warn',
+  failed: 'bad',
+  rejected: 'bad',
+};
+
+/** The state of a lease, a job or a node. */
+export const StateBadge = ({ state }: { state: State }) => <Badge tone={TONES[state]}>{useGrid().t.states[state]}</Badge>;
+
+/** The leases that the account has rented, each with a link to its page, or else those that it has sold. */
+export function LeaseTable({ sold, empty }: { sold?: boolean; empty: ReactNode }) {
+  const { t, money, prices, span, provider } = useGrid();
+  const method = sold ? 'private/grid.get_sales' : 'private/grid.get_leases';
+  const { value, error } = usePolled<{ leases: Lease[] }>(method, { count: LEASES_SHOWN });
+  const price = prices(value?.leases.map((lease) => lease.price) ?? []);
+  const name = ({ lease_id: id }: Lease) => (sold ? id : <a href={`#compute/leases/${id}`}>{`${t.lease} ${id}`}</a>);
+  return (
+    <List<Lease>
+      title={sold ? t.sales : t.latestLeases}
+      answer={{ value: value?.leases, error }}
+      rowKey={(lease) => lease.lease_id}
+      empty={empty}
+      columns={[
+        { key: 'id', head: t.lease, start: true, cell: name },
+        { key: 'state', head: t.state, start: true, cell: ({ state }) => <StateBadge state={state} /> },
+        { key: 'what', head: t.machines, start: true, cell: ({ gpus, model }) => `${gpus} × ${model}` },
+        { key: 'tier', head: t.tier, start: true, spare: true, cell: ({ tier }) => t.tiers[tier] },
+        { key: 'provider', head: t.provider, start: true, spare: true, cell: provider },
+        { key: 'when', head: t.when, start: true, spare: true, cell: span },
+        { key: 'price', head: t.price, spare: true, cell: (lease) => price(lease.price) },
+        { key: 'held', head: t.held, spare: true, cell: ({ held }) => money(held) },
+        { key: 'billed', head: t.billed, cell: ({ billed }) => money(billed) },
+      ]}
+    />
+  );
 }

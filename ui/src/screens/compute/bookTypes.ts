@@ -26,7 +26,7 @@ export interface Level {
   simulated: boolean;
 }
 
-export interface Depth {
+export interface Depth extends Span {
   bids: Level[];
   offers: Level[];
 }

@@ -40,6 +40,8 @@ export interface Lease extends Provided {
   tier: Tier;
   model: string;
   gpus: number;
+  region: string;
+  disputed: boolean;
   nodes: { node: string; units: number }[];
   start_s: number;
   end_s: number;
@@ -84,7 +86,7 @@ export interface Cluster {
   healthy_nodes: number;
   units: number;
   leased_units: number;
-  prices: { model: string; price: number }[];
+  prices: { model: string; price: number; spot_price?: number; dynamic: boolean }[];
 }
 
 export interface Fleet {

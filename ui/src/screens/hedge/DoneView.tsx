@@ -81,7 +81,7 @@ function Outcome({ line }: { line: Line }) {
           <>
             {' '}
             <a
-              href="#compute"
+              href="#compute/rent"
               onClick={() =>
                 draft.setState(
                   draftOfMonth(

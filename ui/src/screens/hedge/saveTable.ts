@@ -1,3 +1,5 @@
+import { save } from '../shared/save';
+
 type Cell = string | number | null;
 
 /** What a cell looks like in a file: text that a spreadsheet would take for a formula is kept from being one. */
@@ -13,11 +15,4 @@ export const csvOf = (rows: Cell[][]): string =>
   `\uFEFF${rows.map((row) => row.map(cellText).join(',')).join('\r\n')}\r\n`;
 
 /** Hands a table to the browser as a file to keep. */
-export function saveTable(name: string, rows: Cell[][]): void {
-  const address = URL.createObjectURL(new Blob([csvOf(rows)], { type: 'text/csv' }));
-  const link = document.createElement('a');
-  link.href = address;
-  link.download = name;
-  link.click();
-  URL.revokeObjectURL(address);
-}
+export const saveTable = (name: string, rows: Cell[][]): void => save(name, csvOf(rows));

@@ -1,14 +1,23 @@
 import { useStore } from 'zustand';
-import css from '../../screens/access/access.module.css';
-import { Panel } from '../../screens/shared/Panel';
-import { Table, type Column } from '../../screens/shared/Table';
+import {
+  Badge,
+  Body,
+  Code,
+  Columns,
+  Facts,
+  LinkButton,
+  Loaded,
+  Note,
+  ONCE,
+  Page,
+  Panel,
+  Row,
+  usePolled,
+} from '../../kit';
 import { useExchange } from '../../services/context';
-import { usePolled } from '../compliance/api';
 import { useVisitor } from '../useVisitor';
 import { PeoplePanel } from './PeoplePanel';
 import { useAccountTexts } from './texts';
-
-const STANDING_POLL_MS = 2_000;
 
 interface Bank {
   currency: string;
@@ -20,11 +29,13 @@ interface Bank {
 /** What a new customer does next, how to pay in, and the account's people. */
 export function AccountView() {
   return (
-    <main className={css.page}>
-      <Steps />
-      <PayIn />
+    <Page title={useAccountTexts().title}>
+      <Columns>
+        <Steps />
+        <PayIn />
+      </Columns>
       <PeoplePanel />
-    </main>
+    </Page>
   );
 }
 
@@ -32,63 +43,50 @@ function Steps() {
   const texts = useAccountTexts();
   const { services, roles } = useVisitor();
   const isFunded = useStore(useExchange().account.store, ({ balances }) => balances.some(({ equity }) => !!equity));
+  const isSupervised = services?.supervision !== undefined;
+  const standing = usePolled<{ status: string }>('private/supervision.get_standing', isSupervised ? {} : null);
+  const isActive = !isSupervised || standing.value?.status === 'active';
+  const done = <Badge tone="good">{texts.done}</Badge>;
   return (
     <Panel title={texts.start}>
-      {services?.supervision === undefined ? (
-        <p className={css.note}>{texts.verified}</p>
-      ) : (
-        <Standing applies={roles.includes('manage')} />
-      )}
-      <p className={css.note}>{isFunded ? texts.funded : texts.unfunded}</p>
-      <p className={css.note}>
-        {texts.use}{' '}
-        {services?.grid !== undefined && (
-          <>
-            <a href="#compute">{texts.rent}</a>
-            {' · '}
-          </>
-        )}
-        <a href="#hedge">{texts.hedge}</a>
-        {' · '}
-        <a href="#trade">{texts.trade}</a>
-      </p>
+      <Body>
+        <p>
+          {isActive ? texts.verified : standing.value ? texts.unverified : standing.error}{' '}
+          {isActive ? done : roles.includes('manage') && <a href="#standing/verification">{texts.apply}</a>}
+        </p>
+        <p>
+          {isFunded ? texts.funded : texts.unfunded} {isFunded && done}
+        </p>
+        <Row>
+          {texts.use}
+          {services?.grid !== undefined && <LinkButton href="#compute">{texts.rent}</LinkButton>}
+          <LinkButton href="#hedge">{texts.hedge}</LinkButton>
+          <LinkButton href="#trade">{texts.trade}</LinkButton>
+        </Row>
+      </Body>
     </Panel>
-  );
-}
-
-function Standing({ applies }: { applies: boolean }) {
-  const texts = useAccountTexts();
-  const { data, error } = usePolled<{ status: string }>('get_standing', {}, STANDING_POLL_MS);
-  if (!data) return <p className={css.note}>{error}</p>;
-  return (
-    <p className={css.note}>
-      {data.status === 'active' ? texts.verified : texts.unverified}{' '}
-      {data.status !== 'active' && applies && <a href="#standing">{texts.apply}</a>}
-    </p>
   );
 }
 
 function PayIn() {
   const texts = useAccountTexts();
-  const { data, error } = usePolled<{ reference: string; banks: Bank[] }>('private/identity.get_pay_in', {}, 0);
-  const columns = (['currency', 'holder', 'account', 'bank'] as const).map((key): Column<Bank> => ({
-    key,
-    head: texts[key],
-    start: true,
-    cell: (bank) => bank[key],
-  }));
   return (
     <Panel title={texts.payIn}>
-      {error && <p className={css.error}>{error}</p>}
-      {data && (
-        <p className={css.note}>
-          {texts.quote} <code>{data.reference}</code>
-        </p>
-      )}
-      {data?.banks.length === 0 && <p className={css.note}>{texts.noBanks}</p>}
-      {!!data?.banks.length && (
-        <Table label={texts.payIn} columns={columns} rows={data.banks} rowKey={(bank) => bank.currency} />
-      )}
+      <Loaded answer={usePolled<{ reference: string; banks: Bank[] }>('private/identity.get_pay_in', {}, ONCE)}>
+        {({ reference, banks }) => (
+          <Body>
+            <Note>{texts.quote}</Note>
+            <Code>{reference}</Code>
+            {banks.length === 0 && <Note>{texts.noBanks}</Note>}
+            {banks.map((bank) => (
+              <Facts
+                key={bank.currency}
+                items={(['currency', 'holder', 'account', 'bank'] as const).map((key) => [texts[key], bank[key]])}
+              />
+            ))}
+          </Body>
+        )}
+      </Loaded>
     </Panel>
   );
 }

@@ -1,9 +1,21 @@
 import { useState } from 'react';
-import { Panel } from '../../screens/shared/Panel';
-import { Table, type Column } from '../../screens/shared/Table';
-import { timeOf, useCall, usePolled } from '../compliance/api';
-import css from '../compliance/compliance.module.css';
-import { Button, Failure, Labelled } from '../compliance/parts';
+import {
+  Ask,
+  Badge,
+  Columns,
+  Facts,
+  List,
+  Loaded,
+  Money,
+  Note,
+  Page,
+  Panel,
+  requestId,
+  Time,
+  usePolled,
+  type Column,
+} from '../../kit';
+import { useExchange } from '../../services/context';
 import { useTranslated } from '../section';
 import { useVisitor } from '../useVisitor';
 import { TEXTS } from './texts';
@@ -36,143 +48,135 @@ interface Transfer {
   note?: string;
 }
 
-const POLL_MS = 2000;
-const money = (amount?: number) =>
-  amount?.toLocaleString('en-US', { minimumFractionDigits: 2, maximumFractionDigits: 6 });
+/** The token has six decimals. */
+const DECIMALS = 6;
 
 /** A customer's side of the chain bridge: its state, withdrawals and transfers. */
 export function ChainView() {
-  const { data, error } = usePolled<Info>('public/bridge.get_info', {}, POLL_MS);
+  const texts = useTranslated(TEXTS);
   const withdraws = useVisitor().roles.includes('withdraw');
   return (
-    <main className={css.main}>
-      <Failure text={error} />
-      <div className={css.columns}>
-        {data && <Status info={data} />}
-        {data && withdraws && <Withdrawal info={data} />}
-      </div>
-      <div className={css.columns}>
-        <Transfers />
-      </div>
-    </main>
+    <Page title={texts.bridge} lead={texts.unaudited}>
+      <Loaded answer={usePolled<Info>('public/bridge.get_info')}>
+        {(info) => (
+          <Columns>
+            <Status info={info} />
+            {withdraws && <Withdrawal info={info} />}
+          </Columns>
+        )}
+      </Loaded>
+      <Transfers />
+    </Page>
   );
 }
 
 function Status({ info }: { info: Info }) {
   const texts = useTranslated(TEXTS);
-  const pending = usePolled<{ amount: number }[]>('private/bridge.get_pending_deposits', {}, POLL_MS).data ?? [];
-  const facts = [
-    [texts.chain, info.chain_id],
-    [texts.block, info.finalised_block],
-    [texts.vault, money(info.vault)],
-    [texts.owed, money(info.owed)],
-  ];
-  const addresses = [
-    [texts.portal, info.portal],
-    [texts.stablecoin, info.contracts?.stablecoin],
-    ...Object.entries(info.contracts?.feeds ?? {}).map(([name, address]) => [`${texts.feed} ${name}`, address]),
-  ];
+  const pending = usePolled<{ amount: number }[]>('private/bridge.get_pending_deposits').value ?? [];
+  const money = (value?: number) => <Money value={value} currency={info.currency} />;
+  const health = <Badge tone={info.health === 'running' ? 'good' : 'bad'}>{texts.health[info.health]}</Badge>;
   return (
-    <Panel title={texts.bridge}>
-      <div className={css.body}>
-        <p>
-          <strong className={info.health === 'running' ? 'up' : 'down'}>{texts.health[info.health]}</strong>{' '}
-          {info.halted} <span className="muted">{texts.unaudited}</span>
-        </p>
-        <dl className={css.facts}>
-          {facts.map(([name, value]) => (
-            <div key={name}>
-              <dt>{name}</dt>
-              <dd>{value}</dd>
-            </div>
-          ))}
-        </dl>
-        {addresses.map(([name, address]) => (
-          <p key={name}>
-            <span className="muted">{name}</span> <code>{address}</code>
-          </p>
-        ))}
-        <p>{texts.deposit}</p>
-        {pending.length > 0 && <p>{`${texts.pending}: ${pending.map((each) => money(each.amount)).join('; ')}`}</p>}
-      </div>
+    <Panel title={texts.state} actions={health}>
+      {info.halted && <Note>{info.halted}</Note>}
+      <Facts
+        items={[
+          [texts.chain, info.chain_id],
+          [texts.block, info.finalised_block],
+          [texts.vault, money(info.vault)],
+          [texts.owed, money(info.owed)],
+          [texts.pending, pending.length > 0 && money(pending.reduce((sum, each) => sum + each.amount, 0))],
+          [texts.portal, info.portal],
+          [texts.stablecoin, info.contracts?.stablecoin],
+          ...Object.entries(info.contracts?.feeds ?? {}).map(
+            ([name, address]) => [`${texts.feed} ${name}`, address] as const,
+          ),
+        ]}
+      />
+      <Note>{texts.deposit}</Note>
     </Panel>
   );
 }
 
-function Withdrawal({ info }: { info: Info }) {
+interface Destination {
+  destination: string;
+  usable_s: number;
+}
+
+function Withdrawal({ info: { agent_id, currency, account_daily_limit } }: { info: Info }) {
   const texts = useTranslated(TEXTS);
-  const { call, error } = useCall();
-  const all =
-    usePolled<{ destination: string; usable_s: number }[]>('private/bridge.get_destinations', {}, POLL_MS).data ?? [];
-  const [added, setAdded] = useState('');
-  // One id for each typed amount, so that a double click pays once.
-  const [draft, setDraft] = useState({ amount: '', id: '' });
-  const withdraw = (address: string) => {
-    const amount = Number(draft.amount);
-    call<{ agent_id: number; currency: string; allowance: number }[]>('private/calx.get_holds', {}, (holds) => {
-      const { agent_id, currency } = info;
-      const send = () =>
-        call('private/bridge.withdraw', { request_id: draft.id, address, amount }, () =>
-          setDraft({ amount: '', id: '' }),
-        );
-      const allowed = holds.some(
-        (hold) => hold.agent_id === agent_id && hold.currency === currency && hold.allowance >= amount,
-      );
-      if (allowed) send();
-      else call('private/calx.set_allowance', { agent_id, currency, amount }, send);
-    });
+  const { api } = useExchange();
+  const { value, error } = usePolled<Destination[]>('private/bridge.get_destinations');
+  // One id until a withdrawal has succeeded or its amount is changed, so that a repeated click pays once.
+  const [id, setId] = useState(requestId);
+  const withdraw = async (address: string, amount: number) => {
+    const holds = await api.call<(Info & { allowance: number })[]>('private/calx.get_holds', {});
+    if (!holds.some((hold) => hold.agent_id === agent_id && hold.currency === currency && hold.allowance >= amount)) {
+      await api.call('private/calx.set_allowance', { agent_id, currency, amount });
+    }
+    await api.call('private/bridge.withdraw', { request_id: id, address, amount });
+    setId(requestId());
   };
+  const actions = ({ destination }: Destination) => (
+    <>
+      <Ask
+        small
+        primary
+        label={texts.withdraw}
+        description={destination}
+        fields={[
+          {
+            name: 'amount',
+            label: `${texts.amount} (${currency})`,
+            number: 'decimal',
+            onChange: () => setId(requestId()),
+          },
+        ]}
+        onSubmit={({ amount }) => withdraw(destination, Number(amount))}
+      />
+      <Ask
+        small
+        label={texts.remove}
+        description={destination}
+        onSubmit={() => api.call('private/bridge.remove_destination', { destination })}
+      />
+    </>
+  );
+  const add = (
+    <Ask
+      small
+      label={texts.add}
+      fields={[{ name: 'address', label: texts.newAddress, pattern: '\\s*0x.+' }]}
+      onSubmit={({ address }) => api.call('private/bridge.add_destination', { destination: address.trim() })}
+    />
+  );
   return (
-    <Panel title={texts.withdraw}>
-      <div className={css.body}>
-        <Labelled label={`${texts.amount} (${info.currency})`}>
-          <input
-            inputMode="decimal"
-            value={draft.amount}
-            onChange={(event) =>
-              setDraft({ amount: event.target.value, id: crypto.getRandomValues(new Uint32Array(4)).join('-') })
-            }
-          />
-        </Labelled>
-        {all
-          .filter((each) => each.destination.startsWith('0x'))
-          .map(({ destination, usable_s }) => (
-            <div key={destination} className={css.row}>
-              <Button primary disabled={!(Number(draft.amount) > 0)} onClick={() => withdraw(destination)}>
-                {texts.withdraw}
-              </Button>
-              <p>
-                <code>{destination}</code> <span className="muted">{`${texts.usable} ${timeOf(usable_s * 1000)}`}</span>
-              </p>
-              <Button onClick={() => call('private/bridge.remove_destination', { destination })}>{texts.remove}</Button>
-            </div>
-          ))}
-        <div className={css.row}>
-          <Labelled label={texts.newAddress} wide>
-            <input value={added} onChange={(event) => setAdded(event.target.value.trim())} />
-          </Labelled>
-          <Button
-            disabled={!added.startsWith('0x')}
-            onClick={() => call('private/bridge.add_destination', { destination: added }, () => setAdded(''))}
-          >
-            {texts.add}
-          </Button>
-        </div>
-        <p className="muted">{`${texts.limit} ${money(info.account_daily_limit)}`}</p>
-        <Failure text={error} />
-      </div>
-    </Panel>
+    <List<Destination>
+      title={texts.withdraw}
+      answer={{ value: value?.filter((each) => each.destination.startsWith('0x')), error }}
+      rowKey={(row) => row.destination}
+      empty={texts.noAddresses}
+      actions={add}
+      rowActions={actions}
+      columns={[
+        { key: 'address', head: texts.address, start: true, cell: (row) => <code>{row.destination}</code> },
+        { key: 'usable', head: texts.usable, start: true, cell: (row) => <Time s={row.usable_s} /> },
+      ]}
+    >
+      <Note>
+        {texts.limit} <Money value={account_daily_limit} currency={currency} />
+      </Note>
+    </List>
   );
 }
 
 function Transfers() {
   const texts = useTranslated(TEXTS);
-  const { data = [] } = usePolled<Transfer[]>('private/bridge.get_transfers', {}, POLL_MS);
+  const transfers = usePolled<Transfer[]>('private/bridge.get_transfers');
   const columns: Column<Transfer>[] = [
     { key: 'id', head: texts.id, cell: (t) => t.transfer_id, start: true },
-    { key: 'time', head: texts.time, cell: (t) => timeOf(t.created_s * 1000), start: true, spare: true },
+    { key: 'time', head: texts.time, cell: (t) => <Time s={t.created_s} />, start: true, spare: true },
     { key: 'kind', head: texts.kind, cell: (t) => `${texts.kinds[t.kind]} ${t.asset_id ?? ''}`, start: true },
-    { key: 'amount', head: texts.amount, cell: (t) => money(t.amount) },
+    { key: 'amount', head: texts.amount, cell: (t) => <Money value={t.amount} decimals={DECIMALS} /> },
     { key: 'state', head: texts.state, cell: (t) => texts.states[t.state], start: true },
     { key: 'address', head: texts.address, cell: (t) => <code>{t.address}</code>, start: true, spare: true },
     {
@@ -183,8 +187,12 @@ function Transfers() {
     },
   ];
   return (
-    <Panel title={texts.transfers}>
-      <Table label={texts.transfers} columns={columns} rows={data} rowKey={(t) => String(t.transfer_id)} />
-    </Panel>
+    <List
+      title={texts.transfers}
+      answer={transfers}
+      columns={columns}
+      rowKey={(t) => t.transfer_id}
+      empty={texts.noTransfers}
+    />
   );
 }

@@ -1,9 +1,8 @@
 import { useState } from 'react';
-import { Panel } from '../../screens/shared/Panel';
-import { Segmented } from '../../screens/shared/Segmented';
-import { save, useCall, usePolled, type Customer } from './api';
+import { Ask, Body, Button, Empty, Loaded, ONCE, Panel, Row, Segmented, useAction, usePolled } from '../../kit';
+import { save } from '../../screens/shared/save';
+import { BYTES, useSupervision, type Customer } from './api';
 import css from './compliance.module.css';
-import { Button, Failure, Labelled } from './parts';
 import { useTexts } from './texts';
 
 const DECISIONS = ['approved', 'needs_information', 'rejected'] as const;
@@ -11,20 +10,26 @@ const DECISIONS = ['approved', 'needs_information', 'rejected'] as const;
 export function CustomersTab({ decides }: { decides: boolean }) {
   const texts = useTexts();
   const [state, setState] = useState<Customer['state']>('submitted');
-  const { data, error } = usePolled<{ customers: Customer[] }>('get_customers', { state }, 2000);
+  const answer = usePolled<{ customers: Customer[] }>('private/supervision.get_customers', { state });
   const options = (['submitted', ...DECISIONS] as const).map((value) => ({ value, text: texts[value] }));
   return (
     <Panel
       title={texts.customers}
       actions={<Segmented label={texts.state} value={state} options={options} onChange={setState} />}
     >
-      <Failure text={error} />
-      <div className={css.body}>
-        {data?.customers.length === 0 && <p className="muted">{texts.none}</p>}
-        {data?.customers.map((each) => (
-          <CustomerCard key={each.account_id} customer={each} decides={decides} />
-        ))}
-      </div>
+      <Loaded answer={answer}>
+        {({ customers }) =>
+          customers.length === 0 ? (
+            <Empty>{texts.noCustomers}</Empty>
+          ) : (
+            <Body>
+              {customers.map((each) => (
+                <CustomerCard key={`${each.account_id} ${each.revision}`} customer={each} decides={decides} />
+              ))}
+            </Body>
+          )
+        }
+      </Loaded>
     </Panel>
   );
 }
@@ -37,8 +42,8 @@ const factsOf = ({ country, lei, birth_date, identifier, owners, bank_accounts }
 /** What a change replaces, for the officer who decides on it. */
 function LastApproved({ accountId }: { accountId: number }) {
   const texts = useTexts();
-  const { data } = usePolled<Customer[]>('get_customer_history', { account_id: accountId }, 0);
-  const last = data?.filter((version) => version.state === 'approved').at(-1)?.application;
+  const { value } = usePolled<Customer[]>('private/supervision.get_customer_history', { account_id: accountId }, ONCE);
+  const last = value?.filter((version) => version.state === 'approved').at(-1)?.application;
   return (
     last && (
       <p className="muted">
@@ -50,18 +55,19 @@ function LastApproved({ accountId }: { accountId: number }) {
 
 function CustomerCard({ customer, decides }: { customer: Customer; decides: boolean }) {
   const texts = useTexts();
-  const { call, error } = useCall();
-  const [reason, setReason] = useState('');
+  const call = useSupervision();
+  const { run, fault } = useAction();
   const { account_id, revision, application } = customer;
-  const download = (kind: string) =>
-    call<string>('get_document', { account_id, kind }, (content) =>
-      save(
-        `${account_id}-${kind}`,
-        Uint8Array.from(atob(content), (byte) => byte.charCodeAt(0)),
-      ),
+  const download = async (kind: string) => {
+    const content = atob(await call<string>('get_document', { account_id, kind }));
+    save(
+      `${account_id}-${kind}`,
+      Uint8Array.from(content, (byte) => byte.charCodeAt(0)),
+      BYTES,
     );
+  };
   return (
-    <article className={css.alert}>
+    <article className={css.card}>
       <h3>
         {application.name}{' '}
         <span className="muted">
@@ -69,27 +75,26 @@ function CustomerCard({ customer, decides }: { customer: Customer; decides: bool
         </span>
       </h3>
       <p>{factsOf(application)}</p>
-      {customer.state !== 'approved' && <LastApproved key={revision} accountId={account_id} />}
-      <div className={css.row}>
+      {customer.state !== 'approved' && <LastApproved accountId={account_id} />}
+      <Row>
         {customer.documents.map((kind) => (
-          <Button key={kind} onClick={() => download(kind)}>
+          <Button key={kind} small onClick={() => void run(() => download(kind))}>
             ↓ {kind}
           </Button>
         ))}
-        {decides && (
-          <>
-            <Labelled label={texts.reason} wide>
-              <input value={reason} maxLength={1000} onChange={(event) => setReason(event.target.value)} />
-            </Labelled>
-            {DECISIONS.map((state) => (
-              <Button key={state} onClick={() => call('decide_application', { account_id, revision, state, reason })}>
-                → {texts[state]}
-              </Button>
-            ))}
-          </>
-        )}
-      </div>
-      <Failure text={error} />
+        {decides &&
+          DECISIONS.filter((state) => state !== customer.state).map((state) => (
+            <Ask
+              key={state}
+              small
+              label={texts.decisions[state]}
+              description={application.name}
+              fields={[{ name: 'reason', label: texts.reason, maxLength: 1000, required: false }]}
+              onSubmit={({ reason }) => call('decide_application', { account_id, revision, state, reason })}
+            />
+          ))}
+      </Row>
+      {fault}
     </article>
   );
 }

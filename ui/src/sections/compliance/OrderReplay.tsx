@@ -1,8 +1,6 @@
 import { useState } from 'react';
-import { Panel } from '../../screens/shared/Panel';
-import { usePolled } from './api';
+import { Body, Failure, Field, ONCE, Panel, Row, usePolled } from '../../kit';
 import css from './compliance.module.css';
-import { Failure, Labelled } from './parts';
 import { useTexts } from './texts';
 
 interface Level {
@@ -22,17 +20,20 @@ export function OrdersTab() {
   const [text, setText] = useState('');
   return (
     <>
-      <Panel title={texts.orders}>
-        <div className={css.body}>
-          <Labelled label={texts.order}>
-            <input
-              inputMode="numeric"
+      <Panel title={texts.replay}>
+        <Body>
+          <Row>
+            <Field
+              name="order"
+              label={texts.orderNumber}
+              hint={texts.pick}
+              number="whole"
               maxLength={15}
               value={text}
-              onChange={(event) => setText(event.target.value.trim())}
+              onChange={(typed) => setText(typed.trim())}
             />
-          </Labelled>
-        </div>
+          </Row>
+        </Body>
       </Panel>
       {/^\d+$/.test(text) && <OrderReplay key={text} orderId={Number(text)} />}
     </>
@@ -42,23 +43,27 @@ export function OrdersTab() {
 /** Steps through an order's events, with the book after each and the control group's part of it. */
 export function OrderReplay({ orderId }: { orderId: number }) {
   const texts = useTexts();
-  const { data = [], error } = usePolled<Moment[]>('get_order_life', { order_id: orderId }, 0);
+  const { value: data = [], error } = usePolled<Moment[]>(
+    'private/supervision.get_order_life',
+    { order_id: orderId },
+    ONCE,
+  );
   const [at, setAt] = useState(0);
   const moment = data[at];
   return (
     <Panel title={`${texts.order} ${orderId}`}>
       <Failure text={error} />
       {moment && (
-        <div className={css.body}>
-          <Labelled label={`${texts.event} ${at + 1}/${data.length}: ${moment.record.kind} · ${moment.record.logged}`}>
-            <input
-              type="range"
-              min={0}
-              max={data.length - 1}
-              value={at}
-              onChange={(event) => setAt(Number(event.target.value))}
-            />
-          </Labelled>
+        <Body>
+          <Field
+            name="event"
+            label={`${texts.event} ${at + 1}/${data.length}: ${moment.record.kind} · ${moment.record.logged}`}
+            type="range"
+            min={0}
+            max={data.length - 1}
+            value={at}
+            onChange={(value) => setAt(Number(value))}
+          />
           <Ladder moment={moment} />
           <dl className={css.facts}>
             {Object.entries(moment.record).map(([name, value]) => (
@@ -68,7 +73,7 @@ export function OrderReplay({ orderId }: { orderId: number }) {
               </div>
             ))}
           </dl>
-        </div>
+        </Body>
       )}
     </Panel>
   );

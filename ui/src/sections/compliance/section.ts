@@ -3,6 +3,13 @@ import type { Section } from '../section';
 export default {
   order: 85,
   title: { en: 'Compliance', zh: '合规' },
+  pages: {
+    cases: { en: 'Cases', zh: '案件' },
+    orders: { en: 'Orders', zh: '订单' },
+    rules: { en: 'Rules', zh: '规则' },
+    applications: { en: 'Applications', zh: '开户申请' },
+    disputes: { en: 'Disputes', zh: '争议' },
+  },
   group: 'console',
   service: 'supervision',
   role: 'regulator',

@@ -1,6 +1,7 @@
-import { usePolled } from '../../screens/compute/useGrid';
-import { List, useFinance } from './parts';
+import { usePolled } from '../../kit';
+import { byId, Listing, State } from './parts';
 import type { Word } from './texts';
+import { field, useFinance, useMe } from './useFinance';
 
 interface Receivable {
   id: number;
@@ -15,15 +16,23 @@ interface Receivable {
 }
 
 export function Receivables() {
-  const { t, api, money, me, button, form, send, fault } = useFinance();
-  const receivables = usePolled<Receivable[]>('private/finance.get_receivables');
+  const { t, api, money, ask, send } = useFinance();
+  const me = useMe();
+  const sell = ask('sellPayments', { delivery: field.whole(), face: field.amount() }, async ({ delivery, face }) => {
+    const terms = { delivery_id: Number(delivery), face: Number(face) };
+    const { price } = await api.call<{ price: number }>('private/finance.quote_receivable', terms);
+    return { review: `${t.proceed} ${money(price)}`, proceed: () => send('offer_receivable', { terms, price }, terms.face) };
+  });
   return (
-    <List
-      title="receivables"
-      answer={receivables}
+    <Listing
+      title="deliveryReceivables"
+      empty="noReceivables"
+      answer={usePolled<Receivable[]>('private/finance.get_receivables')}
+      rowKey={byId}
+      actions={sell}
       columns={{
-        id: (row) => row.id,
-        state: (row) => t[row.state],
+        id: byId,
+        state: (row) => <State of={row.state} />,
         delivery: (row) => row.terms.delivery_id,
         rating: (row) => row.quote.buyer_rating,
         face: (row) => money(row.terms.face),
@@ -33,21 +42,13 @@ export function Receivables() {
         arrears: (row) => money(row.arrears),
         losses: (row) => money(row.written_off),
       }}
-      actions={({ id, state, seller, price }) =>
+      rowActions={({ id, state, seller, price }) =>
         state === 'offered' &&
         (seller === me
-          ? button('cancel', () => send('cancel_receivable', { id }))
-          : button('buy', () => send('buy_receivable', { id }, price)))
+          ? ask('cancel', {}, () => send('cancel_receivable', { id }))
+          : ask('buy', {}, () => send('buy_receivable', { id }, price), { description: `${t.proceed} ${money(price)}` }))
       }
-    >
-      {form('sell', { delivery: '', face: '' }, async ({ number }) => {
-        const terms = { delivery_id: number('delivery'), face: number('face') };
-        const { price } = await api.call<{ price: number }>('private/finance.quote_receivable', terms);
-        if (window.confirm(`${t.proceed} ${money(price)}`))
-          await send('offer_receivable', { terms, price }, terms.face);
-      })}
-      {fault}
-    </List>
+    />
   );
 }
 
@@ -64,21 +65,44 @@ interface Policy {
   paid: number;
 }
 
-export function Policies() {
-  const { t, api, money, me, button, form, send, fault } = useFinance();
-  const policies = usePolled<Policy[]>('private/finance.get_policies');
+function RequestPolicy() {
+  const { t, api, money, ask, send } = useFinance();
   const request = async (terms: object, premium: number) => {
     const quote = await api.call<Policy['quote']>('private/finance.quote_policy', terms);
-    if (window.confirm(`${t.proceed} ${money(premium)} (${t.modelPrice}: ${money(quote.premium)})`))
-      await send('request_policy', { terms, premium }, premium);
+    const review = `${t.proceed} ${money(premium)} (${t.modelPrice}: ${money(quote.premium)})`;
+    return { review, proceed: () => send('request_policy', { terms, premium }, premium) };
   };
+  const { text, whole, amount, decimal, date } = field;
+  const supply = { delivery: whole(), gpuHours: whole(), penalty: decimal(0.5), cap: decimal(2), premium: amount() };
+  const put = { index: text(), gpus: whole(), strike: amount(), expiry: date, premium: amount() };
   return (
-    <List
-      title="policies"
-      answer={policies}
+    <>
+      {ask('supply', supply, ({ delivery, gpuHours, penalty, cap, premium }) =>
+        request(
+          { supply: { delivery_id: Number(delivery), gpu_hours: Number(gpuHours), penalty: Number(penalty), cap: Number(cap) } },
+          Number(premium),
+        ),
+      )}
+      {ask('put', put, ({ index, gpus, strike, expiry, premium }) =>
+        request({ put: { index, gpus: Number(gpus), strike: Number(strike), expiry } }, Number(premium)),
+      )}
+    </>
+  );
+}
+
+export function Policies() {
+  const { t, money, ask, send } = useFinance();
+  const me = useMe();
+  return (
+    <Listing
+      title="allPolicies"
+      empty="noPolicies"
+      answer={usePolled<Policy[]>('private/finance.get_policies')}
+      rowKey={byId}
+      actions={<RequestPolicy />}
       columns={{
-        id: (row) => row.id,
-        state: (row) => t[row.state],
+        id: byId,
+        state: (row) => <State of={row.state} />,
         cover: ({ terms: { supply, put } }) =>
           put
             ? `${put.gpus} × ${put.index}, ${t.strike} ${money(put.strike)}, ${put.expiry}`
@@ -88,33 +112,12 @@ export function Policies() {
         premium: (row) => money(row.premium),
         paid: (row) => money(row.paid),
       }}
-      actions={({ id, state, holder, quote }) =>
+      rowActions={({ id, state, holder, quote }) =>
         state === 'offered' &&
         (holder === me
-          ? button('cancel', () => send('cancel_policy', { id }))
-          : button('underwrite', () => send('underwrite', { id }, quote.collateral)))
+          ? ask('cancel', {}, () => send('cancel_policy', { id }))
+          : ask('underwrite', {}, () => send('underwrite', { id }, quote.collateral), { description: `${t.willHold} ${money(quote.collateral)}` }))
       }
-    >
-      {form('supply', { delivery: '', gpuHours: '', penalty: '0.50', cap: '2', premium: '' }, ({ number, decimal }) =>
-        request(
-          {
-            supply: {
-              delivery_id: number('delivery'),
-              gpu_hours: number('gpuHours'),
-              penalty: decimal('penalty'),
-              cap: decimal('cap'),
-            },
-          },
-          number('premium'),
-        ),
-      )}
-      {form('put', { index: '', gpus: '', strike: '', expiry: 'YYYY-MM-DD', premium: '' }, ({ text, number }) =>
-        request(
-          { put: { index: text('index'), gpus: number('gpus'), strike: number('strike'), expiry: text('expiry') } },
-          number('premium'),
-        ),
-      )}
-      {fault}
-    </List>
+    />
   );
 }

@@ -1,42 +1,36 @@
-import { useState } from 'react';
-import { Empty } from '../../screens/shared/Empty';
-import { Segmented } from '../../screens/shared/Segmented';
-import { useTranslated } from '../section';
-import { useVisitor } from '../useVisitor';
-import { Bids } from './Bids';
+import { Page, SignInFirst } from '../../kit';
+import { useRoute } from '../useRoute';
 import { Policies, Receivables } from './Covering';
-import css from './finance.module.css';
-import { Funds, Pools, Units } from './Investing';
-import { LeaseReceivables, PledgedLeases, Swaps } from './Leasing';
+import { Funds } from './Funds';
+import { LeaseReceivables, Swaps } from './Leasing';
 import { Loans, Movements, Titles } from './Lending';
-import { TEXTS } from './texts';
+import { LoanPage } from './LoanPage';
+import { Pools } from './Pools';
+import { useFinance } from './useFinance';
 
-const TABS = {
-  funds: [Units, Bids],
-  loans: [Loans, Titles, PledgedLeases],
-  pools: [Pools, Units, Bids],
-  receivables: [Receivables, LeaseReceivables],
+const PAGES = {
+  funds: [Funds],
+  loans: [Loans, Titles],
+  pools: [Pools],
+  receivables: [LeaseReceivables, Receivables],
   swaps: [Swaps],
   policies: [Policies],
   movements: [Movements],
 };
-type Tab = keyof typeof TABS;
 
 /** Funds for everybody, and the other products for accounts. */
 export function FinanceView() {
-  const t = useTranslated(TEXTS);
-  const signedIn = useVisitor().roles.length > 0;
-  const [tab, setTab] = useState<Tab>('funds');
+  const { t, signedIn } = useFinance();
+  const [name, id] = useRoute();
+  const page = name as keyof typeof PAGES;
+  if (signedIn && page === 'loans' && id) return <LoanPage key={id} id={Number(id)} />;
   return (
-    <main className={css.main}>
-      <Segmented
-        label={t.view}
-        value={tab}
-        onChange={setTab}
-        options={(Object.keys(TABS) as Tab[]).map((value) => ({ value, text: t[value] }))}
-      />
-      {tab === 'funds' && <Funds />}
-      {signedIn ? TABS[tab].map((Part, at) => <Part key={tab + at} />) : <Empty>{t.signIn}</Empty>}
-    </main>
+    <Page title={t[page]} lead={t[`${page}Lead`]}>
+      {signedIn || page === 'funds' ? (
+        PAGES[page].map((Part, at) => <Part key={page + at} />)
+      ) : (
+        <SignInFirst>{t.signIn}</SignInFirst>
+      )}
+    </Page>
   );
 }

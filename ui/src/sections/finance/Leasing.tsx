@@ -1,7 +1,9 @@
-import { useState } from 'react';
-import { usePolled } from '../../screens/compute/useGrid';
-import { List, useFinance } from './parts';
+import { usePolled } from '../../kit';
+import type { Lease } from '../../screens/compute/types';
+import { useVisitor } from '../useVisitor';
+import { byId, Listing, State } from './parts';
 import type { Word } from './texts';
+import { field, useFinance, useMe } from './useFinance';
 
 interface Contract {
   lease_id: number;
@@ -25,23 +27,41 @@ interface LeaseReceivable {
 }
 
 function useLeases() {
-  const { t, api } = useFinance();
+  const { t, api, format } = useFinance();
+  const params = useVisitor().services?.grid ? { count: 100 } : null;
+  const sold = (usePolled<{ leases: Lease[] }>('private/grid.get_sales', params).value?.leases ?? [])
+    .filter(({ state, tier }) => tier !== 'spot' && (state === 'running' || state === 'reserved'))
+    .map(({ lease_id, gpus, model, end_s }) => [lease_id, `${lease_id}: ${gpus} × ${model}, ${format.day(end_s * 1000)}`] as const);
   return {
-    signed: (id: number) => api.call<object>('private/grid.get_lease_statement', { lease_id: id }),
+    /** A choice among the leases that the account has sold, if it has any. */
+    lease: sold.length > 0 && { options: Object.fromEntries(sold) },
+    signed: (id: string) => api.call<object>('private/grid.get_lease_statement', { lease_id: Number(id) }),
     named: ({ lease_id, model, simulated }: Contract) => `${lease_id}: ${model}${simulated ? ` (${t.simulated})` : ''}`,
   };
 }
 
 export function LeaseReceivables() {
-  const { t, api, money, me, button, form, send, fault } = useFinance();
-  const { signed, named } = useLeases();
+  const { t, api, money, ask, send } = useFinance();
+  const me = useMe();
+  const { lease, signed, named } = useLeases();
+  const sell = async (typed: { lease: string; face: string }) => {
+    const face = Number(typed.face);
+    const terms = async () => ({ lease: await signed(typed.lease), face });
+    const { price } = await api.call<{ price: number }>('private/finance.quote_lease_receivable', await terms());
+    // A statement is good for two minutes, and the user may take longer.
+    const proceed = async () => send('offer_lease_receivable', { terms: await terms(), price }, face);
+    return { review: `${t.proceed} ${money(price)}`, proceed };
+  };
   return (
-    <List
+    <Listing
       title="leaseReceivables"
+      empty="noRent"
       answer={usePolled<LeaseReceivable[]>('private/finance.get_lease_receivables')}
+      rowKey={byId}
+      actions={lease && ask('sellRent', { lease, face: field.amount() }, sell)}
       columns={{
-        id: (row) => row.id,
-        state: (row) => t[row.state],
+        id: byId,
+        state: (row) => <State of={row.state} />,
         lease: (row) => named(row.lease),
         face: (row) => money(row.face),
         modelPrice: (row) => money(row.quote.price),
@@ -50,42 +70,29 @@ export function LeaseReceivables() {
         arrears: (row) => money(row.arrears),
         losses: (row) => money(row.written_off),
       }}
-      actions={({ id, state, seller, price }) =>
+      rowActions={({ id, state, seller, price }) =>
         state === 'offered' &&
         (seller === me
-          ? button('cancel', () => send('cancel_lease_receivable', { id }))
-          : button('buy', () => send('buy_lease_receivable', { id }, price)))
+          ? ask('cancel', {}, () => send('cancel_lease_receivable', { id }))
+          : ask('buy', {}, () => send('buy_lease_receivable', { id }, price), { description: `${t.proceed} ${money(price)}` }))
       }
-    >
-      {form('sell', { lease: '', face: '' }, async ({ number }) => {
-        const terms = { lease: await signed(number('lease')), face: number('face') };
-        const { price } = await api.call<{ price: number }>('private/finance.quote_lease_receivable', terms);
-        if (window.confirm(`${t.proceed} ${money(price)}`))
-          await send('offer_lease_receivable', { terms, price }, terms.face);
-      })}
-      {fault}
-    </List>
+    />
   );
 }
 
-export function PledgedLeases() {
-  const { money, form, send, fault } = useFinance();
-  const { signed, named } = useLeases();
-  const [id, setId] = useState<number>();
-  const leases = usePolled<Contract[]>('private/finance.get_pledged_leases', id ? { id } : null);
+export function PledgedLeases({ id, mayPledge }: { id: number; mayPledge: boolean }) {
+  const { money, ask, send } = useFinance();
+  const { lease, signed, named } = useLeases();
+  const pledge = async (typed: { lease: string }) => send('pledge_lease', { id, lease: await signed(typed.lease) });
   return (
-    <List
+    <Listing
       title="pledgedLeases"
-      answer={id ? leases : { value: [] }}
-      columns={{ lease: named, loan: () => id, earned: (row) => money(row.earned), unpaid: (row) => money(row.unpaid) }}
-    >
-      {form('show', { loan: '' }, ({ number }) => Promise.resolve(number('loan')).then(setId))}
-      {form('pledge', { loan: '', lease: '' }, async ({ number }) => {
-        await send('pledge_lease', { id: number('loan'), lease: await signed(number('lease')) });
-        setId(number('loan'));
-      })}
-      {fault}
-    </List>
+      empty="noPledges"
+      answer={usePolled<Contract[]>('private/finance.get_pledged_leases', { id })}
+      rowKey={(row) => row.lease_id}
+      actions={mayPledge && lease && ask('pledge', { lease }, pledge)}
+      columns={{ lease: named, earned: (row) => money(row.earned), unpaid: (row) => money(row.unpaid) }}
+    />
   );
 }
 
@@ -108,61 +115,60 @@ interface Swap {
   paid: number;
 }
 
-const DAY = 'YYYY-MM-DD';
 const SWAP_FIELDS = {
-  model: 'H100',
-  firstDay: DAY,
-  lastDay: DAY,
-  fixedPrice: '',
-  minHours: '',
-  maxHours: '',
-  cap: '1',
+  model: field.text('H100'),
+  fixedPrice: field.decimal(),
+  firstDay: field.date,
+  lastDay: field.date,
+  minHours: field.whole(),
+  maxHours: field.whole(),
+  cap: field.decimal(1),
 };
 
 export function Swaps() {
-  const { t, money, me, button, form, send, fault } = useFinance();
+  const { t, format, money, ask, send } = useFinance();
+  const me = useMe();
   const request = (word: Word, side: Swap['terms']['side']) =>
-    form(word, SWAP_FIELDS, async ({ text, number, decimal }) => {
+    ask(word, SWAP_FIELDS, (typed) => {
       const terms = {
-        model: text('model'),
+        model: typed.model,
         side,
-        first_day: text('firstDay'),
-        last_day: text('lastDay'),
-        price: decimal('fixedPrice'),
-        min_gpu_hours: number('minHours'),
-        max_gpu_hours: number('maxHours'),
-        cap: decimal('cap'),
+        first_day: typed.firstDay,
+        last_day: typed.lastDay,
+        price: Number(typed.fixedPrice),
+        min_gpu_hours: Number(typed.minHours),
+        max_gpu_hours: Number(typed.maxHours),
+        cap: Number(typed.cap),
       };
       const collateral = terms.max_gpu_hours * terms.cap;
-      if (window.confirm(`${t[word]}? ${t.collateral}: ${money(collateral)}`))
-        await send('request_swap', { terms }, collateral);
+      const proceed = () => send('request_swap', { terms }, collateral);
+      return Promise.resolve({ review: `${t.willHold} ${money(collateral)}`, proceed });
     });
   return (
-    <List
-      title="swaps"
+    <Listing
+      title="allSwaps"
+      empty="noSwaps"
       answer={usePolled<Swap[]>('private/finance.get_swaps')}
+      rowKey={byId}
+      actions={<>{request('fixCost', 'buy')}{request('fixRevenue', 'sell')}</>}
       columns={{
-        id: (row) => row.id,
-        state: (row) => t[row.state],
+        id: byId,
+        state: (row) => <State of={row.state} />,
         terms: ({ terms }) => `${terms.side === 'buy' ? t.rents : t.lets} ${terms.model}`,
         period: ({ terms }) => `${terms.first_day} – ${terms.last_day}`,
-        gpuHours: ({ terms }) => `${terms.min_gpu_hours} – ${terms.max_gpu_hours}`,
+        gpuHours: ({ terms }) => `${format.lots(terms.min_gpu_hours)} – ${format.lots(terms.max_gpu_hours)}`,
         fixedPrice: (row) => money(row.terms.price),
         collateral: (row) => money(row.collateral),
         metered: (row) => money(row.gpu_hours),
-        index: (row) => money(row.index),
+        meanIndex: (row) => money(row.index),
         holderGain: (row) => money(row.paid),
       }}
-      actions={({ id, state, holder, collateral }) =>
+      rowActions={({ id, state, holder, collateral }) =>
         state === 'offered' &&
         (holder === me
-          ? button('cancel', () => send('cancel_swap', { id }))
-          : button('accept', () => send('accept_swap', { id }, collateral)))
+          ? ask('cancel', {}, () => send('cancel_swap', { id }))
+          : ask('accept', {}, () => send('accept_swap', { id }, collateral), { description: `${t.willHold} ${money(collateral)}` }))
       }
-    >
-      {request('fixCost', 'buy')}
-      {request('fixRevenue', 'sell')}
-      {fault}
-    </List>
+    />
   );
 }

@@ -1,38 +1,40 @@
-import { Panel } from '../../screens/shared/Panel';
+import { List, Note, Time, usePolled } from '../../kit';
 import { useTranslated } from '../section';
-import css from './payoffs.module.css';
 import { TEXTS } from './texts';
-import { usePolled } from './usePolled';
 
-interface Governance {
-  rules?: { quorum: number; time_lock_ms: number } | null;
-  changes: {
-    proposal_id: number;
-    command: string;
-    approvals: number;
-    quorum: number;
-    executable_from?: number | null;
-  }[];
+const HOUR_MS = 3_600_000;
+const PAUSE_MS = 10_000;
+
+interface Change {
+  proposal_id: number;
+  command: string;
+  approvals: number;
+  quorum: number;
+  executable_from?: number | null;
 }
 
 /** The changes that operators have proposed, before they take effect. */
 export function GovernancePanel() {
   const texts = useTranslated(TEXTS);
-  const governance = usePolled<Governance>('public/contracts.get_governance', null, 10_000);
-  if (governance === null) return null;
-  const { rules, changes } = governance;
+  const { value, error } = usePolled<{ rules?: { quorum: number; time_lock_ms: number } | null; changes: Change[] }>(
+    'public/contracts.get_governance',
+    {},
+    PAUSE_MS,
+  );
+  const rules = value?.rules;
   return (
-    <Panel title={texts.governance}>
-      <p className={css.row}>{rules ? texts.rules(rules.quorum, rules.time_lock_ms / 3_600_000) : texts.noRules}</p>
-      {changes.map((change) => (
-        <p key={change.proposal_id} className={css.row}>
-          <strong>
-            {change.approvals}/{change.quorum} {texts.approvals}
-            {change.executable_from ? ` · ${texts.from} ${new Date(change.executable_from).toISOString()}` : ''}
-          </strong>
-          {change.command}
-        </p>
-      ))}
-    </Panel>
+    <List<Change>
+      title={texts.governance}
+      answer={{ value: value?.changes, error }}
+      rowKey={(change) => change.proposal_id}
+      empty={texts.noChanges}
+      columns={[
+        { key: 'approvals', head: texts.approvals, start: true, cell: (row) => `${row.approvals} / ${row.quorum}` },
+        { key: 'from', head: texts.from, start: true, cell: (row) => <Time ms={row.executable_from ?? undefined} /> },
+        { key: 'change', head: texts.change, start: true, cell: (row) => row.command },
+      ]}
+    >
+      {value && <Note>{rules ? texts.rules(rules.quorum, rules.time_lock_ms / HOUR_MS) : texts.noRules}</Note>}
+    </List>
   );
 }

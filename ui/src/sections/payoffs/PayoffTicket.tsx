@@ -1,13 +1,11 @@
 import { useState } from 'react';
-import button from '../../screens/shared/button.module.css';
-import { Panel } from '../../screens/shared/Panel';
+import { useFormat } from '../../format/useFormat';
+import { Facts, Form, Panel, Segmented, usePolled } from '../../kit';
+import { askForKey } from '../../screens/header/loginStore';
 import { useExchange } from '../../services/context';
-import { asRpcError } from '../../services/rpc/RpcError';
 import { useTranslated } from '../section';
 import { useVisitor } from '../useVisitor';
-import css from './payoffs.module.css';
 import { TEXTS } from './texts';
-import { usePolled } from './usePolled';
 
 export interface Ticker {
   mark_price?: number;
@@ -17,52 +15,48 @@ export interface Ticker {
 }
 
 /** Trades at the price on the button or better, and leaves no order resting. */
-export function PayoffTicket({ name, ticker }: { name: string; ticker: Ticker | null }) {
+export function PayoffTicket({ name, ticker }: { name: string; ticker?: Ticker }) {
   const { api } = useExchange();
   const texts = useTranslated(TEXTS);
+  const format = useFormat();
   const canTrade = useVisitor().roles.includes('trade');
-  const position = usePolled<{ size: number }>(canTrade ? 'private/get_position' : null, name, 2_000);
-  const [lots, setLots] = useState('1');
-  const [isBusy, setBusy] = useState(false);
-  const [message, setMessage] = useState('');
+  const position = usePolled<{ size: number }>('private/get_position', canTrade ? { instrument_name: name } : null);
+  const [side, setSide] = useState<'buy' | 'sell'>('buy');
+  const [filled, setFilled] = useState<number>();
+  const price = (side === 'buy' ? ticker?.best_ask_price : ticker?.best_bid_price) ?? null;
 
-  const send = async (side: 'buy' | 'sell', price: number) => {
-    setBusy(true);
-    try {
+  const send = async ({ lots }: { lots: string }) => {
+    setFilled(undefined);
+    if (!canTrade) askForKey();
+    else {
       const order = { instrument_name: name, amount: Number(lots), price, time_in_force: 'immediate_or_cancel' };
-      const answer = await api.call<{ order: { filled_amount: number } }>(`private/${side}`, order);
-      setMessage(`${texts.filled} ${answer.order.filled_amount}`);
-    } catch (failure) {
-      setMessage(asRpcError(failure).detail || asRpcError(failure).message);
+      setFilled((await api.call<{ order: { filled_amount: number } }>(`private/${side}`, order)).order.filled_amount);
     }
-    setBusy(false);
+    return false;
   };
-  const action = (side: 'buy' | 'sell', price: number | null | undefined) => (
-    <button
-      className={button.plain}
-      disabled={!canTrade || !price || isBusy || !/^[1-9]\d*$/.test(lots)}
-      onClick={() => price && void send(side, price)}
-    >
-      {texts[side]} {price ? price.toFixed(2) : '–'}
-    </button>
-  );
-
+  const sides = [
+    { value: 'buy', text: texts.sides.buy, tone: 'up' },
+    { value: 'sell', text: texts.sides.sell, tone: 'down' },
+  ] as const;
   return (
     <Panel title={texts.trade}>
-      <dl className={css.terms}>
-        <dt>{texts.last}</dt>
-        <dd>{ticker?.last_price?.toFixed(2) ?? '–'}</dd>
-        <dt>{texts.position}</dt>
-        <dd>{canTrade ? position?.size : texts.signIn}</dd>
-      </dl>
-      <div className={css.row}>
-        <label>
-          {texts.lots} <input inputMode="numeric" size={4} value={lots} onChange={(e) => setLots(e.target.value)} />
-        </label>
-        {action('sell', ticker?.best_bid_price)}
-        {action('buy', ticker?.best_ask_price)}
-        <output>{message}</output>
-      </div>
+      <Form
+        top={<Segmented label={texts.trade} size="large" value={side} options={sides} onChange={setSide} />}
+        fields={[{ name: 'lots', label: texts.lots, number: 'whole', defaultValue: 1 }]}
+        submit={canTrade ? `${texts[side]} ${format.money(price)}` : texts.signIn}
+        disabled={canTrade && !price}
+        onSubmit={send}
+      >
+        <Facts
+          items={[
+            [texts.bid, format.money(ticker?.best_bid_price ?? null)],
+            [texts.ask, format.money(ticker?.best_ask_price ?? null)],
+            [texts.last, format.money(ticker?.last_price ?? null)],
+            [texts.position, position.value?.size],
+          ]}
+        />
+        {filled !== undefined && <output>{`${texts.filled} ${filled}`}</output>}
+      </Form>
     </Panel>
   );
 }

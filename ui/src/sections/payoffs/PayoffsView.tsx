@@ -1,12 +1,13 @@
-import { useState } from 'react';
-import { Panel } from '../../screens/shared/Panel';
+import { useFormat } from '../../format/useFormat';
+import { Chart, Columns, Empty, Facts, Field, Loaded, Page, Panel, Stack, usePolled } from '../../kit';
 import { useTranslated } from '../section';
+import { useRoute } from '../useRoute';
 import { GovernancePanel } from './GovernancePanel';
-import { type Chart, PayoffChart } from './PayoffChart';
-import css from './payoffs.module.css';
 import { PayoffTicket, type Ticker } from './PayoffTicket';
 import { TEXTS } from './texts';
-import { usePolled } from './usePolled';
+
+const TERMS_PAUSE_MS = 10_000;
+const PRICE_PAUSE_MS = 1_000;
 
 interface Payoff {
   instrument_name: string;
@@ -21,52 +22,83 @@ interface Payoff {
   module: string;
 }
 
+interface Payouts {
+  forward: number;
+  points: { price: number; payout: number }[];
+}
+
 function PayoffDetails({ payoff }: { payoff: Payoff }) {
   const texts = useTranslated(TEXTS);
-  const name = payoff.instrument_name;
-  const chart = usePolled<Chart>('public/contracts.get_chart', name, 10_000);
-  const ticker = usePolled<Ticker>('public/ticker', name, 1_000);
-  const terms = [
-    [texts.index, [payoff.index, payoff.second_index].filter(Boolean).join(', ')],
-    [texts.period, `${payoff.first_day} – ${payoff.last_day}`],
-    [texts.cap, `${payoff.cap.toFixed(2)} ${payoff.currency}`],
-    [texts.fallback, `${payoff.fallback.toFixed(2)} ${payoff.currency}`],
-    [texts.parameters, payoff.parameters.join(', ').replace(/(, 0)+$/, '')],
-    [texts.module, payoff.module],
-  ];
+  const { money } = useFormat();
+  const params = { instrument_name: payoff.instrument_name };
+  const payouts = usePolled<Payouts>('public/contracts.get_chart', params, TERMS_PAUSE_MS);
+  const ticker = usePolled<Ticker>('public/ticker', params, PRICE_PAUSE_MS).value;
+  const mark = ticker?.mark_price;
   return (
-    <>
-      <Panel title={texts.chart}>
-        {chart && <PayoffChart chart={chart} cap={payoff.cap} mark={ticker?.mark_price} />}
-        <dl className={css.terms}>
-          {terms.flatMap(([label, value]) => [<dt key={label}>{label}</dt>, <dd key={`${label}:`}>{value}</dd>])}
-        </dl>
-      </Panel>
-      <PayoffTicket name={name} ticker={ticker} />
-    </>
+    <Columns aside="end">
+      <Stack>
+        <Panel title={texts.chart}>
+          <Loaded answer={payouts}>
+            {({ forward, points }) => (
+              <Chart
+                label={texts.chart}
+                x={money}
+                height={300}
+                include={[0, payoff.cap]}
+                series={[{ name: texts.payout, kind: 'area', points: points.map((at) => ({ x: at.price, y: at.payout })) }]}
+                guides={[
+                  { name: `${texts.forward} ${money(forward)}`, x: forward },
+                  ...(mark === undefined ? [] : [{ name: `${texts.mark} ${money(mark)}`, y: mark }]),
+                ]}
+              />
+            )}
+          </Loaded>
+        </Panel>
+        <Panel title={texts.terms}>
+          <Facts
+            items={[
+              [texts.index, [payoff.index, payoff.second_index].filter(Boolean).join(', ')],
+              [texts.period, `${payoff.first_day} – ${payoff.last_day}`],
+              [texts.cap, `${money(payoff.cap)} ${payoff.currency}`],
+              [texts.fallback, `${money(payoff.fallback)} ${payoff.currency}`],
+              [texts.parameters, payoff.parameters.join(', ').replace(/(, 0)+$/, '')],
+              [texts.module, payoff.module],
+            ]}
+          />
+        </Panel>
+      </Stack>
+      <PayoffTicket name={payoff.instrument_name} ticker={ticker} />
+    </Columns>
   );
 }
 
 /** The listed payoffs, each with its chart, terms and best prices. */
 export function PayoffsView() {
   const texts = useTranslated(TEXTS);
-  const payoffs = usePolled<Payoff[]>('public/contracts.get_payoffs', null, 5_000);
-  const [chosen, setChosen] = useState('');
-  const payoff = payoffs?.find((each) => each.instrument_name === chosen) ?? payoffs?.[0];
+  const payoffs = usePolled<Payoff[]>('public/contracts.get_payoffs', {}, TERMS_PAUSE_MS);
+  const [, chosen] = useRoute();
+  const names = payoffs.value?.map(({ instrument_name }) => instrument_name) ?? [];
+  const payoff = payoffs.value?.find((each) => each.instrument_name === chosen) ?? payoffs.value?.[0];
+  const choice = payoff && (
+    <Field
+      name="payoff"
+      label={texts.contract}
+      options={Object.fromEntries(names.map((name) => [name, name]))}
+      value={payoff.instrument_name}
+      onChange={(name) => window.location.replace(`#payoffs/contracts/${name}`)}
+    />
+  );
+  const none = (
+    <Panel title={texts.contract}>
+      <Empty>
+        {texts.none} <a href="#trade">{texts.toTrade}</a>
+      </Empty>
+    </Panel>
+  );
   return (
-    <main className={css.page}>
-      <label className={css.row}>
-        {payoffs?.length === 0 ? texts.none : texts.payoffs}
-        {payoff && (
-          <select value={payoff.instrument_name} onChange={(event) => setChosen(event.target.value)}>
-            {payoffs?.map(({ instrument_name }) => (
-              <option key={instrument_name}>{instrument_name}</option>
-            ))}
-          </select>
-        )}
-      </label>
-      {payoff && <PayoffDetails key={payoff.instrument_name} payoff={payoff} />}
+    <Page title={texts.payoffs} lead={texts.lead} actions={choice}>
+      <Loaded answer={payoffs}>{() => (payoff ? <PayoffDetails key={payoff.instrument_name} payoff={payoff} /> : none)}</Loaded>
       <GovernancePanel />
-    </main>
+    </Page>
   );
 }

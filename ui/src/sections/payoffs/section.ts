@@ -3,6 +3,9 @@ import type { Section } from '../section';
 export default {
   order: 21,
   title: { en: 'Payoffs', zh: '可编程合约' },
+  pages: {
+    contracts: { en: 'Payoffs', zh: '可编程合约' },
+  },
   group: 'trade',
   service: 'contracts',
   load: async () => (await import('./PayoffsView')).PayoffsView,

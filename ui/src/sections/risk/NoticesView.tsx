@@ -1,28 +1,28 @@
-import { usePolled } from '../compliance/api';
-import { Failure } from '../compliance/parts';
+import { Loaded, Page, usePolled } from '../../kit';
 import { Changes, Contributions, Listing } from './parts';
 import { percent, type Notices } from './report';
-import css from './risk.module.css';
 import { useTexts } from './texts';
+
+const PAUSE_MS = 10_000;
 
 /** What is about to change for the account. */
 export function NoticesView() {
   const texts = useTexts();
-  const { data, error } = usePolled<Notices>('private/risk.get_notices', {}, 10_000);
   return (
-    <main className={css.main}>
-      <Failure text={error} />
-      {data && (
-        <>
-          <Changes title={texts.announced} rows={data.announced} />
-          <Contributions rows={data.contributions} />
-          <Listing
-            title={texts.margin}
-            rows={Object.entries(data.scan_ranges)}
-            cells={{ product: ([code]) => code, scan_range: ([, range]) => percent(range) }}
-          />
-        </>
-      )}
-    </main>
+    <Page title={texts.notices} lead={texts.noticesLead}>
+      <Loaded answer={usePolled<Notices>('private/risk.get_notices', {}, PAUSE_MS)}>
+        {({ announced, contributions, scan_ranges }) => (
+          <>
+            <Changes title={texts.announced} rows={announced} empty={texts.noNotices} />
+            {contributions.length > 0 && <Contributions rows={contributions} />}
+            <Listing
+              title={texts.margin}
+              rows={Object.entries(scan_ranges)}
+              cells={{ product: ([code]) => code, scan_range: ([, range]) => percent(range) }}
+            />
+          </>
+        )}
+      </Loaded>
+    </Page>
   );
 }

@@ -1,45 +1,48 @@
-import { useState } from 'react';
-import { Segmented } from '../../screens/shared/Segmented';
-import { useCall, usePolled } from '../compliance/api';
-import { Button, Failure } from '../compliance/parts';
+import { Button, Loaded, Page, useAction, usePolled } from '../../kit';
+import { useExchange } from '../../services/context';
+import { useRoute } from '../useRoute';
 import { PAGES } from './pages';
 import { Changes } from './parts';
 import type { Change, Report } from './report';
-import css from './risk.module.css';
 import { useTexts } from './texts';
 
-type PageName = keyof typeof PAGES;
+export const RiskView = () => <RiskPage name={useRoute()[0] as keyof typeof PAGES} />;
 
-/** A page for each step of the daily run, below whatever waits for approval. */
-export function RiskView() {
+/** A step of the daily run, below whatever waits for approval. */
+export function RiskPage({ name }: { name: keyof typeof PAGES }) {
   const texts = useTexts();
-  const [name, setName] = useState<PageName>('margin');
-  const { data, error } = usePolled<Report>('private/risk.get_report', {}, 2000);
-  const { call, error: failure } = useCall();
-  const Page = PAGES[name];
-  const options = (Object.keys(PAGES) as PageName[]).map((value) => ({ value, text: texts[value] }));
+  const { api } = useExchange();
+  const { run, busy, fault } = useAction();
+  const call = (method: string, params: object) => void run(() => api.call(`private/risk.${method}`, params));
+  const Step = PAGES[name];
   const decision = ({ change_id }: Change) => (
     <>
-      <Button primary onClick={() => call('private/risk.decide', { change_id, approve: true })}>
+      <Button small primary disabled={busy} onClick={() => call('decide', { change_id, approve: true })}>
         {texts.approve}
-      </Button>{' '}
-      <Button onClick={() => call('private/risk.decide', { change_id, approve: false })}>{texts.reject}</Button>
+      </Button>
+      <Button small disabled={busy} onClick={() => call('decide', { change_id, approve: false })}>
+        {texts.reject}
+      </Button>
     </>
   );
   return (
-    <main className={css.main}>
-      <div className={css.tabs}>
-        <Segmented label={texts.view} value={name} options={options} onChange={setName} />
-      </div>
-      <Failure text={error ?? failure} />
-      {data && data.proposals.length > 0 && (
-        <Changes
-          title={texts.proposals}
-          rows={data.proposals}
-          more={{ accountsShort: (row) => row.accounts_short, state: decision }}
-        />
-      )}
-      {data && <Page report={data} review={(alert_id) => call('private/risk.review_alert', { alert_id })} />}
-    </main>
+    <Page title={texts[name]}>
+      {fault}
+      <Loaded answer={usePolled<Report>('private/risk.get_report')}>
+        {(report) => (
+          <>
+            {report.proposals.length > 0 && (
+              <Changes
+                title={texts.proposals}
+                rows={report.proposals}
+                more={{ accountsShort: (row) => row.accounts_short }}
+                rowActions={decision}
+              />
+            )}
+            <Step report={report} review={(alert_id) => call('review_alert', { alert_id })} />
+          </>
+        )}
+      </Loaded>
+    </Page>
   );
 }

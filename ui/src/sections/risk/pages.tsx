@@ -1,4 +1,4 @@
-import { Button } from '../compliance/parts';
+import { Button } from '../../kit';
 import { Changes, Contributions, Listing, type Cells } from './parts';
 import { money, percent, type Product, type Report } from './report';
 import { useTexts, type Text } from './texts';
@@ -119,7 +119,12 @@ function Operators({ report, review }: Props) {
         date: (row) => row.date,
         rule: (row) => texts[row.rule],
         reason: (row) => row.text,
-        reviewedBy: (row) => row.reviewed_by ?? <Button onClick={() => review(row.alert_id)}>{texts.review}</Button>,
+        reviewedBy: (row) =>
+          row.reviewed_by ?? (
+            <Button small onClick={() => review(row.alert_id)}>
+              {texts.review}
+            </Button>
+          ),
       }}
     />
   );

@@ -1,30 +1,34 @@
 import type { ReactNode } from 'react';
-import { Panel } from '../../screens/shared/Panel';
-import { Table } from '../../screens/shared/Table';
-import { timeOf } from '../compliance/api';
+import { List, Time } from '../../kit';
 import { money, percent, type Change, type Contribution } from './report';
-import css from './risk.module.css';
 import { useTexts, type Text } from './texts';
 
 /** Each column's cell, by the key of its heading. */
 export type Cells<T> = Partial<Record<Text, (row: T) => ReactNode>>;
 
-export function Listing<T>({ title, rows, cells }: { title: string; rows: T[]; cells: Cells<T> }) {
+interface ListingProps<T> {
+  title: string;
+  rows: T[];
+  empty?: string;
+  rowActions?: (row: T) => ReactNode;
+}
+
+export function Listing<T>({ rows, cells, empty, ...rest }: ListingProps<T> & { cells: Cells<T> }) {
   const texts = useTexts();
   const columns = Object.entries(cells).map(([key, cell], at) => ({
     key,
     head: texts[key as Text],
     cell,
-    start: at === 0,
+    start: at === 0 || key === 'reason' || undefined,
   }));
   return (
-    <Panel title={title}>
-      {rows.length === 0 ? (
-        <p className={`muted ${css.none}`}>{texts.none}</p>
-      ) : (
-        <Table label={title} columns={columns} rows={rows} rowKey={(row) => JSON.stringify(row).slice(0, 60)} />
-      )}
-    </Panel>
+    <List
+      answer={{ value: rows }}
+      columns={columns}
+      rowKey={(row) => JSON.stringify(row)}
+      empty={empty ?? texts.none}
+      {...rest}
+    />
   );
 }
 
@@ -33,7 +37,7 @@ function valueOf({ kind }: Change, value: string) {
   return kind === 'fund_contribution' ? money(value) : value;
 }
 
-export function Changes({ title, rows, more }: { title: string; rows: Change[]; more?: Cells<Change> }) {
+export function Changes({ more, ...rest }: ListingProps<Change> & { more?: Cells<Change> }) {
   const texts = useTexts();
   const cells: Cells<Change> = {
     change: (row) => `${texts[row.kind]} ${row.subject}`,
@@ -42,9 +46,9 @@ export function Changes({ title, rows, more }: { title: string; rows: Change[]; 
     after: (row) => valueOf(row, row.after),
     reason: (row) => row.reason,
     extraMargin: (row) => row.extra_margin !== undefined && money(row.extra_margin),
-    due: (row) => row.due !== undefined && timeOf(row.due),
+    due: (row) => row.due !== undefined && <Time ms={row.due} />,
   };
-  return <Listing title={title} rows={rows} cells={{ ...cells, ...more }} />;
+  return <Listing {...rest} cells={{ ...cells, ...more }} />;
 }
 
 export function Contributions({ rows }: { rows: Contribution[] }) {

@@ -1,7 +1,6 @@
 import { useTranslated } from '../section';
 
 const en = {
-  view: 'View',
   margin: 'Margin',
   backtest: 'Backtest',
   concentration: 'Concentration',
@@ -12,7 +11,6 @@ const en = {
   changes: 'Changes',
   proposals: 'Waiting for approval',
   announced: 'Announced',
-  none: 'None',
   product: 'Product',
   date: 'Date',
   account: 'Account',
@@ -61,7 +59,6 @@ const en = {
   in_force: 'In force',
   rejected: 'Rejected',
   ended: 'Ended',
-  due: 'At the first settlement after (UTC)',
   extraMargin: 'Extra margin, estimated',
   accountsShort: 'Accounts short',
   approve: 'Approve',
@@ -73,10 +70,14 @@ const en = {
   many_overrides: 'Many overrides',
   review: 'Mark as reviewed',
   reviewedBy: 'Reviewed by',
+  none: 'Nothing so far. Look again after the next daily run, which follows the settlement.',
+  due: 'At the first settlement after',
+  notices: 'Margin notices',
+  noticesLead: 'Changes of margin are announced here before they apply.',
+  noNotices: 'No change is announced, so you need not pay in more.',
 };
 
 const zh: typeof en = {
-  view: '视图',
   margin: '保证金',
   backtest: '回测',
   concentration: '集中度',
@@ -87,7 +88,6 @@ const zh: typeof en = {
   changes: '变更记录',
   proposals: '待审批',
   announced: '已公告',
-  none: '无',
   product: '产品',
   date: '日期',
   account: '账户',
@@ -136,7 +136,6 @@ const zh: typeof en = {
   in_force: '已生效',
   rejected: '已拒绝',
   ended: '已结束',
-  due: '此后首次结算时生效（UTC）',
   extraMargin: '预计追加保证金',
   accountsShort: '资金不足账户数',
   approve: '批准',
@@ -148,6 +147,11 @@ const zh: typeof en = {
   many_overrides: '人工干预过多',
   review: '标记为已复核',
   reviewedBy: '复核人',
+  none: '暂无内容。请在结算后的每日风控运行结束后再查看。',
+  due: '此后首次结算时生效',
+  notices: '保证金通知',
+  noticesLead: '保证金调整在生效前于此公告。',
+  noNotices: '暂无调整公告，无需追加资金。',
 };
 
 export type Text = keyof typeof en;

@@ -3,6 +3,15 @@ import type { Section } from '../section';
 export default {
   order: 55,
   title: { en: 'Security', zh: '安全' },
+  pages: {
+    keys: { en: 'API keys', zh: 'API 密钥', listed: ({ roles }) => roles.includes('manage') },
+    banks: {
+      en: 'Bank accounts',
+      zh: '银行账户',
+      listed: ({ roles, isPerson }) => !!isPerson && roles.includes('withdraw'),
+    },
+    sessions: { en: 'Sessions', zh: '会话', listed: ({ isPerson }) => !!isPerson },
+  },
   group: 'account',
   listed: ({ roles, isPerson }) => roles.includes('manage') || isPerson === true,
   load: async () => (await import('../../screens/access/SecurityView')).SecurityView,

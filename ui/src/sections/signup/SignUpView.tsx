@@ -1,8 +1,5 @@
 import { useEffect, useState } from 'react';
-import css from '../../screens/access/access.module.css';
-import { Form } from '../../screens/access/parts';
-import { useAction } from '../../screens/access/useAction';
-import { Panel } from '../../screens/shared/Panel';
+import { Form, Note, Page, Panel, useAction } from '../../kit';
 import { keepSignIn, LINK_FOLLOWED, pendingSignIn } from '../../services/account/signInLinks';
 import { useExchange, useSettings } from '../../services/context';
 import { useTranslated } from '../section';
@@ -24,6 +21,7 @@ const TEXTS = {
     accept: 'I have read and accept the terms',
     open: 'Open the account',
     join: 'Join the account',
+    start: 'Open an account',
   },
   zh: {
     title: '注册',
@@ -41,6 +39,7 @@ const TEXTS = {
     accept: '我已阅读并接受条款',
     open: '开立账户',
     join: '加入账户',
+    start: '开立账户',
   },
 };
 
@@ -67,7 +66,7 @@ export function SignUpView() {
   const texts = useTranslated(TEXTS);
   const { language } = useSettings();
   const { api } = useExchange();
-  const { run, busy, fault } = useAction();
+  const { run, fault } = useAction();
   const [options, setOptions] = useState<Options>();
   const [link, setLink] = useState<Link>();
   const [sentTo, setSentTo] = useState('');
@@ -98,72 +97,59 @@ export function SignUpView() {
     };
   }, [api, run]);
 
-  const signUp = ({ email }: { email: string }) =>
-    run(async () => {
-      setSentTo('');
-      await api.call('public/identity.sign_up', { email, language });
-      setSentTo(email);
-    });
+  const signUp = async ({ email }: { email: string }) => {
+    await api.call('public/identity.sign_up', { email, language });
+    setSentTo(email);
+  };
 
   return (
-    <main className={`${css.page} ${css.narrow}`}>
-      <Panel title={link ? `${texts.title}: ${link.email}` : texts.title}>
-        {options && link && <Confirmation link={link} options={options} />}
-        {options && !link && <p className={css.note}>{options.open ? texts.steps : texts.closed}</p>}
-        {options?.open && !link && (
+    <Page narrow title={texts.title} lead={options && !link && (options.open ? texts.steps : texts.closed)}>
+      {fault}
+      {options && link && <Confirmation link={link} options={options} />}
+      {options?.open && !link && (
+        <Panel title={texts.start}>
           <Form
             fields={[{ name: 'email', label: texts.email, type: 'email', maxLength: 140, autoComplete: 'email' }]}
             submit={texts.send}
-            busy={busy}
+            done={sentTo && texts.sent(sentTo)}
             onSubmit={signUp}
           />
-        )}
-        {sentTo && (
-          <p className={css.note} role="status">
-            {texts.sent(sentTo)}
-          </p>
-        )}
-        {fault}
-      </Panel>
-    </main>
+        </Panel>
+      )}
+    </Page>
   );
 }
 
 function Confirmation({ link, options }: { link: Link; options: Options }) {
   const texts = useTranslated(TEXTS);
   const { api } = useExchange();
-  const { run, busy, fault } = useAction();
   const { token, account_name } = link;
   const { terms_url, terms_version } = options;
-  const confirm = ({ name, purpose }: Record<string, string>) =>
-    run(async () => {
-      await api.call('public/identity.confirm_email', { token, terms_version, name, provides: purpose === 'sells' });
-      toPassword(token);
-    });
+  const confirm = async ({ name, purpose }: Record<string, string>) => {
+    await api.call('public/identity.confirm_email', { token, terms_version, name, provides: purpose === 'sells' });
+    toPassword(token);
+  };
   const ofNewAccount = [
     { name: 'name', label: texts.name, maxLength: 140 },
     { name: 'purpose', label: texts.purpose, options: { buys: texts.buys, sells: texts.sells } },
   ];
   return (
-    <>
-      {account_name && <p className={css.note}>{texts.joins(account_name)}</p>}
-      {terms_version && (
-        <p className={css.note}>
-          <a href={terms_url} target="_blank" rel="noreferrer">
-            {texts.terms(terms_version)}
-          </a>
-        </p>
-      )}
+    <Panel title={link.email}>
+      {account_name && <Note>{texts.joins(account_name)}</Note>}
       <Form
         fields={[
           ...(account_name ? [] : ofNewAccount),
           ...(terms_version ? [{ name: 'terms', label: texts.accept, type: 'checkbox' }] : []),
         ]}
         submit={account_name ? texts.join : texts.open}
-        busy={busy}
         onSubmit={confirm}
-      />
-      {fault}
-    </>
+      >
+        {terms_version && (
+          <a href={terms_url} target="_blank" rel="noreferrer">
+            {texts.terms(terms_version)}
+          </a>
+        )}
+      </Form>
+    </Panel>
   );
 }

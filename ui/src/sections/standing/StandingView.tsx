@@ -1,116 +1,77 @@
 import { useState } from 'react';
-import { Panel } from '../../screens/shared/Panel';
-import { save, useCall } from '../compliance/api';
-import css from '../compliance/compliance.module.css';
+import { Body, Field, LinkButton, Note, Page, Panel, Row } from '../../kit';
 import { DisputesTab } from '../compliance/DisputesTab';
-import { Button, Failure, Labelled } from '../compliance/parts';
 import { useTranslated } from '../section';
-import { ApplicationPanel } from './ApplicationPanel';
+import { useRoute } from '../useRoute';
+import { ApplicationPage } from './ApplicationPage';
+import { ReceiptButtons, type Subject } from './Receipt';
 
-const KINDS = ['trade', 'order', 'delivery', 'hold'] as const;
 const TEXTS = {
   en: {
-    title: 'Receipts',
-    kind: 'Of a',
-    id: 'Id',
-    trade: 'trade',
-    order: 'order',
-    delivery: 'delivery',
-    hold: 'hold for metered hours',
-    get: 'Get receipts',
-    entry: 'Receipt',
-    verify: 'Verify a receipt offline with',
-    complaint: 'What is wrong',
-    dispute: 'Open a dispute',
+    title: 'Disputes',
+    lead: 'Dispute a trade, a payment or a metered hour within 30 days. Each has its receipt and a Dispute button in your activity.',
+    activity: 'Open your activity',
+    byNumber: 'Find by number',
+    about: 'For what your activity does not list, such as an order that never traded.',
+    kind: 'Kind',
+    id: 'Number',
+    kinds: { order: 'Order', trade: 'Trade', delivery: 'Delivery', hold: 'Held funds' },
   },
   zh: {
-    title: '凭证',
+    title: '争议',
+    lead: '可在 30 天内对成交、付款或计量机时提出争议。账户动态中的每一项都附有凭证和争议按钮。',
+    activity: '查看账户动态',
+    byNumber: '按编号查找',
+    about: '用于账户动态中未列出的项目，例如未成交的订单。',
     kind: '类型',
     id: '编号',
-    trade: '成交',
-    order: '订单',
-    delivery: '交割',
-    hold: '按小时计费的冻结资金',
-    get: '获取凭证',
-    entry: '凭证',
-    verify: '离线验证凭证：',
-    complaint: '问题描述',
-    dispute: '提出争议',
+    kinds: { order: '订单', trade: '成交', delivery: '交割', hold: '冻结资金' },
   },
 };
 
 /** A customer's side of supervision: the application, receipts and disputes. */
 export function StandingView() {
+  const texts = useTranslated(TEXTS);
+  const [page] = useRoute();
+  if (page === 'verification') return <ApplicationPage />;
+  const actions = (
+    <LinkButton primary href="#activity">
+      {texts.activity}
+    </LinkButton>
+  );
   return (
-    <main className={css.main}>
-      <div className={css.columns}>
-        <ApplicationPanel />
-        <Receipts />
-        <DisputesTab decides={false} />
-      </div>
-    </main>
+    <Page title={texts.title} lead={texts.lead} actions={actions}>
+      <DisputesTab decides={false} />
+      <ByNumber />
+    </Page>
   );
 }
 
-function Receipts() {
+function ByNumber() {
   const texts = useTranslated(TEXTS);
-  const { call, error } = useCall();
-  const [kind, setKind] = useState('trade');
+  const [kind, setKind] = useState('order');
   const [id, setId] = useState('');
-  const [text, setText] = useState('');
-  const [found, setFound] = useState<{ name: string; verifier_key: string; receipts: string[] }>();
-  const subject = { kind, id: Number(id) };
-  const getReceipts = () =>
-    call<NonNullable<typeof found>>('get_receipts', subject, (result) =>
-      setFound({ ...result, name: `${kind}-${id}` }),
-    );
   return (
-    <Panel title={texts.title}>
-      <div className={css.body}>
-        <div className={css.row}>
-          <Labelled label={texts.kind}>
-            <select value={kind} onChange={(event) => setKind(event.target.value)}>
-              {KINDS.map((each) => (
-                <option key={each} value={each}>
-                  {texts[each]}
-                </option>
-              ))}
-            </select>
-          </Labelled>
-          <Labelled label={texts.id} wide>
-            <input
-              inputMode="numeric"
-              maxLength={15}
-              value={id}
-              onChange={(event) => setId(event.target.value.replace(/\D/g, ''))}
-            />
-          </Labelled>
-          <Button disabled={!id} onClick={getReceipts}>
-            {texts.get}
-          </Button>
-        </div>
-        <div className={css.row}>
-          {found?.receipts.map((receipt, at) => (
-            <Button key={at} onClick={() => save(`${found.name}-${at + 1}.tlog-proof`, receipt)}>
-              ↓ {texts.entry} {at + 1}
-            </Button>
-          ))}
-        </div>
-        {found && (
-          <p>
-            {texts.verify} <code>calx audit verify FILE --key {found.verifier_key}</code>
-          </p>
+    <Panel title={texts.byNumber}>
+      <Body>
+        <Note>{texts.about}</Note>
+        <Row>
+          <Field name="kind" label={texts.kind} options={texts.kinds} value={kind} onChange={setKind} />
+          <Field
+            name="id"
+            label={texts.id}
+            number="whole"
+            maxLength={15}
+            value={id}
+            onChange={(typed) => setId(typed.replace(/\D/g, ''))}
+          />
+        </Row>
+        {id && (
+          <Row>
+            <ReceiptButtons key={kind + id} kind={kind as Subject['kind']} id={Number(id)} />
+          </Row>
         )}
-        <div className={css.row}>
-          <Labelled label={texts.complaint} wide>
-            <input value={text} maxLength={4000} onChange={(event) => setText(event.target.value)} />
-          </Labelled>
-          <Button disabled={!id || !text} onClick={() => call('open_dispute', { ...subject, text }, () => setText(''))}>
-            {texts.dispute}
-          </Button>
-        </div>
-        <Failure text={error} />
-      </div>
+      </Body>
     </Panel>
   );
 }

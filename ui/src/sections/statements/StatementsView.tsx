@@ -1,91 +1,93 @@
-import { useCallback, useEffect, useState } from 'react';
-import button from '../../screens/shared/button.module.css';
-import { Panel } from '../../screens/shared/Panel';
+import { useState } from 'react';
+import { useFormat } from '../../format/useFormat';
+import { Button, List, Page, useAction, usePolled } from '../../kit';
 import { save } from '../../screens/shared/save';
 import { useExchange } from '../../services/context';
-import { asRpcError } from '../../services/rpc/RpcError';
 import { useTranslated } from '../section';
-import css from './statements.module.css';
 
-interface Dates {
-  dates: string[];
-  continuation?: string;
-}
-
+const PAUSE_MS = 10_000;
 const FORMATS = { txt: 'text/plain', csv: 'text/csv' };
 const TEXTS = {
   en: {
-    title: 'Daily statements',
-    none: 'The first statement comes after the close.',
+    title: 'Statements',
+    lead: 'Your official record of each business day.',
+    list: 'Daily statements',
+    date: 'Business date',
+    none: 'The first statement comes after the close. Come back tomorrow.',
     more: 'Earlier dates',
+    latest: 'Latest dates',
     txt: 'Text',
     csv: 'CSV',
   },
-  zh: { title: '每日结算单', none: '首份结算单将在收盘后生成。', more: '更早的日期', txt: '文本', csv: 'CSV' },
+  zh: {
+    title: '结算单',
+    lead: '每个交易日的正式记录。',
+    list: '每日结算单',
+    date: '交易日',
+    none: '首份结算单将在收盘后生成，请明天再来。',
+    more: '更早的日期',
+    latest: '最近的日期',
+    txt: '文本',
+    csv: 'CSV',
+  },
 };
 
 /** The account's official statements, to save as files. */
 export function StatementsView() {
   const { api } = useExchange();
   const texts = useTranslated(TEXTS);
-  const [known, setKnown] = useState<Dates | null>(null);
-  const [error, setError] = useState('');
-  const fail = useCallback(
-    (failure: unknown) => setError(asRpcError(failure).detail || asRpcError(failure).message),
-    [],
+  const { businessDate } = useFormat();
+  const { run, fault } = useAction();
+  const [continuation, setContinuation] = useState<string>();
+  const { value, error } = usePolled<{ dates: string[]; continuation?: string }>(
+    'private/records.get_statements',
+    { continuation },
+    PAUSE_MS,
   );
-
-  const load = useCallback(
-    (before: Dates | null) =>
-      api
-        .call<Dates>('private/records.get_statements', before ? { continuation: before.continuation } : {})
-        .then((page) => {
-          setKnown({ ...page, dates: [...(before?.dates ?? []), ...page.dates] });
-          setError('');
-        }, fail),
-    [api, fail],
+  const download = async (date: string, format: keyof typeof FORMATS) => {
+    const file = await api.call<{ file_name: string; content: string }>('private/records.get_statement', {
+      date,
+      format,
+    });
+    save(file.file_name, file.content, FORMATS[format]);
+  };
+  const paging = (
+    <>
+      {continuation && (
+        <Button small onClick={() => setContinuation(undefined)}>
+          {texts.latest}
+        </Button>
+      )}
+      {value?.continuation && (
+        <Button small onClick={() => setContinuation(value.continuation)}>
+          {texts.more}
+        </Button>
+      )}
+    </>
   );
-  const download = (date: string, format: keyof typeof FORMATS) =>
-    api
-      .call<{ file_name: string; content: string }>('private/records.get_statement', { date, format })
-      .then((file) => save(file.file_name, file.content, FORMATS[format]), fail);
-
-  useEffect(() => void load(null), [load]);
-
-  const small = `${button.plain} ${button.small}`;
   return (
-    <main className={css.page}>
-      <Panel title={texts.title}>
-        {error && (
-          <p role="alert" className={css.row}>
-            {error}
-          </p>
-        )}
-        {known?.dates.length === 0 && <p className={css.row}>{texts.none}</p>}
-        {known?.dates.map((date) => (
-          <p key={date} className={css.row}>
-            <time>{date}</time>
-            {(['txt', 'csv'] as const).map((format) => (
-              <button
-                key={format}
-                type="button"
-                className={small}
-                aria-label={`${date} ${texts[format]}`}
-                onClick={() => void download(date, format)}
-              >
-                {texts[format]}
-              </button>
-            ))}
-          </p>
-        ))}
-        {known?.continuation && (
-          <p className={css.row}>
-            <button type="button" className={small} onClick={() => void load(known)}>
-              {texts.more}
-            </button>
-          </p>
-        )}
-      </Panel>
-    </main>
+    <Page title={texts.title} lead={texts.lead}>
+      {fault}
+      <List<string>
+        title={texts.list}
+        answer={{ value: value?.dates, error }}
+        rowKey={(date) => date}
+        empty={texts.none}
+        actions={paging}
+        columns={[{ key: 'date', head: texts.date, start: true, cell: businessDate }]}
+        rowActions={(date) =>
+          (['txt', 'csv'] as const).map((format) => (
+            <Button
+              key={format}
+              small
+              aria-label={`${date} ${texts[format]}`}
+              onClick={() => void run(() => download(date, format))}
+            >
+              {texts[format]}
+            </Button>
+          ))
+        }
+      />
+    </Page>
   );
 }

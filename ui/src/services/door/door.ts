@@ -11,7 +11,7 @@ const STORED_AS = 'calx.door';
 const SETTINGS = 'calx.settings';
 
 /** Sections that have been renamed, whose links keep working. */
-const RENAMED: Partial<Record<string, Door>> = {};
+const RENAMED: Partial<Record<string, string>> = { '#analytics': '#markets' };
 
 /** The door that an address names, as in `#trade` or `#compute/leases/7`. */
 export function doorOf(fragment: string): Door | null {

@@ -1,11 +1,11 @@
 import { useState } from 'react';
 import { readDecimal } from '../../../format/readNumber';
 import { useFormat } from '../../../format/useFormat';
+import { Chart } from '../../../kit/Chart';
 import { useTranslated } from '../../../sections/section';
 import type { Instrument } from '../../../services/instruments/Instrument';
 import { num } from '../../../services/wire';
 import { useChains } from '../../options/useChains';
-import { LineChart } from '../../shared/LineChart';
 import { Table } from '../../shared/Table';
 import { hoursOf } from '../plan';
 import type { Plan } from '../usePlan';
@@ -119,13 +119,13 @@ export function Comparison({ plan }: { plan: Plan }) {
             : t.nearest(t.kinds[structure.kind], price(worst))}
         </b>
       </p>
-      <LineChart
+      <h3>{t.picture}</h3>
+<Chart
         label={t.picture}
-        number={price}
-        ticks={MOVES.map((move) => price(index(move)))}
-        lines={structures.map((each) => ({
+        x={price}
+ series={structures.map((each) => ({
           name: t.kinds[each.kind],
-          values: MOVES.map((move) => each.price(move, used)),
+          points: MOVES.map((move) => ({ x: index(move), y: each.price(move, used) })),
         }))}
       />
       <Table

@@ -1,12 +1,12 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import { useFormat } from '../../../format/useFormat';
+import { Chart } from '../../../kit/Chart';
 import { useTranslated } from '../../../sections/section';
 import { useExchange } from '../../../services/context';
 import { monthPart, parseInstrument } from '../../../services/instruments/Instrument';
 import { forMarket } from '../../../services/venue/venueService';
 import { num } from '../../../services/wire';
-import { LineChart } from '../../shared/LineChart';
 import { Table } from '../../shared/Table';
 import { monthOf } from '../plan';
 import { decode } from '../readLoads';
@@ -108,7 +108,7 @@ function Product({ product, file, listed }: { product: string; file: Holding[]; 
   ];
   const line = (name: string, book: Holding[], shift = 0) => ({
     name,
-    values: MOVES.map((move) => scenario(book, move - 1, shift)),
+    points: MOVES.map((move) => ({ x: move - 1, y: scenario(book, move - 1, shift) })),
   });
   const rows = parts.map(({ name, book }) => ({ name, ...greeksOf(book) }));
   const greeks = (Object.keys(t.greeks) as (keyof typeof t.greeks)[]).map((key) => ({
@@ -124,11 +124,12 @@ function Product({ product, file, listed }: { product: string; file: Holding[]; 
         rowKey={({ name }) => name}
         columns={[{ key: 'name', head: product, start: true, cell: ({ name }) => name }, ...greeks]}
       />
-      <LineChart
+      <h3>{t.scenarios}</h3>
+<Chart
         label={t.scenarios}
-        number={format.compact}
-        ticks={MOVES.map((move) => `${Math.round(100 * (move - 1))} %`)}
-        lines={[...parts.map(({ name, book }) => line(name, book)), line(t.volatility, total, 0.1)]}
+        x={format.share}
+ decimals={0}
+ series={[...parts.map(({ name, book }) => line(name, book)), line(t.volatility, total, 0.1)]}
       />
     </>
   );

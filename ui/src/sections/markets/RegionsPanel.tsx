@@ -1,10 +1,6 @@
 import { useFormat } from '../../format/useFormat';
-import { usePolled } from '../../screens/compute/useGrid';
-import { Empty } from '../../screens/shared/Empty';
-import { Panel } from '../../screens/shared/Panel';
-import { Table, type Column } from '../../screens/shared/Table';
+import { List, Meter, usePolled, type Column } from '../../kit';
 import { useTranslated } from '../section';
-import css from './analytics.module.css';
 import { TEXTS } from './texts';
 
 interface Offer {
@@ -37,9 +33,9 @@ function byRegion(offers: Offer[]): Offer[] {
 export function RegionsPanel() {
   const texts = useTranslated(TEXTS);
   const format = useFormat();
-  const offers = usePolled<Offer[]>('public/grid.get_prices').value ?? [];
+  const { value: offers, error } = usePolled<Offer[]>('public/grid.get_prices');
   // A resale has no capacity of its own: its GPUs are booked.
-  const rows = byRegion(offers.filter(({ model, capacity }) => model !== 'CPU' && capacity > 0));
+  const rows = offers && byRegion(offers.filter(({ model, capacity }) => model !== 'CPU' && capacity > 0));
   const columns: Column<Offer>[] = [
     {
       key: 'region',
@@ -53,17 +49,10 @@ export function RegionsPanel() {
     {
       key: 'utilisation',
       head: texts.utilisation,
-      cell: ({ capacity, available }) => `${format.decimal(100 - (100 * available) / Math.max(1, capacity), 0)}%`,
+      start: true,
+ cell: ({ capacity, available }) => <Meter share={1 - available / capacity}>{format.share(1 - available / capacity)}</Meter>,
     },
     { key: 'price', head: texts.price, cell: ({ price }) => format.decimal(price, 2) },
   ];
-  return (
-    <Panel title={texts.regions} className={css.wide}>
-      {rows.length ? (
-        <Table label={texts.regions} columns={columns} rows={rows} rowKey={keyOf} />
-      ) : (
-        <Empty>{texts.noGrid}</Empty>
-      )}
-    </Panel>
-  );
+  return <List title={texts.regions} answer={{ value: rows, error }} columns={columns} rowKey={keyOf} empty={texts.noGrid} />;
 }

@@ -1,0 +1,59 @@
+import { useState } from 'react';
+import { Badge, Body, Code, Form, Note, Panel } from '../../kit';
+import css from './compute.module.css';
+import type { Cluster } from './types';
+import { useGrid } from './useGrid';
+
+/** Leads from an unchecked machine to one that is on offer. The last step notices when the cluster has joined. */
+export function JoinGuide({ clusters, currency }: { clusters: Cluster[]; currency: string }) {
+  const { t, call, mayProvide } = useGrid();
+  const [joining, setJoining] = useState<{ name: string; command: string }>();
+  const create = async ({ name, region, price }: Record<'name' | 'region' | 'price', string>) => {
+    const { token } = await call<{ token: string }>('create_join_token');
+    const options = `--token ${token} --name ${name} --region ${region.toUpperCase()} --price ${price}`;
+    setJoining({ name, command: `sudo calx provider join --url ${window.location.origin} ${options}` });
+    return false;
+  };
+  const hasJoined = clusters.some(({ name }) => name === joining?.name);
+  return (
+    <Panel title={t.join.title} actions={<a href="/docs/compute/provider">{t.join.manual}</a>}>
+      <Body>
+        <ol className={css.steps}>
+          <li>
+            <h3>{t.join.scan}</h3>
+            <Note>{t.join.scanNote}</Note>
+            <Code>sudo calx provider scan</Code>
+          </li>
+          <li>
+            <h3>{t.join.join}</h3>
+            {!mayProvide && <Note>{t.join.needsRole}</Note>}
+            <Form
+              fields={[
+                { name: 'name', label: t.join.name, placeholder: 'rack-7', pattern: '[\\w.\\-]+' },
+                { name: 'region', label: t.region, placeholder: 'DE', pattern: '[\\w\\-]+' },
+                { name: 'price', label: `${t.eachHour} (${currency})`, number: 'decimal' },
+              ]}
+              submit={t.token}
+              disabled={!mayProvide}
+              onSubmit={create}
+            />
+            {joining && <Note>{t.tokenNote}</Note>}
+            {joining && <Code>{joining.command}</Code>}
+          </li>
+          <li>
+            <h3>
+              {t.join.run}{' '}
+              <span role="status">
+                {joining && (
+                  <Badge tone={hasJoined ? 'good' : 'info'}>{hasJoined ? t.join.joined : t.join.waiting}</Badge>
+                )}
+              </span>
+            </h3>
+            <Note>{t.join.runNote}</Note>
+            <Code>sudo calx provider run</Code>
+          </li>
+        </ol>
+      </Body>
+    </Panel>
+  );
+}

@@ -1,0 +1,194 @@
+import {
+  Ask, Badge, Body, Chart, Code, Columns, Empty, Facts, Loaded, Meter, Money, Page, Panel, Stack, Stats, Time, usePolled,
+} from '../../kit';
+import css from './compute.module.css';
+import { Jobs } from './Jobs';
+import { StateBadge } from './LeaseTable';
+import type { Info, Lease, Quote } from './types';
+import { useGrid } from './useGrid';
+
+const HOUR_S = 3_600;
+
+const isLive = ({ state }: Lease) => state === 'running' || state === 'reserved';
+
+/** One lease: its cost, jobs, GPU use and history, and how to connect. */
+export function LeasePage({ leaseId, info: { currency, now_s } }: { leaseId: number; info: Info }) {
+  const { t, l, format, price, whole, provider, mayTrade } = useGrid();
+  const answer = usePolled<Lease>('private/grid.get_lease', { lease_id: leaseId });
+  const back = { href: '#compute/leases', text: t.pages.leases.title };
+  const lease = answer.value;
+  if (!lease) {
+    return (
+      <Page title={`${t.lease} ${leaseId}`} back={back}>
+        <Loaded answer={answer}>{() => null}</Loaded>
+      </Page>
+    );
+  }
+  const { start_s, end_s } = lease;
+  const leftS = isLive(lease) ? Math.max(0, end_s - Math.max(now_s, start_s)) : 0;
+  const title = (
+    <>
+      {t.lease} {leaseId}: {lease.gpus} × {lease.model} <StateBadge state={lease.state} />
+      {lease.disputed && <Badge tone="warn">{l.disputed}</Badge>}
+    </>
+  );
+  const actions = mayTrade && <Actions lease={lease} nowS={now_s} currency={currency} />;
+  return (
+    <Page title={title} lead={`${provider(lease)}, ${lease.region}`} back={back} actions={actions}>
+      <Stats
+        items={[
+          { label: l.costSoFar, value: <Money value={lease.billed} currency={currency} />, note: l.costNote },
+          { label: t.held, value: <Money value={lease.held} currency={currency} />, note: t.heldNote },
+          { label: t.eachHour, value: price(lease.price), note: t.tiers[lease.tier] },
+          {
+            label: l.timeLeft,
+            value: leftS > 0 ? format.length(leftS * 1000) : '–',
+            note: <Meter share={1 - leftS / (end_s - start_s || 1)} />,
+          },
+        ]}
+      />
+      <Columns aside="end">
+        <Stack>
+          <Jobs leaseId={leaseId} mayRun={mayTrade && isLive(lease)} />
+          <Usage leaseId={leaseId} />
+        </Stack>
+        <Stack>
+          {isLive(lease) && <Connect leaseId={leaseId} />}
+          <Panel title={l.details}>
+            <Facts
+              items={[
+                [l.start, <Time key="start" s={start_s} />],
+                [t.end, <Time key="end" s={end_s} />],
+                [t.nodes, lease.nodes.map(({ node, units }) => `${node} (${units})`).join(', ')],
+                [l.energy, lease.energy_wh !== undefined && `${whole(lease.energy_wh)} Wh`],
+                ['CO₂', lease.carbon_g !== undefined && `${whole(lease.carbon_g)} g`],
+              ]}
+            />
+          </Panel>
+          <History lease={lease} />
+        </Stack>
+      </Columns>
+    </Page>
+  );
+}
+
+function Actions({ lease, nowS, currency }: { lease: Lease; nowS: number; currency: string }) {
+  const { l, money, call, allow } = useGrid();
+  const id = { lease_id: lease.lease_id };
+  const extend = async ({ hours }: { hours: string }) => {
+    const request = { ...id, end_s: lease.end_s + Math.round(Number(hours) * HOUR_S) };
+    const quote = await call<Quote>('get_extension_quote', request);
+    const proceed = () => allow(quote.total).then(() => call('extend', { ...request, max_price: quote.price }));
+    return { review: l.extensionCosts(`${money(quote.total)} ${currency}`), proceed };
+  };
+  const moment = (name: 'from' | 'to', seconds: number) => ({
+    name,
+    label: l[name],
+    type: 'datetime-local',
+    step: 1,
+    defaultValue: new Date(seconds * 1000).toISOString().slice(0, 19),
+  });
+  const seconds = (typed: string) => Date.parse(`${typed}Z`) / 1000;
+  return (
+    <>
+      {lease.billed > 0 && lease.state !== 'settled' && !lease.disputed && (
+        <Ask
+          label={l.dispute}
+          description={l.aboutDispute}
+          fields={[
+            moment('from', lease.start_s),
+            moment('to', Math.min(nowS, lease.end_s)),
+            { name: 'reason', label: l.reason, wide: true },
+          ]}
+          onSubmit={({ from, to, reason }) => call('dispute', { ...id, from_s: seconds(from), to_s: seconds(to), reason })}
+        />
+      )}
+      {isLive(lease) && (
+        <>
+          <Ask label={l.replace} description={l.askReplace} onSubmit={() => call('replace', id)} />
+          <Ask
+            label={l.release}
+            description={l.askRelease(`${money(lease.release_fee)} ${currency}`)}
+            onSubmit={() => call('release', id)}
+          />
+          <Ask
+            primary
+            label={l.extend}
+            fields={[{ name: 'hours', label: l.moreHours, number: 'decimal', defaultValue: 1 }]}
+            onSubmit={extend}
+          />
+        </>
+      )}
+    </>
+  );
+}
+
+function Usage({ leaseId }: { leaseId: number }) {
+  const { t, l } = useGrid();
+  const usage = usePolled<{
+    points: { time_s: number; utilisation_percent?: number; memory_percent?: number }[];
+    simulated: boolean;
+  }>('private/grid.get_lease_usage', { lease_id: leaseId });
+  const line = (key: 'utilisation_percent' | 'memory_percent') =>
+    (usage.value?.points ?? []).flatMap((at) => (at[key] === undefined ? [] : { x: at.time_s * 1000, y: at[key] }));
+  const series = [
+    { name: l.utilisation, kind: 'area' as const, points: line('utilisation_percent') },
+    { name: l.memory, points: line('memory_percent') },
+  ];
+  return (
+    <Panel title={l.usage} actions={usage.value?.simulated && <Badge>{t.simulated}</Badge>}>
+      <Loaded answer={usage}>
+        {() =>
+          series.some(({ points }) => points.length > 0) ? (
+            <Chart label={l.usage} x="time" suffix="%" decimals={0} include={[0, 100]} height={200} series={series} />
+          ) : (
+            <Empty>{l.noUsage}</Empty>
+          )
+        }
+      </Loaded>
+    </Panel>
+  );
+}
+
+function Connect({ leaseId }: { leaseId: number }) {
+  const { l } = useGrid();
+  const ways = [
+    [l.shell, `calx compute ssh ${leaseId}`],
+    [l.port, `calx compute forward ${leaseId} 8888`],
+    [l.jobFile, `calx compute run job.yaml --lease ${leaseId}`],
+  ] as const;
+  return (
+    <Panel title={l.connect} actions={<a href="/docs/compute/rent">{l.setUp}</a>}>
+      <Body>
+        {ways.map(([text, command]) => (
+          <div key={text} className={css.way}>
+            <span className="muted">{text}</span>
+            <Code>{command}</Code>
+          </div>
+        ))}
+      </Body>
+    </Panel>
+  );
+}
+
+function History({ lease }: { lease: Lease }) {
+  const { l, format } = useGrid();
+  return (
+    lease.notes.length > 0 && (
+      <Panel title={l.history}>
+        <Body>
+          <ul className={css.events}>
+            {lease.notes.map(({ time_s, text }, index) => (
+              <li key={index}>
+                <span className="muted">
+                  {format.shortDay(time_s * 1000)} {format.minute(time_s * 1000)}
+                </span>
+                <p lang="en">{text}</p>
+              </li>
+            ))}
+          </ul>
+        </Body>
+      </Panel>
+    )
+  );
+}

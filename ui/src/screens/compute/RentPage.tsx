@@ -1,0 +1,39 @@
+import { useStore } from 'zustand';
+import { Columns, Stack, Tiles, usePolled } from '../../kit';
+import { Availability } from './Availability';
+import { draft } from './draft';
+import { ActivityPanel, OffersPanel } from './MarketPanels';
+import { CurveChart, PriceHistory } from './PriceCharts';
+import { RentPanel } from './RentPanel';
+import type { Info, Offer } from './types';
+import { useGrid } from './useGrid';
+
+/** One model's prices and free machines, beside the form that rents them. */
+export function RentPage({ currency }: Info) {
+  const { t, price, whole } = useGrid();
+  const offers = usePolled<Offer[]>('public/grid.get_prices');
+  const models = [...new Set(offers.value?.map(({ model }) => model))];
+  const model = useStore(draft, (form) => form.model) || (models.includes('H100') ? 'H100' : (models[0] ?? ''));
+  const offersOf = (name: string) => offers.value?.filter((offer) => offer.model === name) ?? [];
+  if (models.length === 0) return <OffersPanel offers={offers} currency={currency} />;
+  return (
+    <>
+<Tiles label={t.model} chosen={model} onChoose={(name) => draft.setState({ model: name })} items={models.map((name) => ({
+name, value: price(Math.min(...offersOf(name).map((offer) => offer.price))), unit: t.perHour(currency),
+note: t.freeNow(whole(offersOf(name).reduce((sum, offer) => sum + offer.available, 0))),
+}))} />
+      <Columns aside="end">
+        <Stack>
+          <PriceHistory model={model} />
+          <Columns>
+            <Availability model={model} />
+            <CurveChart model={model} />
+          </Columns>
+        </Stack>
+        <RentPanel models={models} model={model} currency={currency} />
+      </Columns>
+      <OffersPanel offers={{ ...offers, value: offersOf(model) }} currency={currency} />
+      <ActivityPanel />
+    </>
+  );
+}

@@ -1,0 +1,110 @@
+import { Chart, Columns, Empty, Facts, Loaded, Money, Panel, SignInFirst, Stack, Tiles, usePolled } from '../../kit';
+import { useRoute } from '../useRoute';
+import { Listing } from './parts';
+import { Holdings, UnitMarket } from './Units';
+import { field, useCurrency, useFinance } from './useFinance';
+
+const NAV_DECIMALS = 4;
+const USUAL_AMOUNT = 10_000;
+
+interface Fund {
+  symbol: string;
+  product: string;
+  leverage: number;
+  fee: number;
+  dealing_fee: number;
+  nav: number;
+  units: number;
+  tracking_difference: number;
+  positions: Record<string, number>;
+  history: { date: string; nav: number; benchmark: number }[];
+}
+
+/** The funds, one of them in full, and the account's units. */
+export function Funds() {
+  const { t, format, signedIn } = useFinance();
+  const currency = useCurrency() ?? '';
+  const answer = usePolled<Fund[]>('public/finance.get_funds');
+  const [, chosen] = useRoute();
+  const funds = answer.value ?? [];
+  const shown = funds.find(({ symbol }) => symbol === chosen) ?? funds[0];
+  if (!shown) return <Loaded answer={answer}>{() => <Empty>{t.noFunds}</Empty>}</Loaded>;
+  const symbols = funds.map(({ symbol }) => symbol);
+  return (
+    <>
+      <Tiles
+        label={t.funds}
+        chosen={shown.symbol}
+        onChoose={(symbol) => window.location.replace(`#finance/funds/${symbol}`)}
+        items={funds.map((fund) => ({
+          name: fund.symbol,
+          value: format.decimal(fund.nav, NAV_DECIMALS),
+          unit: currency,
+          note: `${fund.leverage}× ${fund.product}`,
+        }))}
+      />
+      <FundPanels fund={shown} currency={currency} />
+      {signedIn ? (
+        <>
+          <Holdings symbols={symbols} navOf={(symbol) => funds.find((fund) => fund.symbol === symbol)?.nav} />
+          <UnitMarket symbols={symbols} />
+        </>
+      ) : (
+        <SignInFirst>{t.signInToInvest}</SignInFirst>
+      )}
+    </>
+  );
+}
+
+function FundPanels({ fund, currency }: { fund: Fund; currency: string }) {
+  const { t, format, percent, ask, send } = useFinance();
+  const { symbol, history } = fund;
+  const line = (key: 'nav' | 'benchmark') => history.map((day) => ({ x: Date.parse(day.date), y: day[key] }));
+  const invest = ask(
+    'invest',
+    { amount: field.amount(USUAL_AMOUNT) },
+    ({ amount }) => send('create_units', { symbol, amount: Number(amount) }, Number(amount)),
+    { primary: true, description: `${symbol}: ${t.dealing}` },
+  );
+  const first = history[0];
+  return (
+    <Columns aside="end">
+      <Panel title={`${symbol}: ${t.navHistory}`}>
+        {first ? (
+          <Chart
+            label={t.navHistory}
+            height={340}
+            decimals={NAV_DECIMALS}
+            series={[
+              { name: t.nav, kind: 'area', points: line('nav') },
+              { name: t.benchmark, dashed: true, points: line('benchmark') },
+            ]}
+          />
+        ) : (
+          <Empty>{t.noNav}</Empty>
+        )}
+      </Panel>
+      <Stack>
+        <Panel title={t.facts} actions={invest}>
+          <Facts
+            items={[
+              [t.assets, <Money key="assets" value={fund.nav * fund.units} currency={currency} />],
+              [t.units, format.lots(fund.units)],
+              [t.change, first && `${format.percent(100 * (fund.nav / first.nav - 1))}`],
+              [t.fee, percent(fund.fee)],
+              [t.dealingFee, percent(fund.dealing_fee)],
+              [t.tracking, percent(fund.tracking_difference)],
+            ]}
+          />
+        </Panel>
+        <Listing
+          title="futures"
+          empty="noFutures"
+          answer={{ value: Object.entries(fund.positions) }}
+          rowKey={([name]) => name}
+          columns={{ contract: ([name]) => name, lots: ([, lots]) => format.signedLots(lots) }}
+        />
+      </Stack>
+    </Columns>
+  );
+}

@@ -1,0 +1,156 @@
+import { useState } from 'react';
+import { Ask, Body, Columns, Money, Note, Panel, usePolled } from '../../kit';
+import { useRoute } from '../useRoute';
+import css from './finance.module.css';
+import type { Loan } from './loan';
+import { byId, Listing, State } from './parts';
+import { Holdings, UnitMarket } from './Units';
+import { shareOf, useFinance, useMe } from './useFinance';
+import { waterfallOf, type PoolReport } from './waterfall';
+
+const CLASS_COLOURS = ['--accent', '--orange', '--green', '--red', '--blue'];
+
+interface Pool {
+  id: number;
+  loan_ids: number[];
+  ended: boolean;
+  terms: { tranches: { rate: number }[] };
+  report: PoolReport;
+}
+
+const colourOf = (rank: number) => `var(${rank < 0 ? '--muted' : CLASS_COLOURS[rank % CLASS_COLOURS.length]})`;
+
+/** The pools, one of them with its waterfall, and the account's units. */
+export function Pools() {
+  const { t, money } = useFinance();
+  const pools = usePolled<Pool[]>('private/finance.get_pools');
+  const [, chosen] = useRoute();
+  const shown = pools.value?.find(({ id }) => String(id) === chosen) ?? pools.value?.[0];
+  const symbols = pools.value?.flatMap(({ report }) => report.classes.map(({ symbol }) => symbol)) ?? [];
+  return (
+    <>
+      <Listing
+        title="allPools"
+        empty="noPools"
+        answer={pools}
+        rowKey={byId}
+        actions={<CreatePool />}
+        columns={{
+          pool: ({ id }) => <a href={`#finance/pools/${id}`}>{`${t.pool} ${id}`}</a>,
+          state: ({ ended, report }) => <State of={ended ? 'ended' : report.regime} />,
+          loans: (pool) => pool.loan_ids.length,
+          month: ({ report }) => report.month,
+          performing: ({ report }) => money(report.performing),
+          arrears: ({ report }) => money(report.arrears),
+          losses: ({ report }) => money(report.losses),
+        }}
+      />
+      {shown && <PoolPanels key={shown.id} pool={shown} />}
+      {shown && <Holdings symbols={symbols} />}
+      {shown && <UnitMarket symbols={symbols} />}
+    </>
+  );
+}
+
+function PoolPanels({ pool }: { pool: Pool }) {
+  const { t, money, percent } = useFinance();
+  const reports = usePolled<PoolReport[]>('private/finance.get_pool_reports', { id: pool.id }).value ?? [];
+  const [month, setMonth] = useState<number>();
+  const report = reports.find((each) => each.month === month) ?? pool.report;
+  const months = (
+    <select aria-label={t.month} value={report.month} onChange={({ target }) => setMonth(Number(target.value))}>
+      {reports.map((each) => (
+        <option key={each.month} value={each.month}>{`${t.month} ${each.month}`}</option>
+      ))}
+    </select>
+  );
+  return (
+    <Columns aside="end">
+      <Panel title={`${t.pool} ${pool.id}: ${t.waterfall}`} actions={reports.length > 1 && months}>
+        <Body>
+          <Waterfall report={report} />
+          <Note>{report.collected > 0 ? t.waterfallNote : t.noCollections}</Note>
+        </Body>
+      </Panel>
+      <Panel title={t.classes}>
+        <Body>
+          <ol className={css.classes}>
+            {report.classes.map(({ symbol, balance, expected_loss }, rank) => (
+              <li key={symbol} style={{ flexGrow: balance, color: colourOf(rank) }}>
+                <b>
+                  {symbol} <span>{money(balance)}</span>
+                </b>
+                <span>{`${t.coupon} ${percent(pool.terms.tranches[rank]?.rate ?? 0)}, ${t.expectedLoss} ${percent(expected_loss)}`}</span>
+              </li>
+            ))}
+          </ol>
+          <Note>{t.lossNote}</Note>
+        </Body>
+      </Panel>
+    </Columns>
+  );
+}
+
+/** Each payment as a bar that begins where the one above it ended. */
+function Waterfall({ report }: { report: PoolReport }) {
+  const { t } = useFinance();
+  const share = (amount: number) => `${(100 * amount) / (report.collected || 1)}%`;
+  const rows = [
+    { text: t.collected, amount: report.collected, left: 0, rank: -1 },
+    ...waterfallOf(report).map(({ kind, symbol, amount, left }) => ({
+      text: symbol ? `${symbol} ${t[kind]}` : t[kind],
+      rank: report.classes.findIndex((each) => each.symbol === symbol),
+      amount,
+      left,
+    })),
+  ];
+  return (
+    <ol className={css.waterfall} aria-label={t.waterfall}>
+      {rows.map(({ text, amount, left, rank }) => (
+        <li key={text}>
+          <span>{text}</span>
+          <div aria-hidden>
+            <i style={{ left: share(left), width: share(amount), background: colourOf(rank) }} />
+          </div>
+          <Money value={amount} />
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+function CreatePool() {
+  const { t, money, send } = useFinance();
+  const me = useMe();
+  const loans = (usePolled<Loan[]>('private/finance.get_loans').value ?? []).filter(
+    (loan) => loan.lender === me && loan.state === 'active' && !loan.pool_id && loan.undrawn === 0,
+  );
+  const create = (typed: Record<string, string>) => {
+    const senior = shareOf(typed.senior!);
+    const tranches = [
+      { share: senior, rate: shareOf(typed.rate!) },
+      { share: Number((1 - senior).toFixed(6)), rate: 0 },
+    ];
+    return send('create_pool', { loan_ids: loans.map(byId).filter((id) => typed[id]), terms: { tranches } });
+  };
+  return (
+    <Ask<string>
+      small
+      label={t.securitise}
+      description={t.aboutPool}
+      disabled={loans.length === 0}
+      fields={[
+        ...loans.map(({ id, loan }) => ({
+          name: String(id),
+          label: `${t.loan} ${id}: ${money(loan.outstanding)}`,
+          type: 'checkbox',
+          defaultChecked: true,
+          required: false,
+        })),
+        { name: 'senior', label: t.senior, number: 'decimal', defaultValue: 80 },
+        { name: 'rate', label: t.rate, number: 'decimal', defaultValue: 6 },
+      ]}
+      onSubmit={create}
+    />
+  );
+}

@@ -1,0 +1,112 @@
+import { Columns, usePolled } from '../../kit';
+import { byId, Listing } from './parts';
+import { field, useFinance, useMe } from './useFinance';
+
+const PRICE_DECIMALS = 4;
+
+interface Holding {
+  symbol: string;
+  units: number;
+  redeeming: number;
+  investing: number;
+  owed: number;
+}
+
+interface Order {
+  id: number;
+  symbol: string;
+  seller?: number;
+  buyer?: number;
+  units: number;
+  price: number;
+}
+
+/** A private list's rows for these symbols. */
+function useRowsOf<Row extends { symbol: string }>(method: string, symbols: string[]) {
+  const { value, error } = usePolled<Row[]>(`private/finance.${method}`);
+  return { value: value?.filter(({ symbol }) => symbols.includes(symbol)), error };
+}
+
+/** The account's units of these funds, or without `navOf` of these classes of pools. */
+export function Holdings({ symbols, navOf }: { symbols: string[]; navOf?: (symbol: string) => number | undefined }) {
+  const { t, format, money, ask, send } = useFinance();
+  const actions = ({ symbol, units: held, redeeming }: Holding) => {
+    const units = field.whole(held - redeeming);
+    const redeem = (typed: { units: string }) => send('redeem_units', { symbol, units: Number(typed.units) });
+    const offer = (typed: { units: string; price: string }) =>
+      send('offer_units', { symbol, units: Number(typed.units), price: Number(typed.price) });
+    return (
+      held > redeeming && (
+        <>
+          {navOf && ask('redeem', { units }, redeem, { description: t.dealing })}
+          {ask('sell', { units, price: field.decimal() }, offer)}
+        </>
+      )
+    );
+  };
+  return (
+    <Listing<Holding>
+      title="holdings"
+      empty={navOf ? 'noUnits' : 'noClasses'}
+      answer={useRowsOf('get_holdings', symbols)}
+      rowKey={(row) => row.symbol}
+      rowActions={actions}
+      columns={{
+        symbol: (row) => row.symbol,
+        units: (row) => format.lots(row.units),
+        ...(navOf && {
+          worth: (row) => money(row.units * (navOf(row.symbol) ?? 0)),
+          redeeming: (row) => format.lots(row.redeeming),
+          investing: (row) => money(row.investing),
+        }),
+        owed: (row) => money(row.owed),
+      }}
+    />
+  );
+}
+
+/** Everybody's offers and bids for these units. */
+export function UnitMarket({ symbols }: { symbols: string[] }) {
+  const { format, ask, send } = useFinance();
+  const me = useMe();
+  const columns = {
+    symbol: (row: Order) => row.symbol,
+    units: (row: Order) => format.lots(row.units),
+    price: (row: Order) => format.decimal(row.price, PRICE_DECIMALS),
+  };
+  const bid = ask('placeBid', { symbol: field.choice(symbols), units: field.whole(), price: field.decimal() }, (typed) => {
+    const [units, price] = [Number(typed.units), Number(typed.price)];
+    return send('bid_units', { symbol: typed.symbol, units, price }, units * price);
+  });
+  return (
+    <Columns>
+      <Listing<Order>
+        title="offers"
+        empty="noOffers"
+        answer={useRowsOf('get_offers', symbols)}
+        rowKey={byId}
+        columns={columns}
+        rowActions={({ id, seller, units: left, price }) =>
+          seller === me
+            ? ask('cancel', {}, () => send('cancel_offer', { id }))
+            : ask('buy', { units: field.whole(left) }, ({ units }) =>
+                send('buy_units', { id, units: Number(units) }, Number(units) * price),
+              )
+        }
+      />
+      <Listing<Order>
+        title="bids"
+        empty="noBids"
+        answer={useRowsOf('get_bids', symbols)}
+        rowKey={byId}
+        columns={columns}
+        actions={bid}
+        rowActions={({ id, buyer, units: left }) =>
+          buyer === me
+            ? ask('cancel', {}, () => send('cancel_bid', { id }))
+            : ask('sellToBid', { units: field.whole(left) }, ({ units }) => send('sell_units', { id, units: Number(units) }))
+        }
+      />
+    </Columns>
+  );
+}

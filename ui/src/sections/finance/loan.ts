@@ -1,0 +1,32 @@
+import type { Word } from './texts';
+
+export interface Loan {
+  id: number;
+  state: Word;
+  borrower: number;
+  lender?: number;
+  pool_id?: number;
+  next_due_s?: number;
+  gpus: number;
+  grades: string[];
+  simulated: boolean;
+  collateral_value?: number;
+  undrawn: number;
+  instalment: number;
+  reserve: number;
+  terms: {
+    model: string;
+    commitment: number;
+    rate: number;
+    months: number;
+    hedge_line: number;
+    running_cost: number;
+    life_months: number;
+    draw_days: number;
+    grace_days: number;
+  };
+  loan: { outstanding: number; arrears: number };
+  line: { outstanding: number; arrears: number };
+  covenants: { covenant: { ratio: 'dscr' | 'ltv' | 'hedge'; limit: number }; state: Word; value?: number; cure_by_s?: number }[];
+  auction?: { min_bid: number };
+}
