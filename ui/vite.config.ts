@@ -10,7 +10,7 @@ const exchangeUrl = process.env.CALX_URL ?? 'http://127.0.0.1:8090';
 const sdk = fileURLToPath(new URL('../sdk/typescript/src/', import.meta.url));
 const resolve = { alias: { 'calx-exchange': `${sdk}index.ts` } };
 
-const output = { target: 'es2022', assetsInlineLimit: 0, chunkSizeWarningLimit: 300 };
+const output = { target: 'es2022', assetsInlineLimit: 0, chunkSizeWarningLimit: 500 };
 
 /** A participant's page is a build of its own in `NAME/`: another process serves it, and the exchange's page keeps its chunks. */
 const participantPage = (name: string): Plugin => ({

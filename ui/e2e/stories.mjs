@@ -5,14 +5,9 @@
  *   node e2e/stories.mjs LINK KEYFILE SHOTDIR [STORY...]     the link and the key file that the demo prints; all stories unless named
  */
 import { join } from 'node:path';
-import { AxeBuilder } from '@axe-core/playwright';
 import { openBrowser } from './browser.mjs';
+import { lookAtEachWidth } from './look.mjs';
 
-const WINDOWS = [
-  { width: 390, height: 844 },
-  { width: 1024, height: 768 },
-  { width: 1440, height: 900 },
-];
 const CHARTS = ['contract', 'index', 'months', 'options'];
 
 const [link, keyFile, shotDir, ...named] = process.argv.slice(2);
@@ -34,20 +29,7 @@ const showChart = (name) =>
   page.locator('[data-panel=chart] [role=radiogroup]').last().locator('label').nth(CHARTS.indexOf(name)).click();
 
 async function look(stop) {
-  for (const size of WINDOWS.flatMap((one) => [one, one])) {
-    await page.setViewportSize(size);
-    // Also behind a dialog.
-    await page.getByTestId('theme').dispatchEvent('click');
-    await page.waitForFunction(() => document.getAnimations().length === 0);
-    const style = await page.locator('html').evaluate(({ lang, dataset }) => `${lang.slice(0, 2)}-${dataset.theme}`);
-    const name = `${stop}-${size.width}-${style}`;
-    await page.evaluate(() => scrollTo(0, 0));
-    await page.screenshot({ path: join(shotDir, `${name}.png`), fullPage: true });
-    if (await page.evaluate(() => document.documentElement.scrollWidth > innerWidth)) faults.push(`${name}: too wide`);
-    const axe = new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ['violations'] });
-    for (const { id, nodes } of (await axe.analyze()).violations)
-      faults.push(`${name}: ${id} ${nodes[0].html} ${nodes[0].any[0]?.message ?? ''}`);
-  }
+  faults.push(...(await lookAtEachWidth(page, stop, shotDir)));
   console.log(`seen  ${stop}`);
 }
 

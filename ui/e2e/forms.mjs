@@ -1,0 +1,42 @@
+/**
+ * Fills in the page's forms on the venue of a PageStage, which PageFormsTest opens. Each story brings its own customers.
+ *
+ *   node e2e/forms.mjs STAGE [--matrix] [--shots FOLDER] [STORY...]
+ *
+ * With --matrix, each screen is checked in both languages and themes at three widths.
+ */
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { openBrowser } from './browser.mjs';
+import * as access from './forms/access.mjs';
+import * as compute from './forms/compute.mjs';
+import * as finance from './forms/finance.mjs';
+import * as staff from './forms/staff.mjs';
+import { openStage } from './forms/stage.mjs';
+import * as trading from './forms/trading.mjs';
+import { createUser } from './forms/user.mjs';
+
+// Finance moves the clock, so it comes last.
+const STORIES = { ...access, ...compute, ...trading, ...staff, ...finance };
+const { values: options, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { matrix: { type: 'boolean' }, shots: { type: 'string' } },
+});
+const [stageUrl, ...named] = positionals;
+
+const stage = await openStage(stageUrl);
+const context = await openBrowser({ door: '' });
+const user = createUser(await context.newPage(), stage.url, options);
+for (const name of named.length > 0 ? named : Object.keys(STORIES)) {
+  try {
+    await STORIES[name](user, stage);
+    console.log(`played ${name}`);
+  } catch (error) {
+    const alerts = await user.page.getByRole('alert').allInnerTexts();
+    user.faults.push(`${name} at ${user.page.url()}: ${error.stack}\n${alerts.join('\n')}`);
+    if (options.shots) await user.page.screenshot({ path: join(options.shots, `failed-${name}.png`), fullPage: true });
+  }
+}
+await context.close();
+user.faults.forEach((fault) => console.error(`FAIL  ${fault}`));
+process.exit(user.faults.length === 0 ? 0 : 1);
