@@ -32,7 +32,8 @@ export function useAction() {
     if (!(error instanceof RpcError)) return error.message;
     if (error.code === TIMED_OUT || error.message === 'timed_out') return texts.timedOut;
     const known = errorText(error);
-    return known === error.message ? error.detail || known : known;
+    // The page's words for a bad parameter would hide which one it is, and why.
+    return known === error.message || error.message === 'invalid_params' ? error.detail || known : known;
   };
   return { run, busy, fault: failure && <Failure text={text(failure)} /> };
 }

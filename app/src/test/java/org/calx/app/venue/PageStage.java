@@ -73,7 +73,7 @@ final class PageStage implements AutoCloseable {
         Files.writeString(home.resolve("venue.conf"), config, StandardOpenOption.APPEND);
         venue = InProcessVenue.open(home);
         venue.operate("fixing", "--product", "H100", "--price", "2.50");
-        rpc = new HttpRpc(venue.url(), "", "");
+        rpc = new HttpRpc(venue.url());
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext(path, this::serve);
         server.start();
