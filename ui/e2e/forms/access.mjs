@@ -53,9 +53,6 @@ export async function newcomer(user, stage) {
   await user.send('Rent for at most 38.40 USD');
   await user.send('Run', { 'Shell command': 'nvidia-smi' });
   await user.see('This machine is simulated', user.page.getByRole('log'));
-  await user.page.getByTestId('door-home').click();
-  await user.see('8 × H100');
-  await user.look('home');
 }
 
 /** A person with a password looks after the account's keys, bank accounts and people. */

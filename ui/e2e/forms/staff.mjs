@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { eventually, unique } from './stage.mjs';
+import { unique } from './stage.mjs';
 
 const FUTURE = 'H100-30APR27';
 
@@ -84,6 +84,6 @@ export async function operator(user, stage) {
 
   await user.page.getByTestId('door-risk').click();
   await user.look('risk');
-  await eventually(() => user.page.getByTestId('page-fund').click());
+  await user.page.getByTestId('page-fund').click();
   await user.see('Default fund contribution');
 }
