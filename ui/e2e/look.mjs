@@ -14,14 +14,21 @@ export async function faultsOf(page) {
   await page.waitForFunction(() => document.getAnimations().length === 0);
   // Injecting axe takes longer than running it, so that is done once for each load of the page.
   const { violations } = (await page.evaluate(() => 'axe' in window))
-    ? await page.evaluate(() => window.axe.run({ resultTypes: ['violations'] }).then(({ violations }) => ({ violations })))
-    : await new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ['violations'] }).analyze();
+    ? await page.evaluate(() =>
+        window.axe.run({ resultTypes: ['violations'] }).then(({ violations }) => ({ violations })),
+      )
+    : await new AxeBuilder({ page })
+        .setLegacyMode()
+        .options({ resultTypes: ['violations'] })
+        .analyze();
   const [overflowPx, navigationPx] = await page.evaluate(() => [
     document.documentElement.scrollWidth - innerWidth,
     document.querySelector('header nav')?.offsetHeight ?? 0,
   ]);
   return [
-    ...violations.map(({ id, impact, nodes: [node] }) => `${id} (${impact}) ${node.html} ${node.any[0]?.message ?? ''}`),
+    ...violations.map(
+      ({ id, impact, nodes: [node] }) => `${id} (${impact}) ${node.html} ${node.any[0]?.message ?? ''}`,
+    ),
     ...(overflowPx > 0 ? ['too wide'] : []),
     ...(navigationPx > MAX_NAVIGATION_PX ? ['the navigation wraps'] : []),
   ];

@@ -43,7 +43,9 @@ export async function newcomer(user, stage) {
   } finally {
     provider.close();
   }
-  const { account_id: id } = (await stage.call(await stage.keyOf(0, 'operator'), 'private/identity.get_customers', { query: name }))[0];
+  const { account_id: id } = (
+    await stage.call(await stage.keyOf(0, 'operator'), 'private/identity.get_customers', { query: name })
+  )[0];
   await stage.operate(`deposit --account ${id} --amount 5000`);
   await user.see('Your account has money');
   await user.look('account');
@@ -60,7 +62,10 @@ export async function admin(user, stage) {
   const email = await signUp(user, stage, unique('firm'));
   await user.look('invitation');
   const code = authenticator(await user.page.locator('code').innerText());
-  await user.send('Accept the invitation', { 'New password, at least 12 characters': PASSWORD, 'Six-digit code': await code() });
+  await user.send('Accept the invitation', {
+    'New password, at least 12 characters': PASSWORD,
+    'Six-digit code': await code(),
+  });
 
   const colleague = `${unique('colleague')}@example.com`;
   await user.ask('Invite', { 'E-mail address': colleague, Role: /viewer/ });
@@ -70,7 +75,11 @@ export async function admin(user, stage) {
   await user.see('5,000.00');
 
   await choose(user, 'API keys');
-  await user.ask('Create key', { Scopes: /Read and trade/, 'Lifetime in days (optional)': 30 }, { screen: 'key-dialog' });
+  await user.ask(
+    'Create key',
+    { Scopes: /Read and trade/, 'Lifetime in days (optional)': 30 },
+    { screen: 'key-dialog' },
+  );
   await user.see('Copy this now');
   const first = await user.page.locator('code').first().innerText();
   await user.ask('Rotate');
@@ -80,7 +89,10 @@ export async function admin(user, stage) {
   await user.see('There is no key');
 
   await choose(user, 'Bank accounts');
-  await user.ask('Register a bank account', { 'IBAN or account details': 'DE02120300000000202051', 'Six-digit code': await code() });
+  await user.ask('Register a bank account', {
+    'IBAN or account details': 'DE02120300000000202051',
+    'Six-digit code': await code(),
+  });
   await user.see('DE02120300000000202051');
   await user.look('banks');
   await user.ask('Remove');

@@ -10,7 +10,10 @@ export async function lease(user, stage) {
   await user.send('Create join command', { 'Cluster name': name, Region: 'us', 'Price each, per hour (USD)': '2,10' });
   const command = await user.page.locator('code', { hasText: 'provider join' }).innerText();
   await user.look('join');
-  await stage.ask('join', ...['token', 'name', 'price'].map((option) => new RegExp(`--${option} (\\S+)`).exec(command)[1]));
+  await stage.ask(
+    'join',
+    ...['token', 'name', 'price'].map((option) => new RegExp(`--${option} (\\S+)`).exec(command)[1]),
+  );
   await user.see('joined');
   await user.ask('Set H100 price', { Standard: '2.00', 'Spot (optional)': '1.00' });
   await user.ask('Set bond', { 'Bond (USD)': '10k' });

@@ -28,7 +28,13 @@ export async function credit(user, stage) {
   await user.ask('Sell rent', { 'Face value': 1000 }, { reviewed: true });
   await user.see('offered');
   await user.go('finance/swaps');
-  const swap = { 'First day': '2027-02-01', 'Last day': '2027-02-07', 'Fixed price': '2.40', 'Min GPU-hours': 500, 'Max GPU-hours': 600 };
+  const swap = {
+    'First day': '2027-02-01',
+    'Last day': '2027-02-07',
+    'Fixed price': '2.40',
+    'Min GPU-hours': 500,
+    'Max GPU-hours': 600,
+  };
   await user.ask('Fix my cost', swap, { reviewed: true });
   await user.ask('Withdraw');
   await user.ask('Fix my revenue', swap, { reviewed: true });

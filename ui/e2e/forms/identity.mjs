@@ -15,7 +15,9 @@ export function authenticator(secret) {
   return async () => {
     step = Math.max(step + 1, Math.floor(Date.now() / STEP_MS));
     await new Promise((resolve) => setTimeout(resolve, Math.max(0, (step - 1) * STEP_MS - Date.now())));
-    const hash = createHmac('sha1', key).update(Buffer.from(step.toString(16).padStart(16, '0'), 'hex')).digest();
+    const hash = createHmac('sha1', key)
+      .update(Buffer.from(step.toString(16).padStart(16, '0'), 'hex'))
+      .digest();
     return String((hash.readUInt32BE(hash.at(-1) & 0xf) & 0x7fffffff) % 1_000_000).padStart(6, '0');
   };
 }
@@ -29,10 +31,19 @@ export async function startProvider(port, subject) {
   const encode = (value) => Buffer.from(JSON.stringify(value)).toString('base64url');
   const tokens = (form) => {
     const asked = requests.get(form.get('code'));
-    const challenge = createHash('sha256').update(form.get('code_verifier') ?? '').digest('base64url');
+    const challenge = createHash('sha256')
+      .update(form.get('code_verifier') ?? '')
+      .digest('base64url');
     if (asked?.get('code_challenge') !== challenge) return null;
     const iat = Math.floor(Date.now() / 1000);
-    const claims = { iss: issuer, sub: subject, aud: asked.get('client_id'), nonce: asked.get('nonce'), iat, exp: iat + TOKEN_LIFE_S };
+    const claims = {
+      iss: issuer,
+      sub: subject,
+      aud: asked.get('client_id'),
+      nonce: asked.get('nonce'),
+      iat,
+      exp: iat + TOKEN_LIFE_S,
+    };
     const signed = `${encode({ alg: 'RS256', kid })}.${encode(claims)}`;
     const signature = sign('sha256', Buffer.from(signed), privateKey).toString('base64url');
     return { token_type: 'Bearer', access_token: randomUUID(), id_token: `${signed}.${signature}` };

@@ -36,7 +36,10 @@ export async function openStage(stageUrl) {
     eventually(async () => {
       const answer = await fetch(`${url}/api/v2/${method}`, {
         method: 'POST',
-        headers: { authorization: `Basic ${btoa(`${key.client_id}:${key.client_secret}`)}`, 'content-type': 'application/json' },
+        headers: {
+          authorization: `Basic ${btoa(`${key.client_id}:${key.client_secret}`)}`,
+          'content-type': 'application/json',
+        },
         body: JSON.stringify({ jsonrpc: '2.0', id: 1, method, params }),
       });
       const { result, error } = await answer.json();

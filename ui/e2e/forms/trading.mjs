@@ -12,7 +12,17 @@ export async function broker(user, stage) {
   const { client_id, client_secret } = await stage.customer('broker');
   await writeFile(`${folder}.json`, JSON.stringify({ client_id, client_secret }), { mode: 0o600 });
   const ports = ['--http', stage.brokerPort, '--fix', stage.brokerPort + 1];
-  await stage.ask('calx', 'broker', 'init', folder, '--venue', `alpha=${stage.url}`, '--key', `${folder}.json`, ...ports);
+  await stage.ask(
+    'calx',
+    'broker',
+    'init',
+    folder,
+    '--venue',
+    `alpha=${stage.url}`,
+    '--key',
+    `${folder}.json`,
+    ...ports,
+  );
   await stage.ask('start', 'broker', 'run', folder);
   await eventually(() => fetch(url));
   const said = await stage.ask('calx', 'broker', 'client', 'ann', '--deposit', 20_000, '--dir', folder);
@@ -45,9 +55,21 @@ export async function markets(user, stage) {
   await user.look('supply');
 
   const period = ['--first-day', '2027-02-01', '--last-day', '2027-02-26'];
-  await stage.ask('calx', 'contract', 'list', 'call-spread', '--index', 'H100', ...period, '--dir', `${stage.folder}/venue`);
+  await stage.ask(
+    'calx',
+    'contract',
+    'list',
+    'call-spread',
+    '--index',
+    'H100',
+    ...period,
+    '--dir',
+    `${stage.folder}/venue`,
+  );
   const seller = await stage.customer('writer');
-  const name = await eventually(async () => (await stage.call(seller, 'public/contracts.get_payoffs'))[0].instrument_name);
+  const name = await eventually(
+    async () => (await stage.call(seller, 'public/contracts.get_payoffs'))[0].instrument_name,
+  );
   await stage.call(seller, 'private/sell', { instrument_name: name, amount: 2, price: 60 });
   await user.arrive(await stage.customer('holder'), 'payoffs');
   await user.send('Buy at 60.00', { Lots: 2 });

@@ -58,7 +58,9 @@ export function createUser(page, url, { matrix, shots }) {
       await dialog.locator('[type=submit]').press('Enter');
       if (reviewed) await button('Confirm', dialog).click();
       const outcome = await page.waitForFunction(() =>
-        document.querySelector('[role=dialog]') ? document.querySelector('[role=dialog] [role=alert]')?.textContent : true,
+        document.querySelector('[role=dialog]')
+          ? document.querySelector('[role=dialog] [role=alert]')?.textContent
+          : true,
       );
       if ((await outcome.jsonValue()) !== true) throw new Error(`${name}: ${await outcome.jsonValue()}`);
     },
@@ -72,7 +74,9 @@ export function createUser(page, url, { matrix, shots }) {
     /** Checks the open screen, once it has loaded. */
     async look(screen) {
       if (!matrix && !shots) return;
-      await page.waitForFunction(() => document.querySelector('main:not([aria-busy])')?.textContent.includes('Loading…') === false);
+      await page.waitForFunction(
+        () => document.querySelector('main:not([aria-busy])')?.textContent.includes('Loading…') === false,
+      );
       if (shots) await page.screenshot({ path: join(shots, `${screen}.png`), fullPage: true });
       for (const language of matrix ? ['zh', 'en'] : []) {
         await speak(language);
