@@ -1,0 +1,95 @@
+// Generated from calx-binary.xml by CodecTest.
+package org.calx.sdk.binary;
+
+/** A trade, after the updates that it caused. */
+public final class Trade extends Message<Trade> {
+    public static final int TEMPLATE_ID = 47;
+    public static final int BLOCK_LENGTH = 53;
+    public static final int SEQUENCE_AT = 0;
+    public static final int PREVIOUS_SEQUENCE_AT = 8;
+    public static final int TIMESTAMP_NS_AT = 16;
+    public static final int INSTRUMENT_ID_AT = 24;
+    public static final int TRADE_ID_AT = 28;
+    public static final int PRICE_TICKS_AT = 36;
+    public static final int QUANTITY_LOTS_AT = 44;
+    public static final int AGGRESSOR_SIDE_AT = 52;
+
+    public Trade() {
+        super(TEMPLATE_ID, BLOCK_LENGTH);
+    }
+
+    /** Position in the feed. It rises with gaps, and is the same at every gateway. 0 in a snapshot. */
+    public long sequence() {
+        return getLong(SEQUENCE_AT);
+    }
+
+    public Trade sequence(long value) {
+        putLong(SEQUENCE_AT, value);
+        return this;
+    }
+
+    /** That of the preceding message in the whole feed. */
+    public long previousSequence() {
+        return getLong(PREVIOUS_SEQUENCE_AT);
+    }
+
+    public Trade previousSequence(long value) {
+        putLong(PREVIOUS_SEQUENCE_AT, value);
+        return this;
+    }
+
+    /** Log time, in nanoseconds since 1970. */
+    public long timestampNs() {
+        return getLong(TIMESTAMP_NS_AT);
+    }
+
+    public Trade timestampNs(long value) {
+        putLong(TIMESTAMP_NS_AT, value);
+        return this;
+    }
+
+    public int instrumentId() {
+        return getInt(INSTRUMENT_ID_AT);
+    }
+
+    public Trade instrumentId(int value) {
+        putInt(INSTRUMENT_ID_AT, value);
+        return this;
+    }
+
+    public long tradeId() {
+        return getLong(TRADE_ID_AT);
+    }
+
+    public Trade tradeId(long value) {
+        putLong(TRADE_ID_AT, value);
+        return this;
+    }
+
+    public long priceTicks() {
+        return getLong(PRICE_TICKS_AT);
+    }
+
+    public Trade priceTicks(long value) {
+        putLong(PRICE_TICKS_AT, value);
+        return this;
+    }
+
+    public long quantityLots() {
+        return getLong(QUANTITY_LOTS_AT);
+    }
+
+    public Trade quantityLots(long value) {
+        putLong(QUANTITY_LOTS_AT, value);
+        return this;
+    }
+
+    public Side aggressorSide() {
+        return Side.of(getByte(AGGRESSOR_SIDE_AT));
+    }
+
+    public Trade aggressorSide(Side value) {
+        putByte(AGGRESSOR_SIDE_AT, value.ordinal());
+        return this;
+    }
+}
