@@ -1,5 +1,6 @@
 package org.calx.gateway;
 
+import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -11,6 +12,11 @@ import org.calx.view.Changes;
 public interface GatewayExtension extends AutoCloseable {
     /** Adds nothing. */
     GatewayExtension NONE = new GatewayExtension() {};
+
+    /** Several as one. */
+    static GatewayExtension all(List<? extends GatewayExtension> extensions) {
+        return new Extensions(extensions.toArray(GatewayExtension[]::new));
+    }
 
     /**
      * Called once, before the first event is read.

@@ -1,5 +1,10 @@
 package org.calx.api.client;
 
+import org.calx.api.wire.CommandEncoder;
+import org.calx.api.codec.MessageHeaderEncoder;
+import org.calx.api.codec.EnterOrderEncoder;
+import org.calx.api.codec.CommandEnvelopeEncoder;
+import java.util.Objects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -14,9 +19,16 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class CommandWindow {
     private static final int MASK = ExchangeClient.MAX_UNANSWERED - 1;
     private static final int MOST_DOUBLINGS = 4;
+    private static final int ENVELOPE_AT = MessageHeaderEncoder.ENCODED_LENGTH;
+
+    /** Enough for any order, so that only mass quotes make a place grow. */
+    private static final int REUSABLE_BYTES = ENVELOPE_AT + EnterOrderEncoder.BLOCK_LENGTH;
 
     private final Unanswered[] commands = new Unanswered[ExchangeClient.MAX_UNANSWERED];
+    private final Unanswered[] reusable = new Unanswered[ExchangeClient.MAX_UNANSWERED];
     private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
+    private final CommandEnvelopeEncoder envelope = new CommandEnvelopeEncoder();
+    private final CommandEncoder encoder = new CommandEncoder(0, 0);
     private final long resendAfterNs;
 
     private long oldest = 1;
@@ -40,10 +52,37 @@ final class CommandWindow {
     CompletableFuture<CommandOutcome> add(DirectBuffer buffer, int length) {
         byte[] bytes = new byte[length];
         buffer.getBytes(0, bytes);
-        Unanswered command = new Unanswered(bytes);
+        Unanswered command = new Unanswered(bytes, new CompletableFuture<>());
         commands[(int) next & MASK] = command;
         next++;
         return command.future;
+    }
+
+    /** Holds a batch under the next numbers, without futures and in memory that is used again. */
+    void add(CommandBatch batch, int senderId, int epoch) {
+        if (next - oldest + batch.size() > ExchangeClient.MAX_UNANSWERED) {
+            throw new IllegalStateException("too many commands are without an answer");
+        }
+        for (int i = 0; i < batch.size(); i++) {
+            int slot = (int) next & MASK;
+            int length = batch.starts[i + 1] - batch.starts[i];
+            if (reusable[slot] == null || reusable[slot].bytes.length < length) {
+                reusable[slot] = new Unanswered(new byte[Math.max(length, REUSABLE_BYTES)], null);
+            }
+            Unanswered command = reusable[slot];
+            batch.bytes.getBytes(batch.starts[i], command.bytes, 0, length);
+            view.wrap(command.bytes);
+            envelope.wrap(view, ENVELOPE_AT).senderId(senderId).epoch(epoch).sequence(next);
+            command.length = length;
+            command.doublings = 0;
+            command.senderId = senderId;
+            command.noteEpoch = i == 0 ? batch.noteEpoch() : 0;
+            command.noteSequence = batch.noteSequence(next);
+            command.expires = batch.expires[i];
+            command.deadlineNs = batch.deadlineNs;
+            commands[slot] = command;
+            next++;
+        }
     }
 
     /** Offers what has not been offered yet, in order, until the log does not take more. */
@@ -61,6 +100,7 @@ final class CommandWindow {
         for (long sequence = oldest; sequence < next; sequence++) {
             Unanswered command = commands[(int) sequence & MASK];
             command.bytes = change.apply(command.bytes);
+            command.length = command.bytes.length;
         }
     }
 
@@ -105,6 +145,7 @@ final class CommandWindow {
         while (!isEmpty()) {
             dropped.add(remove(oldest));
         }
+        dropped.removeIf(Objects::isNull);
         oldest = sequence;
         next = sequence;
         nextToSend = sequence;
@@ -128,22 +169,59 @@ final class CommandWindow {
         if (command == null) {
             return true;
         }
+        if (command.noteEpoch != 0 && !offerNote(log, command)) {
+            return false;
+        }
+        if (command.expires && nowNs - command.deadlineNs > 0) {
+            expire(command);
+        }
         view.wrap(command.bytes);
-        if (!log.offer(view, 0, command.bytes.length)) {
+        if (!log.offer(view, 0, command.length)) {
             return false;
         }
         command.sentNs = nowNs;
         return true;
     }
 
+    private boolean offerNote(CommandLog log, Unanswered command) {
+        int length = encoder.queryOutcome(0, 0, 0);
+        envelope.wrap(encoder.buffer(), ENVELOPE_AT)
+                .senderId(command.senderId)
+                .epoch(command.noteEpoch)
+                .sequence(command.noteSequence);
+        return log.offer(encoder.buffer(), 0, length);
+    }
+
+    /** The number stays, so the exchange executes whichever of the two arrives first, and answers the other as a duplicate. */
+    private void expire(Unanswered command) {
+        command.length = encoder.cancelOrder(0, 0, 0);
+        encoder.buffer().putBytes(ENVELOPE_AT, command.bytes, ENVELOPE_AT, CommandEnvelopeEncoder.ENCODED_LENGTH);
+        encoder.buffer().getBytes(0, command.bytes, 0, command.length);
+        command.expires = false;
+    }
+
     private static final class Unanswered {
         byte[] bytes;
-        final CompletableFuture<CommandOutcome> future = new CompletableFuture<>();
+        int length;
+
+        /** Null for a command of a batch. */
+        final CompletableFuture<CommandOutcome> future;
+
         long sentNs;
         int doublings;
+        int senderId;
 
-        Unanswered(byte[] bytes) {
+        /** 0 unless a note goes before it. */
+        int noteEpoch;
+
+        long noteSequence;
+        boolean expires;
+        long deadlineNs;
+
+        Unanswered(byte[] bytes, CompletableFuture<CommandOutcome> future) {
             this.bytes = bytes;
+            this.future = future;
+            length = bytes.length;
         }
     }
 }

@@ -99,6 +99,15 @@ public interface ExchangeClient extends ExchangeCommands, AutoCloseable {
         throw new UnsupportedOperationException("this client sends no encoded commands");
     }
 
+    /**
+     * Sends a batch, which is copied. Its commands have no futures: their results are in the event stream, after its note.
+     *
+     * @throws IllegalStateException if there is no room for all of them, or the epoch is not known yet; nothing is sent then
+     */
+    default void sendBatch(CommandBatch batch) {
+        throw new UnsupportedOperationException("this client sends no batches");
+    }
+
     /** Takes the epoch and the sequence number that a command is about to be sent with. */
     @FunctionalInterface
     interface NumberRecorder {

@@ -6,7 +6,8 @@ import java.util.stream.Stream;
 /** The protocols by which orders come. An order's origin has its protocol in the top byte, and a hash of the key's id below. */
 public enum OrderOrigin {
     JSON_RPC,
-    FIX;
+    FIX,
+    BINARY;
 
     private static final int KEY_BITS = 56;
     private static final long KEY_MASK = (1L << KEY_BITS) - 1;

@@ -187,6 +187,17 @@ public final class SequencedClient extends CommandSender {
     }
 
     @Override
+    public void sendBatch(CommandBatch batch) {
+        synchronized (window) {
+            if (closed || search != null || signature != null) {
+                throw new IllegalStateException("a batch needs an open client that knows its epoch and does not sign");
+            }
+            window.add(batch, senderId, epoch);
+            window.sendNew(log, clock.nanoTime());
+        }
+    }
+
+    @Override
     public CompletableFuture<CommandOutcome> forward(SignedCommand command) {
         synchronized (window) {
             if (closed) {

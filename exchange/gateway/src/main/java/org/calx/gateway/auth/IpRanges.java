@@ -18,6 +18,9 @@ public final class IpRanges {
 
     private final List<Range> ranges;
 
+    /** A connection is checked for each request, and parsing its address would cost more than the request. */
+    private volatile String lastContained;
+
     private record Range(String text, int width, BigInteger address, int prefix) {
         boolean includes(Range other) {
             int hostBits = width - prefix;
@@ -76,11 +79,18 @@ public final class IpRanges {
 
     /** Whether a client's address is in one of the ranges; false if it is no address. An IPv6 zone is ignored. */
     public boolean contains(String address) {
+        if (address.equals(lastContained)) {
+            return true;
+        }
         int zone = address.indexOf('%');
-        return !isEmpty()
+        boolean isContained = !isEmpty()
                 && range(zone < 0 ? address : address.substring(0, zone))
                         .filter(this::includes)
                         .isPresent();
+        if (isContained) {
+            lastContained = address;
+        }
+        return isContained;
     }
 
     /** Whether each of the other's ranges lies within one of these. */

@@ -18,9 +18,12 @@ public final class ConnectionGuards {
 
     /** The session's number for new orders of an account, 0 for none. */
     public synchronized long number(int accountId) {
-        return guards.isEmpty()
-                ? 0
-                : current(accountId).map(guard -> guard.number).orElse(0L);
+        for (int i = guards.size() - 1; i >= 0; i--) {
+            if (guards.get(i).accountId == accountId) {
+                return guards.get(i).number;
+            }
+        }
+        return 0;
     }
 
     synchronized List<Guard> of(int accountId) {

@@ -27,6 +27,7 @@ public final class Dispatcher {
     private static final System.Logger LOG = System.getLogger(Dispatcher.class.getName());
 
     private static final String SIGN_IN = "public/auth";
+    private static final Params NO_PARAMS = new Params(Json.object());
     private static final String NEEDS_TLS =
             "this gateway accepts no keys or passwords, because it listens on a public address without TLS;"
                     + " its operator must set tls, or insecure-http behind a proxy";
@@ -274,10 +275,19 @@ public final class Dispatcher {
      * @throws RpcException what a call of that method would be rejected with
      */
     public void admit(Session session, String method) {
-        call(session, methods.find(method), new Params(Json.object()));
+        admit(session, methods.find(method), NO_PARAMS);
+    }
+
+    /** How long {@link #pause} would wait, for a caller that must not block. */
+    public long pauseMs(Session session) {
+        return rates.pauseMs(session.limitKey());
     }
 
     private Call call(Session session, Method method, Params params) {
+        return new Call(session, admit(session, method, params), params);
+    }
+
+    private Identity admit(Session session, Method method, Params params) {
         if (method.access().webSocketOnly() && session.connection() == null) {
             throw new RpcException(ErrorCode.WEBSOCKET_ONLY, method.name() + " needs a WebSocket");
         }
@@ -291,7 +301,7 @@ public final class Dispatcher {
         if (method.access() == Method.Access.OPERATOR_WEBSOCKET) {
             OperatorMethods.requireOperator(session, context);
         }
-        return new Call(session, identity(session, params, method.access()), params);
+        return identity(session, params, method.access());
     }
 
     /** Who signed a connection in keeps its rights until it ends; other tokens end with their time. */

@@ -13,6 +13,7 @@ public final class Session {
     private final ConnectionCount.Place place;
     private volatile Identity identity;
     private volatile String token = "";
+    private volatile String limitKey;
     private volatile SenderView operator;
 
     /**
@@ -28,6 +29,7 @@ public final class Session {
         this.address = address;
         this.connection = connection;
         this.place = place;
+        limitKey = limitKey(null);
     }
 
     /** Network address of the other end. */
@@ -58,6 +60,7 @@ public final class Session {
         }
         token = newIdentity == null ? "" : accessToken;
         identity = newIdentity;
+        limitKey = limitKey(newIdentity);
     }
 
     /** Who runs the venue and reads at this connection, null for nobody. */
@@ -87,7 +90,10 @@ public final class Session {
 
     /** Whose rate limits its requests count against. */
     public String limitKey() {
-        Identity who = identity;
+        return limitKey;
+    }
+
+    private String limitKey(Identity who) {
         return who == null ? "address " + address : "key " + who.keyId();
     }
 }

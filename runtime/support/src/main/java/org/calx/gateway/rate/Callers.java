@@ -27,6 +27,7 @@ public final class Callers<T> {
 
     /** What is remembered of a caller. */
     public synchronized T of(String caller) {
-        return known.computeIfAbsent(caller, unused -> fresh.get());
+        T remembered = known.get(caller);
+        return remembered != null ? remembered : known.computeIfAbsent(caller, unused -> fresh.get());
     }
 }

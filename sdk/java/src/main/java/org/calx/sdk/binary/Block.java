@@ -33,11 +33,11 @@ public abstract class Block {
         buffer.put(offset + at, (byte) value);
     }
 
-    final int getInt(int at) {
+    public final int getInt(int at) {
         return buffer.getInt(offset + at);
     }
 
-    final void putInt(int at, int value) {
+    public final void putInt(int at, int value) {
         buffer.putInt(offset + at, value);
     }
 

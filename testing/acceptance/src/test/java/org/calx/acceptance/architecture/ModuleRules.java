@@ -34,7 +34,7 @@ final class ModuleRules {
             entry("view", List.of("model", "margin", "api")),
             entry("support", List.of("model", "table", "api")),
             entry("service", List.of("model", "table", "api", "view", "support")),
-            entry("gateway", List.of("model", "margin", "api", "view", "support")),
+            entry("gateway", List.of("model", "margin", "api", "view", "support", "sdk")),
             entry("fix", List.of("model", "api", "view", "support", "gateway")),
             entry("index", List.of("model", "table", "api", "view", "support")),
             entry("identity", List.of("model", "api", "view", "service")),
