@@ -22,5 +22,6 @@
     <dependency><groupId>org.calx</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>operations</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>risk</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>uk.co.real-logic</groupId><artifactId>sbe-tool</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

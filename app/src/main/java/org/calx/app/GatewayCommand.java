@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.calx.api.client.AeronEndpoint;
 import org.calx.api.client.AeronExchangeClient;
 import org.calx.api.client.ExchangeClient;
@@ -28,6 +29,8 @@ import org.calx.gateway.auth.KeyStore;
 import org.calx.gateway.auth.MasterKey;
 import org.calx.gateway.guard.SessionCounts;
 import org.calx.gateway.internal.DemoControls;
+import org.calx.gateway.internal.binary.BinaryServer;
+import org.calx.gateway.internal.binary.BinarySettings;
 import org.calx.gateway.shape.VenueNotes;
 import org.calx.gateway.web.TlsFiles;
 import picocli.CommandLine.Command;
@@ -44,6 +47,7 @@ final class GatewayCommand implements Callable<Integer> {
 
     private Optional<TlsFiles> tls;
     private Optional<FixAcceptor> fix;
+    private Optional<BinaryServer> binary;
     private HistoryStart start;
     private long recordedSequence;
 
@@ -52,8 +56,11 @@ final class GatewayCommand implements Callable<Integer> {
         GatewaySettings settings = GatewaySettings.read(file);
         tls = GatewaySettings.tls(file);
         Duration drain = GatewaySettings.drain(file);
+        Optional<BinarySettings> binarySettings = BinarySettings.read(file);
         fix = FixSettings.read(file).map(FixAcceptor::open);
-        try (GatewayEnd end = new GatewayEnd(END_WITHIN.plus(drain));
+        binary = binarySettings.map(BinaryServer::open);
+        try (GatewayExtension _ = binary.map(GatewayExtension.class::cast).orElse(GatewayExtension.NONE);
+                GatewayEnd end = new GatewayEnd(END_WITHIN.plus(drain));
                 ClientDriver driver = ClientDriver.start(settings.idle());
                 ExchangeClient client = connect(driver.endpoint(settings.members(), settings.host()), settings);
                 Doors doors = new Doors(settings);
@@ -68,6 +75,7 @@ final class GatewayCommand implements Callable<Integer> {
             System.out.println("gateway " + settings.sender() + " listens on " + url(settings, gateway)
                     + ", ops http://" + settings.ops().host() + ":" + ops.port());
             fix.ifPresent(acceptor -> System.out.println("fix " + acceptor.address()));
+            binary.ifPresent(server -> System.out.println("binary " + server.address()));
             end.await(gateway);
             if (drain.isPositive()) {
                 gateway.drain(drain);
@@ -114,14 +122,20 @@ final class GatewayCommand implements Callable<Integer> {
                 .withServices(ServiceEndpoints.read(file))
                 .withExposure(GatewaySettings.exposure(file))
                 .withOthers(doors::ask);
-        config = config.withLimits(config.limits().withMaxConnections(settings.webSockets()));
+        config = config.withLimits(
+                GatewaySettings.limits(file, config.limits()).withMaxConnections(settings.webSockets()));
         config = tls.map(config::withTls).orElse(config);
         if (settings.terminal().isPresent()) {
             config = config.withTerminal(settings.terminal().get());
         }
         try {
             return GatewayServer.start(
-                    config, client, recordedSequence, fix.isPresent() ? fix.get() : GatewayExtension.NONE);
+                    config,
+                    client,
+                    recordedSequence,
+                    GatewayExtension.all(Stream.of(fix, binary)
+                            .<GatewayExtension>flatMap(Optional::stream)
+                            .toList()));
         } catch (RuntimeException e) {
             throw Ports.isTaken(e)
                     ? new UserError(ExitCode.CONFLICT, file + ": http: " + settings.http() + " is taken", e)
@@ -136,6 +150,8 @@ final class GatewayCommand implements Callable<Integer> {
                 .counter("calx.gateway.events", "Number of the last event read", client::lastEventSequence);
         fix.ifPresent(acceptor -> metrics.gauge(
                 "calx.gateway.fix.connections", "FIX sessions that are logged on", acceptor::connections));
+        binary.ifPresent(server -> metrics.gauge(
+                "calx.gateway.binary.connections", "Open connections to the binary port", server::connections));
         gateway.measure(metrics);
         SessionCounts sessions = gateway.sessions();
         metrics.gauge("calx.gateway.sessions", "Sessions held: connections that are guarded", sessions::held)
@@ -161,6 +177,7 @@ final class GatewayCommand implements Callable<Integer> {
         fields.put("connections", gateway.openConnections());
         fields.put("lastEventSequence", client.lastEventSequence());
         fix.ifPresent(acceptor -> fields.put("fix", acceptor.address().toString()));
+        binary.ifPresent(server -> fields.put("binary", server.address().toString()));
         fields.put("history", start.history());
         return fields;
     }

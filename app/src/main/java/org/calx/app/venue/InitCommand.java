@@ -20,6 +20,7 @@ import org.calx.app.config.HostPort;
 import org.calx.app.operate.OptionNumbers;
 import org.calx.gateway.auth.MasterKey;
 import org.calx.service.supervisor.FreePorts;
+import org.calx.venue.BinarySection;
 import org.calx.venue.Deployment;
 import org.calx.venue.NewVenue;
 import org.calx.venue.Preset;
@@ -105,7 +106,7 @@ public final class InitCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "NAME",
             description =
-                    "Switch on only these of compute, finance, supervision, analytics, payoffs, records, identity, risk, options, fix and home (default: all).")
+                    "Switch on only these of compute, finance, supervision, analytics, payoffs, records, identity, risk, options, binary, fix and home (default: all).")
     private List<String> with;
 
     @Option(names = "--without", split = ",", paramLabel = "NAME", description = "Leave these switched off.")
@@ -278,6 +279,8 @@ public final class InitCommand implements Callable<Integer> {
             System.out.println("Switched on: " + labels(features())
                     + venue.fix().map(fix -> " (at " + fix.address() + ")").orElse("") + ".");
         }
+        BinarySection.address(new VenueFolder(path), venue.deployment(), 0)
+                .ifPresent(address -> System.out.println("Binary order entry and market data: " + address + "."));
         System.out.println("Back up " + path.resolve("keys") + ": without it, this venue cannot be operated.");
         if (hosts.isEmpty()) {
             System.out.println("Start it:  calx up " + VenueFolder.quoted(path));

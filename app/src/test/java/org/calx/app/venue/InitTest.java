@@ -67,6 +67,7 @@ class InitTest {
             provider.check(config("service-" + name));
             assertThat(config("service-" + name).address("ops").port()).isBetween(20_000, 20_049);
         }
+        assertThat(config("gateway-0").address("binary.address")).hasToString("127.0.0.1:20000");
         assertThat(config("service-finance").text("grid-sender"))
                 .isEqualTo(config("service-grid").text("sender"));
         assertThat(config("service-analytics").text("gateway")).isEqualTo("http://127.0.0.1:8080");
@@ -89,7 +90,7 @@ class InitTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "--with kafka | takes compute, finance, supervision, analytics, payoffs, records, identity, risk, options, fix, home, not 'kafka'",
+                "--with kafka | takes compute, finance, supervision, analytics, payoffs, records, identity, risk, options, binary, fix, home, not 'kafka'",
                 "--with compute --without grid | compute is named by both",
                 "--port 20000 --http 20030 | among 20000 to 20049",
                 "--processes one --nodes 3 | must be separate for more than one node",

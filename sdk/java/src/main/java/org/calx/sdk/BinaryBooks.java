@@ -70,8 +70,13 @@ public class BinaryBooks implements BinaryListener {
             CRC32 crc = new CRC32();
             for (Side side : Side.values()) {
                 for (Order order : orders(side)) {
-                    String line = (side == Side.BUY ? "buy " : "sell ") + order.orderId() + ' ' + order.priceTicks()
-                            + ' ' + order.shownLots() + '\n';
+                    String line = (side == Side.BUY ? "buy " : "sell ")
+                            + order.orderId()
+                            + ' '
+                            + order.priceTicks()
+                            + ' '
+                            + order.shownLots()
+                            + '\n';
                     crc.update(line.getBytes(StandardCharsets.US_ASCII));
                 }
             }

@@ -66,7 +66,10 @@ public final class BinaryFeed implements AutoCloseable {
                 .setOption(StandardSocketOptions.SO_REUSEADDR, true)
                 .setOption(StandardSocketOptions.SO_RCVBUF, RECEIVE_BUFFER_BYTES)
                 // Bound to any address, it would also get other groups that use this port. Windows allows nothing else.
-                .bind(System.getProperty("os.name").startsWith("Windows") ? new InetSocketAddress(group.getPort()) : group)
+                .bind(
+                        System.getProperty("os.name").startsWith("Windows")
+                                ? new InetSocketAddress(group.getPort())
+                                : group)
                 .join(group.getAddress(), network);
         multicast.configureBlocking(false).register(link.selector(), SelectionKey.OP_READ);
         return this;

@@ -116,7 +116,9 @@ public final class BinaryOrders implements AutoCloseable {
     public long send() {
         if (draft.size() == 0 || !canSend()) {
             throw new IllegalStateException(
-                    draft.size() == 0 ? "start a request first" : "not logged on yet, closed, or too many requests are unanswered");
+                    draft.size() == 0
+                            ? "start a request first"
+                            : "not logged on yet, closed, or too many requests are unanswered");
         }
         long request = unanswered.add(draft.buffer());
         draft.clear();
@@ -246,7 +248,8 @@ public final class BinaryOrders implements AutoCloseable {
                 }
                 if (request <= accepted.lastRequest()) {
                     reject(request, "NOT_APPLIED: the previous gateway rejected it");
-                } else if (request < end && unanswered.ageNs(request) > logon.maxResendAge().toNanos()) {
+                } else if (request < end
+                        && unanswered.ageNs(request) > logon.maxResendAge().toNanos()) {
                     reject(request, "NOT_APPLIED: too old to be sent again");
                 } else {
                     unanswered.copyTo(link.out(), request);

@@ -204,6 +204,7 @@ public final class ProcessFiles {
             text += service.gatewayText(deployment);
         }
         text += venue.fix().map(fix -> fix.gatewayText(node)).orElse("");
+        text += BinarySection.gatewayText(folder, deployment, node);
         add(sender.name(), Admin.GATEWAY, node, text + venue.gatewayText(), List.of("gateway", "--config"));
     }
 

@@ -148,6 +148,7 @@ public final class ServiceCheck {
             int gateway = node;
             users.put(venue.deployment().http(node).port(), "http");
             venue.fix().ifPresent(fix -> users.put(fix.address().port() + gateway, "fix"));
+            BinarySection.address(folder, venue.deployment(), node).ifPresent(own -> users.put(own.port(), "binary"));
         }
         for (RegisteredService service : venue.services()) {
             int port = service.api(venue.deployment()).port();

@@ -27,6 +27,7 @@ public record Sites(Site self, Site other, Pinned pinned) {
             "http",
             "tls",
             "fix",
+            "binary",
             "insecure-http",
             "trusted-proxies",
             "runtime",

@@ -15,6 +15,7 @@ public enum VenueFeature {
     IDENTITY("identity"),
     RISK("risk"),
     OPTIONS("options"),
+    BINARY("binary"),
     FIX("fix"),
     HOME("home");
 

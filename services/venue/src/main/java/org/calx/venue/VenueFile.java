@@ -27,6 +27,7 @@ public final class VenueFile {
             "http",
             "tls",
             "fix",
+            "binary",
             "insecure-http",
             "trusted-proxies",
             "nodes",
@@ -48,8 +49,15 @@ public final class VenueFile {
             "max-downtime",
             "targets-file",
             "services");
-    private static final Set<String> GATEWAY_KEYS =
-            Set.of("notice", "notice-zh", "attributions", "web-sockets", "history", "maker-pages", "terminal");
+    private static final Set<String> GATEWAY_KEYS = Set.of(
+            "notice",
+            "notice-zh",
+            "attributions",
+            "web-sockets",
+            "orders-per-second",
+            "history",
+            "maker-pages",
+            "terminal");
     private static final List<String> FUND_FILES = List.of("history", "scenarios", "depth");
     private static final Set<String> FUND_VALUES =
             Set.of("buffer", "minimum", "shifts", "horizon", "cover", "impact", "participation", "covered-days");
@@ -84,6 +92,7 @@ public final class VenueFile {
                                 providers.stream().map(ServiceProvider::name))
                         .toArray(String[]::new));
         Switches.read(file);
+        BinarySection.check(file);
         HouseMaker.OPTIONS.read(file, products, limits());
         allow("services.gateway", GATEWAY_KEYS.toArray(String[]::new));
         Deployment deployment = Deployment.read(file);
@@ -267,16 +276,20 @@ public final class VenueFile {
         HostPort address = file.has("fix.address")
                 ? file.address("fix.address")
                 : new HostPort("127.0.0.1", VenuePorts.fix(deployment));
-        if (!address.host().matches(LOOPBACK) && !file.has("tls") && !file.yes("insecure-http", false)) {
-            throw file.wrong(
-                    "fix.address",
-                    "is reachable from other machines and would carry secrets unencrypted; add tls { certificate = FILE, key = FILE }");
-        }
+        requireEncrypted(file, "fix.address", address);
         String compId = file.text("fix.comp-id", "CALX");
         if (!compId.matches("[A-Za-z0-9._-]{1,32}")) {
             throw file.wrong("fix.comp-id", "must be 1 to 32 letters, digits, dots, hyphens or underscores");
         }
         return Optional.of(new VenueDefinition.Fix(address, compId));
+    }
+
+    static void requireEncrypted(ConfigFile file, String key, HostPort address) {
+        if (!address.host().matches(LOOPBACK) && !file.has("tls") && !file.yes("insecure-http", false)) {
+            throw file.wrong(
+                    key,
+                    "is reachable from other machines and would carry secrets unencrypted; add tls { certificate = FILE, key = FILE }");
+        }
     }
 
     private String exposureText() {

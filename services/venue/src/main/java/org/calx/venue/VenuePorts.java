@@ -33,6 +33,11 @@ public final class VenuePorts {
                 + Deployment.PORTS_PER_NODE;
     }
 
+    /** The binary port of the gateway beside a node, unless {@code binary.address} names another. The node has this number for UDP only. */
+    static int binary(Deployment deployment, int node) {
+        return deployment.nodes().get(node).basePort();
+    }
+
     /** The admin port of the house's options maker. */
     static int optionsMaker(Deployment deployment) {
         return fix(deployment) + FIX_PORTS - 1;

@@ -1,16 +1,16 @@
 package org.calx.api.client;
 
-import org.calx.api.wire.CommandEncoder;
-import org.calx.api.codec.MessageHeaderEncoder;
-import org.calx.api.codec.EnterOrderEncoder;
-import org.calx.api.codec.CommandEnvelopeEncoder;
-import java.util.Objects;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.calx.api.codec.CommandEnvelopeEncoder;
+import org.calx.api.codec.EnterOrderEncoder;
+import org.calx.api.codec.MessageHeaderEncoder;
+import org.calx.api.wire.CommandEncoder;
 
 /**
  * A sender's commands that have no answer yet, by sequence. They span at most {@link ExchangeClient#MAX_UNANSWERED}

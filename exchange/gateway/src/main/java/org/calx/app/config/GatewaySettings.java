@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.calx.cluster.IdleMode;
 import org.calx.cluster.MemberAddress;
 import org.calx.gateway.auth.IpRanges;
+import org.calx.gateway.rate.Rate;
 import org.calx.gateway.session.GatewayLimits;
 import org.calx.gateway.shape.VenueNotes;
 import org.calx.gateway.web.Exposure;
@@ -112,6 +114,7 @@ public record GatewaySettings(
     /** With the time to close, it stays within the minute that a process has after a signal. */
     private static final Duration MAX_DRAIN = Duration.ofSeconds(45);
 
+    private static final int MAX_ORDERS_PER_SECOND = 1_000_000;
     private static final int MOST_WEB_SOCKETS = 50_000;
 
     /** The keys of its file. */
@@ -136,6 +139,8 @@ public record GatewaySettings(
             "services",
             "tls",
             "fix",
+            "binary",
+            "orders-per-second",
             "trusted-proxies",
             "insecure-http",
             "maker-pages");
@@ -164,6 +169,16 @@ public record GatewaySettings(
         } catch (IllegalArgumentException e) {
             throw config.wrong("trusted-proxies", "is wrong: " + e.getMessage());
         }
+    }
+
+    /** These limits with the order rate that a file sets; bursts and cancels keep their ratios to it. @throws org.calx.app.UserError if it is wrong */
+    public static GatewayLimits limits(Path file, GatewayLimits defaults) {
+        int usual = defaults.orders().perSecond();
+        long rate = ConfigFile.readWithAnyKeys(file).whole("orders-per-second", 1, MAX_ORDERS_PER_SECOND, usual);
+        UnaryOperator<Rate> scaled =
+                each -> new Rate((int) (each.burst() * rate / usual), (int) (each.perSecond() * rate / usual));
+        return defaults.withRates(
+                defaults.queries(), scaled.apply(defaults.orders()), scaled.apply(defaults.cancels()));
     }
 
     /** How long the gateway drains after a termination signal; zero by default. @throws org.calx.app.UserError if it is wrong */

@@ -2,22 +2,16 @@ package org.calx.gateway.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.zip.CRC32;
 import org.calx.api.client.EventFeed;
-import org.calx.api.event.ExchangeEvent;
 import org.calx.gateway.channel.ChannelHub;
 import org.calx.gateway.shape.OperatorNotes;
 import org.calx.gateway.shape.VenueNotes;
-import org.calx.model.OrderType;
-import org.calx.model.Side;
 import org.calx.testkit.venue.RandomMarket;
 import org.calx.testkit.venue.ToldExchange;
 import org.calx.view.Detail;
@@ -90,7 +84,7 @@ class VisibleOrdersTest {
             gateways.forEach(Gateway::read);
             if (step == next) {
                 next += 1 + chance.nextInt(MOST_STEPS_BETWEEN_LOOKS);
-                TreeMap<Integer, Long> digests = digests(exchange.presentState());
+                TreeMap<Integer, Long> digests = ImageDigests.of(exchange.presentState());
                 for (Gateway gateway : gateways) {
                     looks += compare(gateway, digests, "step %d, seed %d".formatted(step, seed));
                 }
@@ -112,37 +106,5 @@ class VisibleOrdersTest {
             }
         }
         return looks;
-    }
-
-    /** Each book's digest by the rule in {@code docs/reference/api.md}, from the rows of a state image. */
-    private static TreeMap<Integer, Long> digests(List<ExchangeEvent> rows) {
-        List<ExchangeEvent.ImageOrder> orders = new ArrayList<>();
-        TreeMap<Long, Long> portions = new TreeMap<>();
-        for (ExchangeEvent row : rows) {
-            if (row instanceof ExchangeEvent.ImageOrder order) {
-                orders.add(order);
-            } else if (row instanceof ExchangeEvent.OrderShown shown) {
-                portions.put(shown.orderId(), shown.shownLots());
-            } else if (row instanceof ExchangeEvent.AuctionChosen chosen && chosen.type() == OrderType.MARKET) {
-                // It has no limit, so it stands at no price.
-                orders.removeIf(order -> order.orderId() == chosen.orderId());
-            }
-        }
-        orders.sort(Comparator.comparing(ExchangeEvent.ImageOrder::side)
-                .thenComparing(order -> -order.side().sign() * order.priceTicks()));
-        TreeMap<Integer, CRC32> digests = new TreeMap<>();
-        for (ExchangeEvent.ImageOrder order : orders) {
-            String line = "%s %d %d %d\n"
-                    .formatted(
-                            order.side() == Side.BUY ? "buy" : "sell",
-                            order.orderId(),
-                            order.priceTicks(),
-                            portions.getOrDefault(order.orderId(), order.remainingLots()));
-            digests.computeIfAbsent(order.instrumentId(), unused -> new CRC32())
-                    .update(line.getBytes(StandardCharsets.US_ASCII));
-        }
-        TreeMap<Integer, Long> values = new TreeMap<>();
-        digests.forEach((instrumentId, digest) -> values.put(instrumentId, digest.getValue()));
-        return values;
     }
 }

@@ -48,8 +48,8 @@ public final class Frames {
         if (length > MAX_LENGTH
                 || length < HEADER_LENGTH + blockLength
                 || blockLength < MessageReader.blockLength(templateId)) {
-            throw new ProtocolException(
-                    "frame length " + length + " and block length " + blockLength + " do not fit template " + templateId);
+            throw new ProtocolException("frame length " + length + " and block length " + blockLength
+                    + " do not fit template " + templateId);
         }
         return length <= end - frame ? length : 0;
     }

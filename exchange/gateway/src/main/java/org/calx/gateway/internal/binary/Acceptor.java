@@ -58,7 +58,11 @@ final class Acceptor implements AutoCloseable {
         try {
             server.setOption(StandardSocketOptions.SO_REUSEADDR, true)
                     .socket()
-                    .bind(new InetSocketAddress(settings.address().host(), settings.address().port()), MAX_ANONYMOUS);
+                    .bind(
+                            new InetSocketAddress(
+                                    settings.address().host(),
+                                    settings.address().port()),
+                            MAX_ANONYMOUS);
         } catch (IOException e) {
             server.close();
             throw e;
@@ -98,7 +102,8 @@ final class Acceptor implements AutoCloseable {
             return;
         }
         Thread.startVirtualThread(() -> {
-            CompletableFuture<Void> deadline = new CompletableFuture<Void>().orTimeout(GREETING_SECONDS, TimeUnit.SECONDS);
+            CompletableFuture<Void> deadline =
+                    new CompletableFuture<Void>().orTimeout(GREETING_SECONDS, TimeUnit.SECONDS);
             deadline.exceptionally(_ -> {
                 CloseHelper.quietClose(channel);
                 return null;
@@ -127,7 +132,8 @@ final class Acceptor implements AutoCloseable {
             if (obstacle.isPresent()) {
                 throw obstacle.get();
             }
-            Optional<Greeting.Terms> terms = logon.isEmpty() ? Optional.empty() : Optional.of(greeting.signIn(logon.get()));
+            Optional<Greeting.Terms> terms =
+                    logon.isEmpty() ? Optional.empty() : Optional.of(greeting.signIn(logon.get()));
             if (terms.isPresent() && !caller.takePlace(signedIn, terms.get().keyId())) {
                 throw new Greeting.Refusal(LogoutReason.TRY_AGAIN, "the key has its share of the connections");
             }

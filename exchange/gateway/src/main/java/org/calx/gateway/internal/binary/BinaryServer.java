@@ -18,6 +18,7 @@ import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.app.config.BinaryOptions;
 import org.calx.app.config.HostPort;
 import org.calx.gateway.GatewayExtension;
 import org.calx.gateway.rpc.Dispatcher;
@@ -49,7 +50,8 @@ public final class BinaryServer implements GatewayExtension {
     BinaryServer(BinarySettings settings, LongSupplier clock) throws IOException {
         this.settings = settings;
         this.clock = clock;
-        multicast = settings.multicast().isEmpty() ? null : new Multicast(settings.multicast().get());
+        Optional<BinaryOptions.Multicast> group = settings.options().multicast();
+        multicast = group.isEmpty() ? null : new Multicast(group.get());
         acceptor = new Acceptor(settings);
         selector = Selector.open();
     }
@@ -59,7 +61,8 @@ public final class BinaryServer implements GatewayExtension {
         try {
             return new BinaryServer(settings, System::nanoTime);
         } catch (IOException e) {
-            throw new UserError(ExitCode.CONFLICT, "binary: cannot serve " + settings.address() + ": " + e.getMessage(), e);
+            throw new UserError(
+                    ExitCode.CONFLICT, "binary: cannot serve " + settings.address() + ": " + e.getMessage(), e);
         }
     }
 
@@ -76,11 +79,13 @@ public final class BinaryServer implements GatewayExtension {
     @Override
     public void attach(RpcContext context, Dispatcher dispatcher, BooleanSupplier isReady) {
         isGatewayReady = isReady;
-        host = new Host(context, dispatcher, settings.historyBytes(), clock);
+        host = new Host(context, dispatcher, settings.options().historyBytes(), clock);
         poller = new Poller(selector, context.loop());
         context.client().addReader((sequence, timestampNs, lastOfCommand, event) -> {
             host.onEvent(sequence, timestampNs, lastOfCommand, event);
-            if (lastOfCommand && host.reportJournal.isStarted() && protocolVersion != context.mirror().venue().protocolVersion()) {
+            if (lastOfCommand
+                    && host.reportJournal.isStarted()
+                    && protocolVersion != context.mirror().venue().protocolVersion()) {
                 protocolVersion = context.mirror().venue().protocolVersion();
             }
         });
@@ -173,7 +178,8 @@ public final class BinaryServer implements GatewayExtension {
             }
             int needed = ProtocolVersion.DEFAULTER_PAYS_FIRST.number();
             return protocolVersion < needed
-                    ? Optional.of(new Greeting.Refusal(LogoutReason.REJECTED, "the venue needs protocol version " + needed))
+                    ? Optional.of(
+                            new Greeting.Refusal(LogoutReason.REJECTED, "the venue needs protocol version " + needed))
                     : Optional.empty();
         }
 

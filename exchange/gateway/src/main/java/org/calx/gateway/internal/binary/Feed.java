@@ -170,6 +170,8 @@ final class Feed {
         if (instrument.isExpired()) {
             return TradingStatus.EXPIRED;
         }
-        return instrument.isCall() ? TradingStatus.AUCTION : instrument.isOpen() ? TradingStatus.OPEN : TradingStatus.CLOSED;
+        return instrument.isCall()
+                ? TradingStatus.AUCTION
+                : instrument.isOpen() ? TradingStatus.OPEN : TradingStatus.CLOSED;
     }
 }

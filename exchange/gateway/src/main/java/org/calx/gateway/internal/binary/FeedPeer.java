@@ -130,7 +130,9 @@ final class FeedPeer extends Peer {
                     .byId(id)
                     .filter(instrument -> !instrument.isExpired())
                     .ifPresent(instrument -> host.feed.writeBook(instrument, wire.out()));
-        } while (!missingBooks.isEmpty() && wire.unwritten() < FILL_BYTES && System.nanoTime() - startNs < SNAPSHOT_TURN_NS);
+        } while (!missingBooks.isEmpty()
+                && wire.unwritten() < FILL_BYTES
+                && System.nanoTime() - startNs < SNAPSHOT_TURN_NS);
         long endNs = System.nanoTime();
         host.nextSnapshotNs = endNs + SNAPSHOT_REST * (endNs - startNs);
     }

@@ -27,7 +27,11 @@ import tools.jackson.databind.node.ObjectNode;
 final class Greeting {
     private static final int MAX_HEARTBEAT_SECONDS = 60;
     private static final Set<Integer> TRANSIENT = Stream.of(
-                    ErrorCode.TOO_MANY_REQUESTS, ErrorCode.BUSY, ErrorCode.QUEUE_FULL, ErrorCode.UNAVAILABLE, ErrorCode.TIMEOUT)
+                    ErrorCode.TOO_MANY_REQUESTS,
+                    ErrorCode.BUSY,
+                    ErrorCode.QUEUE_FULL,
+                    ErrorCode.UNAVAILABLE,
+                    ErrorCode.TIMEOUT)
             .map(ErrorCode::code)
             .collect(Collectors.toSet());
 
@@ -67,7 +71,9 @@ final class Greeting {
             if (Frames.templateId(wire.in(), frame) == Subscribe.TEMPLATE_ID) {
                 return Optional.empty();
             }
-            require(Frames.templateId(wire.in(), frame) == Logon.TEMPLATE_ID, "the first message must be Logon or Subscribe");
+            require(
+                    Frames.templateId(wire.in(), frame) == Logon.TEMPLATE_ID,
+                    "the first message must be Logon or Subscribe");
             wire.skip();
             return Optional.of(new Logon().wrap(wire.in(), frame));
         } catch (ProtocolException e) {
@@ -152,7 +158,10 @@ final class Greeting {
             JsonNode data = error.path("data");
             throw new Refusal(
                     TRANSIENT.contains(error.path("code").asInt(0)) ? LogoutReason.TRY_AGAIN : LogoutReason.REJECTED,
-                    error.path("message").asString("") + ": " + (data.path("param").asString("") + " " + data.path("reason").asString("")).strip());
+                    error.path("message").asString("") + ": "
+                            + (data.path("param").asString("") + " "
+                                            + data.path("reason").asString(""))
+                                    .strip());
         }
     }
 

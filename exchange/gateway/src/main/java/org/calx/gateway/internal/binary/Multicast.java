@@ -3,10 +3,12 @@ package org.calx.gateway.internal.binary;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.net.StandardProtocolFamily;
 import java.net.StandardSocketOptions;
 import java.nio.channels.DatagramChannel;
 import java.util.concurrent.TimeUnit;
+import org.calx.app.config.BinaryOptions;
 import org.calx.sdk.binary.FrameBuffer;
 import org.calx.sdk.binary.Frames;
 import org.calx.sdk.binary.Heartbeat;
@@ -29,11 +31,16 @@ final class Multicast implements AutoCloseable {
     private long sentNs;
     private boolean isFailing;
 
-    Multicast(BinarySettings.Group settings) throws IOException {
-        group = settings.address();
+    Multicast(BinaryOptions.Multicast settings) throws IOException {
+        group = settings.group();
+        NetworkInterface network = NetworkInterface.getByName(settings.interfaceName());
+        if (network == null) {
+            throw new IOException(
+                    "multicast-interface " + settings.interfaceName() + " is not an interface of this machine");
+        }
         boolean isVersion6 = group.getAddress() instanceof Inet6Address;
         channel = DatagramChannel.open(isVersion6 ? StandardProtocolFamily.INET6 : StandardProtocolFamily.INET);
-        channel.setOption(StandardSocketOptions.IP_MULTICAST_IF, settings.network())
+        channel.setOption(StandardSocketOptions.IP_MULTICAST_IF, network)
                 .setOption(StandardSocketOptions.IP_MULTICAST_TTL, settings.ttl())
                 .configureBlocking(false);
     }

@@ -149,7 +149,9 @@ final class OrderPeer extends Peer {
         }
         mirror.listings().live().forEach(instrument -> host.feed.writeInstrument(instrument, wire.out()));
         if (terms.afterSequence() == 0) {
-            mirror.accounts().find(terms.accountId()).ifPresent(account -> host.reports.writeState(account, wire.out()));
+            mirror.accounts()
+                    .find(terms.accountId())
+                    .ifPresent(account -> host.reports.writeState(account, wire.out()));
         }
         cursor = new Cursor(host.reportJournal, terms.accountId(), terms.session(), after);
     }
@@ -192,7 +194,9 @@ final class OrderPeer extends Peer {
         String method = RequestEncoder.method(Frames.templateId(in, frame));
         if (method == null || stage != Stage.ACCEPTED) {
             throw new ProtocolException(
-                    method == null ? "template " + Frames.templateId(in, frame) + " is not a request" : "wait for LogonAccepted");
+                    method == null
+                            ? "template " + Frames.templateId(in, frame) + " is not a request"
+                            : "wait for LogonAccepted");
         }
         long request = Frames.number(in, frame);
         if (request <= lastReceived || request >>> Note.REQUEST_BITS != 0) {
@@ -255,7 +259,10 @@ final class OrderPeer extends Peer {
         } catch (IllegalStateException full) {
             unanswered -= count;
             for (int i = 0; i < count; i++) {
-                reject(firstOfBatch + i, ErrorCode.QUEUE_FULL.code(), "too many commands of this gateway are unanswered");
+                reject(
+                        firstOfBatch + i,
+                        ErrorCode.QUEUE_FULL.code(),
+                        "too many commands of this gateway are unanswered");
             }
         } finally {
             host.batch.clear();

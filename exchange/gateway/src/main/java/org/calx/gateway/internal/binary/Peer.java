@@ -176,7 +176,8 @@ abstract class Peer {
     static void requireKnown(ByteBuffer in, int frame) throws ProtocolException {
         int template = Frames.templateId(in, frame);
         int blockLength = MessageReader.blockLength(template);
-        boolean isExact = template == MassQuote.TEMPLATE_ID || Frames.length(in, frame) == Frames.HEADER_LENGTH + blockLength;
+        boolean isExact =
+                template == MassQuote.TEMPLATE_ID || Frames.length(in, frame) == Frames.HEADER_LENGTH + blockLength;
         if (Frames.blockLength(in, frame) != blockLength || !isExact) {
             throw new ProtocolException("template " + template + " is unknown, or longer than this gateway knows it");
         }
@@ -203,7 +204,8 @@ abstract class Peer {
         } else if (wire.unwritten() > 0 && host.nowNs - wroteNs > timeoutNs + heartbeatNs) {
             throw new IOException("the client does not read");
         }
-        int interests = (isEnding || isReading() ? SelectionKey.OP_READ : 0) | (wire.unwritten() > 0 ? SelectionKey.OP_WRITE : 0);
+        int interests = (isEnding || isReading() ? SelectionKey.OP_READ : 0)
+                | (wire.unwritten() > 0 ? SelectionKey.OP_WRITE : 0);
         if (key.interestOps() != interests) {
             key.interestOps(interests);
             poller.onChanged();
@@ -226,7 +228,8 @@ abstract class Peer {
             isOutputShut = true;
             wire.channel().shutdownOutput();
         }
-        if (host.nowNs - closeAtNs > 0 || isReadable && wire.channel().read(wire.in().clear()) < 0) {
+        if (host.nowNs - closeAtNs > 0
+                || isReadable && wire.channel().read(wire.in().clear()) < 0) {
             throw new EOFException();
         }
         isReadable = false;

@@ -129,9 +129,15 @@ final class Reports {
         if (reason == RejectReason.NONE) {
             add(applied, accountId, session).request(request).orderId(result.reference());
         } else if (reason == CommandBatch.EXPIRED) {
-            add(rejected, accountId, session).request(request).code(ErrorCode.BUSY.code()).text(EXPIRED_TEXT);
+            add(rejected, accountId, session)
+                    .request(request)
+                    .code(ErrorCode.BUSY.code())
+                    .text(EXPIRED_TEXT);
         } else {
-            add(rejected, accountId, session).request(request).code(errorCode(reason)).text(name(reason));
+            add(rejected, accountId, session)
+                    .request(request)
+                    .code(errorCode(reason))
+                    .text(name(reason));
         }
     }
 

@@ -68,7 +68,8 @@ final class RequestEncoder {
                     case NewOrder.TEMPLATE_ID -> newOrder(order.wrap(in, frame), source);
                     case AmendOrder.TEMPLATE_ID -> amend(amend.wrap(in, frame), source.accountId);
                     case CancelOrder.TEMPLATE_ID ->
-                        encoded(commands.cancelOrder(0, source.accountId, cancel.wrap(in, frame).orderId()));
+                        encoded(commands.cancelOrder(
+                                0, source.accountId, cancel.wrap(in, frame).orderId()));
                     case MassCancel.TEMPLATE_ID -> massCancel(massCancel.wrap(in, frame), in, frame, source.accountId);
                     default -> massQuote(massQuote.wrap(in, frame), source);
                 };
@@ -110,7 +111,8 @@ final class RequestEncoder {
                 .sentNs(request.sentNs())
                 .receivedNs(source.receivedNs)
                 .nonExecutingBroker(request.nonExecutingBroker())
-                .orderType(isMarket(request) ? org.calx.api.codec.OrderType.MARKET : org.calx.api.codec.OrderType.LIMIT);
+                .orderType(
+                        isMarket(request) ? org.calx.api.codec.OrderType.MARKET : org.calx.api.codec.OrderType.LIMIT);
         copyCode(NewOrder.SIDE_AT, EnterOrderEncoder.sideEncodingOffset());
         copyCode(NewOrder.TIME_IN_FORCE_AT, EnterOrderEncoder.timeInForceEncodingOffset());
         copyCode(NewOrder.POST_ONLY_AT, EnterOrderEncoder.postOnlyEncodingOffset());
@@ -172,8 +174,10 @@ final class RequestEncoder {
         }
         return encoded(
                 request.postOnly()
-                        ? commands.amendPostOnly(0, accountId, request.orderId(), request.priceTicks(), request.quantityLots())
-                        : commands.amendOrder(0, accountId, request.orderId(), request.priceTicks(), request.quantityLots()));
+                        ? commands.amendPostOnly(
+                                0, accountId, request.orderId(), request.priceTicks(), request.quantityLots())
+                        : commands.amendOrder(
+                                0, accountId, request.orderId(), request.priceTicks(), request.quantityLots()));
     }
 
     private String massCancel(MassCancel request, ByteBuffer in, int frame, int accountId) {
@@ -188,7 +192,11 @@ final class RequestEncoder {
             return encoded(commands.massCancel(0, accountId, request.instrumentId()));
         }
         buffer.setMemory(BLOCK_AT, CancelOrdersEncoder.BLOCK_LENGTH, (byte) 0);
-        cancelOrders.wrapAndApplyHeader(buffer, 0, header).accountId(accountId).selection().instrumentId(request.instrumentId());
+        cancelOrders
+                .wrapAndApplyHeader(buffer, 0, header)
+                .accountId(accountId)
+                .selection()
+                .instrumentId(request.instrumentId());
         cancelOrders.putLabel(in.array(), frame + Frames.HEADER_LENGTH + MassCancel.LABEL_AT, labelLength);
         return encoded(BLOCK_AT + cancelOrders.encodedLength());
     }

@@ -12,7 +12,8 @@ final class Texts {
 
     /** A text cut and cleaned so that a field takes it. */
     static String fitted(String text, int maxLength) {
-        char[] characters = text.substring(0, Math.min(text.length(), maxLength)).toCharArray();
+        char[] characters =
+                text.substring(0, Math.min(text.length(), maxLength)).toCharArray();
         for (int i = 0; i < characters.length; i++) {
             characters[i] = isPrintable(characters[i]) ? characters[i] : '?';
         }

@@ -20,7 +20,8 @@ final class CodecGenerator {
     static final Path SCHEMA = Path.of("sdk/java/src/main/resources/org/calx/sdk/binary/calx-binary.xml");
     static final Path SOURCES = Path.of("sdk/java/src/main/java/org/calx/sdk/binary");
 
-    private static final String HEAD = "// Generated from calx-binary.xml by CodecTest.\npackage org.calx.sdk.binary;\n\n";
+    private static final String HEAD =
+            "// Generated from calx-binary.xml by CodecTest.\npackage org.calx.sdk.binary;\n\n";
 
     private final Map<String, String> files = new TreeMap<>();
     private final Map<String, Integer> textLengths = new HashMap<>();
@@ -73,7 +74,9 @@ final class CodecGenerator {
         List<String> values = children(type, "validValue").stream()
                 .map(value -> doc(value, "    ") + "    " + value.getAttribute("name"))
                 .toList();
-        files.put(type.getAttribute("name") + ".java", HEAD + doc(type, "") + """
+        files.put(
+                type.getAttribute("name") + ".java",
+                HEAD + doc(type, "") + """
                 public enum %1$s {
                 %2$s;
 
@@ -107,7 +110,9 @@ final class CodecGenerator {
             offsets.append("    public static final int %s = %d;\n".formatted(constant, offset));
             offset += field(name, field, constant, methods);
         }
-        files.put(name + ".java", HEAD + doc(block, "") + """
+        files.put(
+                name + ".java",
+                HEAD + doc(block, "") + """
                 public final class %1$s extends %2$s<%1$s> {
                 %3$s    public static final int BLOCK_LENGTH = %4$d;
                 %5$s
@@ -122,7 +127,8 @@ final class CodecGenerator {
     private int field(String owner, Element field, String at, StringBuilder methods) {
         String name = field.getAttribute("name");
         String type = field.getAttribute("type");
-        Accessors add = (readType, read, writeType, write) -> methods.append("""
+        Accessors add = (readType, read, writeType, write) ->
+                methods.append("""
 
                 %1$s    public %3$s %2$s() {
                         return %4$s;

@@ -1,0 +1,190 @@
+package org.calx.gateway.internal.binary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ProtocolException;
+import java.nio.channels.SocketChannel;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.calx.api.client.CommandBatch;
+import org.calx.api.client.ExchangeClient;
+import org.calx.sdk.binary.AmendOrder;
+import org.calx.sdk.binary.CancelOrder;
+import org.calx.sdk.binary.FrameBuffer;
+import org.calx.sdk.binary.Frames;
+import org.calx.sdk.binary.Logon;
+import org.calx.sdk.binary.LogonAccepted;
+import org.calx.sdk.binary.Logout;
+import org.calx.sdk.binary.LogoutReason;
+import org.calx.sdk.binary.MassCancel;
+import org.calx.sdk.binary.MassQuote;
+import org.calx.sdk.binary.MassQuoteEntry;
+import org.calx.sdk.binary.NewOrder;
+import org.calx.sdk.binary.TimeInForce;
+import org.calx.sdk.binary.internal.Wire;
+import org.calx.testkit.process.Poll;
+import org.calx.testkit.venue.SmallVenue;
+import org.junit.jupiter.api.Test;
+
+class BadClientsTest {
+    private static final int DECODER_CASES = 20_000;
+    private static final int CONNECTIONS = 40;
+
+    private final Random random = random();
+
+    private static Random random() {
+        long seed = Long.getLong("calx.seed", System.nanoTime());
+        System.out.println("calx.seed=" + seed);
+        return new Random(seed);
+    }
+
+    /** A valid request with up to three bytes changed. */
+    private void addMutant(FrameBuffer out, long request) {
+        int start = out.size();
+        switch (random.nextInt(5)) {
+            case 0 -> new AmendOrder().append(out).orderId(1).priceTicks(240).quantityLots(1);
+            case 1 -> new CancelOrder().append(out).orderId(1);
+            case 2 -> new MassCancel().append(out).label("x");
+            case 3 ->
+                new MassQuoteEntry()
+                        .append(out, new MassQuote(), 1 + random.nextInt(3))
+                        .quoteGroup(1);
+            default ->
+                new NewOrder()
+                        .append(out)
+                        .instrumentId(1)
+                        .priceTicks(240)
+                        .quantityLots(1)
+                        .label("x");
+        }
+        out.buffer().putLong(start + Frames.HEADER_LENGTH, request);
+        for (int changes = random.nextInt(4); changes > 0; changes--) {
+            int value = random.nextBoolean() ? random.nextInt(4) : random.nextInt();
+            out.buffer().put(start + random.nextInt(out.size() - start), (byte) value);
+        }
+    }
+
+    @Test
+    void whateverTheDecoderPassesIsACommandThatTheExchangeAnswers() {
+        RequestEncoder encoder = new RequestEncoder();
+        RequestEncoder.Source source = new RequestEncoder.Source();
+        source.accountId = SmallVenue.TRADER_ACCOUNT;
+        CommandBatch batch = new CommandBatch();
+        Map<String, Integer> outcomes = new TreeMap<>();
+        try (SmallVenue venue = new SmallVenue()) {
+            ExchangeClient sender = venue.participant(log -> log, feed -> feed);
+            for (int i = 0; i < DECODER_CASES; i++) {
+                FrameBuffer frame = new FrameBuffer(0);
+                addMutant(frame, 1);
+                batch.clear();
+                outcomes.merge(decode(frame, encoder, source, batch), 1, Integer::sum);
+                sender.sendBatch(batch);
+                while (sender.poll() > 0) {
+                    Thread.onSpinWait();
+                }
+                assertThat(sender.unanswered()).isZero();
+            }
+        }
+        assertThat(outcomes).containsKeys("encoded", "rejected", "garbled", "incomplete");
+    }
+
+    private static String decode(
+            FrameBuffer frame, RequestEncoder encoder, RequestEncoder.Source source, CommandBatch batch) {
+        try {
+            if (Frames.check(frame.buffer(), 0, frame.size()) == 0) {
+                return "incomplete";
+            }
+            Peer.requireKnown(frame.buffer(), 0);
+        } catch (ProtocolException e) {
+            return "garbled";
+        }
+        if (RequestEncoder.method(Frames.templateId(frame.buffer(), 0)) == null) {
+            return "no request";
+        }
+        return encoder.encode(frame.buffer(), 0, source, batch.with(0, 0, System.nanoTime() + Lease.DURATION_NS))
+                        == null
+                ? "encoded"
+                : "rejected";
+    }
+
+    @Test
+    void garbledConnectionsAreLoggedOutAndOthersGoOn() throws IOException {
+        try (BinaryVenue venue = new BinaryVenue();
+                Trader trader = venue.trader()) {
+            for (int i = 0; i < CONNECTIONS; i++) {
+                Wire wire = i % 2 == 0 ? logOn(venue) : connect(venue);
+                for (int request = 1; request <= 20; request++) {
+                    addMutant(wire.out(), request);
+                }
+                // Enough to complete any frame, and no frame itself.
+                wire.out().claim(2 * Frames.MAX_LENGTH);
+                wire.flush();
+                Logout logout = new Logout().wrap(wire.in(), next(wire, Logout.TEMPLATE_ID));
+                assertThat(logout.reason()).isEqualTo(LogoutReason.PROTOCOL_ERROR);
+                assertThat(logout.text()).isNotEmpty();
+                wire.close();
+                trader.rest(230, 1);
+            }
+            assertThat(trader.disconnects).isZero();
+            Poll.until("their places are free again", () -> venue.first.binary.connections() == 1);
+        }
+    }
+
+    @Test
+    void aClientThatStopsReadingAndASilentOneAreDroppedAndOthersGoOn() throws IOException {
+        try (BinaryVenue venue = new BinaryVenue();
+                Trader trader = venue.trader()) {
+            Wire deaf = logOn(venue);
+            for (int i = 0; i < 2_000; i++) {
+                trader.bid(240, 1).timeInForce(TimeInForce.IMMEDIATE_OR_CANCEL);
+                trader.client.send();
+            }
+            trader.answer(2_000);
+            Poll.until("the deaf client is dropped", () -> {
+                venue.first.skip(TimeUnit.SECONDS.toNanos(2));
+                trader.answer(trader.sendBid(251, 5_000));
+                return venue.first.binary.connections() == 1;
+            });
+            deaf.close();
+            assertThat(trader.disconnects).isZero();
+        }
+    }
+
+    private static Wire connect(BinaryVenue venue) throws IOException {
+        return new Wire(
+                SocketChannel.open(new InetSocketAddress(
+                        "127.0.0.1", venue.first.binary.address().port())),
+                null);
+    }
+
+    private static Wire logOn(BinaryVenue venue) throws IOException {
+        Wire wire = connect(venue);
+        new Logon()
+                .append(wire.out())
+                .session(2)
+                .heartbeatSeconds(20)
+                .keyId(SmallVenue.KEY)
+                .proof(SmallVenue.SECRET);
+        wire.flush();
+        next(wire, LogonAccepted.TEMPLATE_ID);
+        return wire;
+    }
+
+    private static int next(Wire wire, int templateId) throws IOException {
+        while (true) {
+            int frame = wire.peek();
+            if (frame == Wire.NONE) {
+                wire.read();
+            } else {
+                wire.skip();
+                if (Frames.templateId(wire.in(), frame) == templateId) {
+                    return frame;
+                }
+            }
+        }
+    }
+}
