@@ -7,13 +7,13 @@
 #include <unistd.h>
 
 #include <cstdlib>
+#include <cstring>
 #include <iostream>
 #include <stdexcept>
 #include <string>
 
 #include "calx/Applied.h"
 #include "calx/Execution.h"
-#include "calx/FramingHeader.h"
 #include "calx/Instrument.h"
 #include "calx/Logon.h"
 #include "calx/LogonAccepted.h"
@@ -25,6 +25,12 @@ using namespace calx;
 
 constexpr std::size_t MAX_FRAME = 4096;
 constexpr std::uint16_t ENCODING_TYPE = 0xCAFE;
+
+// The schema's framingHeader on a little-endian machine. The tool generates no type that no message uses.
+struct Framing {
+    std::uint16_t frameLength;
+    std::uint16_t encodingType;
+};
 
 class Connection {
 public:
@@ -47,19 +53,22 @@ public:
     void send(Fill fill) {
         char frame[MAX_FRAME] = {};
         Message message;
-        message.wrapAndApplyHeader(frame, FramingHeader::encodedLength(), sizeof frame);
+        message.wrapAndApplyHeader(frame, sizeof(Framing), sizeof frame);
         fill(message);
         auto length = static_cast<std::uint16_t>(message.sbePosition());
-        FramingHeader(frame, sizeof frame).frameLength(length).encodingType(ENCODING_TYPE);
+        Framing framing{length, ENCODING_TYPE};
+        std::memcpy(frame, &framing, sizeof framing);
         if (write(fd, frame, length) != length) throw std::runtime_error("cannot write");
     }
 
     // Waits for the next message, and returns its template.
     std::uint16_t receive() {
-        readFully(0, FramingHeader::encodedLength());
-        std::size_t length = FramingHeader(in, sizeof in).frameLength();
+        readFully(0, sizeof(Framing));
+        Framing framing;
+        std::memcpy(&framing, in, sizeof framing);
+        std::size_t length = framing.frameLength;
         if (length < BODY || length > sizeof in) throw std::runtime_error("not a frame");
-        readFully(FramingHeader::encodedLength(), length);
+        readFully(sizeof(Framing), length);
         return header().templateId();
     }
 
@@ -71,9 +80,9 @@ public:
     }
 
 private:
-    static constexpr std::size_t BODY = FramingHeader::encodedLength() + MessageHeader::encodedLength();
+    static constexpr std::size_t BODY = sizeof(Framing) + MessageHeader::encodedLength();
 
-    MessageHeader header() { return {in + FramingHeader::encodedLength(), MessageHeader::encodedLength()}; }
+    MessageHeader header() { return {in + sizeof(Framing), MessageHeader::encodedLength()}; }
 
     void readFully(std::size_t from, std::size_t to) {
         if (recv(fd, in + from, to - from, MSG_WAITALL) != static_cast<ssize_t>(to - from)) {

@@ -14,6 +14,8 @@
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <dependency><groupId>org.tukaani</groupId><artifactId>xz</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>records</artifactId></dependency>
+    <dependency><groupId>com.paritytrading.parity</groupId><artifactId>parity-net</artifactId><version>0.7.0</version></dependency>
+    <dependency><groupId>com.paritytrading.parity</groupId><artifactId>parity-match</artifactId><version>0.7.0</version></dependency>
   </dependencies>
   <build>
     <plugins>

@@ -7,6 +7,7 @@
   <name>Calx connect</name>
   <description>Connections to venues, shared by the market maker and the broker.</description>
   <dependencies>
+    <dependency><groupId>org.calx</groupId><artifactId>sdk</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.quickfixj</groupId><artifactId>quickfixj-core</artifactId></dependency>
   </dependencies>

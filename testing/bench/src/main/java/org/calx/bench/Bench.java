@@ -39,6 +39,7 @@ import picocli.CommandLine.Command;
             SupervisionBench.class,
             GatewayBench.class,
             FixBench.class,
+            BinaryBench.class,
             GridStartBench.class,
             GridBench.class,
             FinanceBench.class,

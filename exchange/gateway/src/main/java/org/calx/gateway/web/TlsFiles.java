@@ -14,6 +14,11 @@ public final class TlsFiles {
         files = new CertificateFiles(certificate, key);
     }
 
+    /** The files themselves, for an {@code SSLEngine}, which the web server's key manager does not serve. */
+    public CertificateFiles files() {
+        return files;
+    }
+
     /** Reads the files. @throws IllegalArgumentException if they cannot be read or do not belong together */
     public Tls read() {
         return tls(files.read());

@@ -46,7 +46,7 @@ final class ModuleRules {
             entry("files", List.of("model", "table", "margin", "api", "view", "support", "pricing", "risk", "index")),
             entry("finance", List.of("model", "table", "api", "view", "service", "pricing")),
             entry("fleet", List.of("table", "support")),
-            entry("connect", List.of()),
+            entry("connect", List.of("sdk")),
             entry("kafka", List.of("model", "api", "view", "service")),
             entry("convert", List.of("table", "support")),
             entry("protocols", List.of("model", "support", "connect", "convert", "broker", "kafka")),

@@ -1,6 +1,7 @@
 package org.calx.bench.roundtrip;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import org.HdrHistogram.Histogram;
 
 /** Sends at a fixed rate on one thread and takes what comes back on the same. */
@@ -15,6 +16,25 @@ public final class OpenLoop {
     /** A loop over a rig that has been started. */
     public OpenLoop(Rig rig) {
         this.rig = rig;
+    }
+
+    /** Sends as fast as the rig takes for some seconds, and waits for the last message. @return messages */
+    public long saturate(int seconds) {
+        long first = sent;
+        long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+        LongConsumer count = _ -> returned++;
+        for (long lateNs = -1; lateNs < 0 || returned < sent; lateNs = System.nanoTime() - endNs) {
+            while (lateNs < 0 && rig.send(sent)) {
+                sent++;
+            }
+            if (rig.poll(count) == 0) {
+                Thread.yield();
+            }
+            if (lateNs > PATIENCE_NS) {
+                throw new IllegalStateException((sent - returned) + " messages did not come back");
+            }
+        }
+        return sent - first;
     }
 
     /**

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.calx.connect.internal.rpc.RpcAdapter;
 import org.calx.maker.deribit.DeribitVenue;
 import org.calx.maker.fix.FixDoor;
 import org.calx.maker.port.OrderPolicy;
@@ -21,7 +22,7 @@ import org.calx.maker.port.RateLimit;
 
 /** Reads {@code venue} of a market maker's file: a venue elsewhere, by its type. */
 final class VenueSection {
-    private static final Set<String> DERIBIT_KEYS = Set.of("url", "key", "secret", "cancel", "rate-limit");
+    private static final Set<String> DERIBIT_KEYS = Set.of("url", "binary", "key", "secret", "cancel", "rate-limit");
     private static final Set<String> FIX_KEYS = Set.of(
             "version",
             "address",
@@ -106,7 +107,12 @@ final class VenueSection {
         if (!url.matches("wss?://[A-Za-z0-9.:\\[\\]-]+(/[A-Za-z0-9./_-]*)?")) {
             throw wrong("url", "must be a WebSocket's address, such as wss://HOST/ws/api/v2");
         }
-        return new DeribitVenue.Access(URI.create(url), text("key"), text("secret"), policy());
+        URI address = URI.create(url);
+        if (config.has(key("binary"))) {
+            address = RpcAdapter.Login.withBinary(
+                    address, config.address(key("binary")).toString());
+        }
+        return new DeribitVenue.Access(address, text("key"), text("secret"), policy());
     }
 
     private PortDoor fix() {

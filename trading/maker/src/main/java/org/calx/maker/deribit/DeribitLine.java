@@ -39,7 +39,7 @@ final class DeribitLine implements EmergencyLine {
     DeribitLine(DeribitVenue.Access access, List<String> products) {
 
         listings = new Listings(products);
-        venue = new RpcAdapter(access.login(), Tap.NONE, new Notices(), new Opening());
+        venue = new RpcAdapter(access.login().withoutBinary(), Tap.NONE, new Notices(), new Opening());
     }
 
     @Override

@@ -34,6 +34,7 @@ public abstract sealed class RpcVenues implements VenueFactory {
     public Set<String> configKeys() {
         return Set.of(
                 "url",
+                "binary",
                 "key",
                 "secret",
                 "cancel-on-disconnect",
@@ -56,15 +57,19 @@ public abstract sealed class RpcVenues implements VenueFactory {
             throw config.wrong(section + ".secret", "must not be empty");
         }
         boolean isCalx = this instanceof Calx;
+        URI socket = address.getPath().length() > 1 ? address : address.resolve("/ws/api/v2");
+        if (config.has(section + ".binary")) {
+            if (!isCalx) {
+                throw config.wrong(section + ".binary", "needs a calx venue");
+            }
+            socket = RpcAdapter.Login.withBinary(
+                    socket, config.address(section + ".binary").toString());
+        }
         return new RpcVenue(
                 new RpcVenue.Settings(
                         section,
                         isCalx,
-                        new RpcAdapter.Login(
-                                address.getPath().length() > 1 ? address : address.resolve("/ws/api/v2"),
-                                config.text(section + ".key"),
-                                secret,
-                                true),
+                        new RpcAdapter.Login(socket, config.text(section + ".key"), secret, true),
                         config.yes(section + ".cancel-on-disconnect", true),
                         follow(config, section)),
                 OrderNames.read(config, section),

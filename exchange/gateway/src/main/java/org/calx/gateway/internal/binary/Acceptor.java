@@ -12,6 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import org.agrona.CloseHelper;
+import org.calx.app.config.CertificateFiles;
 import org.calx.gateway.rpc.Dispatcher;
 import org.calx.gateway.rpc.RpcContext;
 import org.calx.gateway.session.Shares;
@@ -35,7 +36,7 @@ final class Acceptor implements AutoCloseable {
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final ServerSocketChannel server;
-    private final Optional<TlsFiles> tlsFiles;
+    private final Optional<CertificateFiles> tlsFiles;
     private final Shares anonymous = new Shares(MAX_ANONYMOUS);
     private final Shares signedIn = new Shares(MAX_SIGNED_IN);
     private final int port;
@@ -52,7 +53,7 @@ final class Acceptor implements AutoCloseable {
 
     /** Binds the port; clients wait until {@link #start}. */
     Acceptor(BinarySettings settings) throws IOException {
-        tlsFiles = settings.tls();
+        tlsFiles = settings.tls().map(TlsFiles::files);
         tls = tlsFiles.map(files -> files.read().sslContext()).orElse(null);
         server = ServerSocketChannel.open();
         try {
@@ -150,7 +151,7 @@ final class Acceptor implements AutoCloseable {
         if (tls == null) {
             return null;
         }
-        tlsFiles.flatMap(TlsFiles::changed).ifPresent(renewed -> tls = renewed.sslContext());
+        tlsFiles.flatMap(CertificateFiles::changed).ifPresent(renewed -> tls = renewed.sslContext());
         SSLEngine engine = tls.createSSLEngine();
         engine.setUseClientMode(false);
         return engine;

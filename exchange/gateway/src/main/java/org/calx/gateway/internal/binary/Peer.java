@@ -119,15 +119,16 @@ abstract class Peer {
             logout(LogoutReason.TRY_AGAIN, "the gateway has lost the exchange");
             return;
         }
-        if (!isReading()) {
-            heardNs = host.nowNs;
-        } else if (read()) {
+        // After a pause on this side, its heartbeats are still in the socket.
+        boolean listens = isReading();
+        isReadable |= host.nowNs - heardNs > timeoutNs;
+        if (listens && read()) {
             poller.keepPolling();
         }
         if (!isEnding && produce() && wire.unwritten() < FILL_BYTES) {
             poller.keepPolling();
         }
-        if (host.nowNs - heardNs > timeoutNs) {
+        if (listens && host.nowNs - heardNs > timeoutNs) {
             logout(LogoutReason.TRY_AGAIN, "no heartbeat from the client");
         } else if (!isEnding && host.nowNs - wroteNs >= heartbeatNs && wire.unwritten() == 0) {
             heartbeat.append(wire.out()).sequence(sentSequence());

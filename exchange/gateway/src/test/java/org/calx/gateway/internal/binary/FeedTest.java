@@ -164,8 +164,14 @@ class FeedTest {
             @Override
             public void close() {}
         };
-        return new TestGateway(
+        TestGateway gateway = new TestGateway(
                 senderId, log, feed, new BinarySettings(plain.address(), plain.tls(), options), limits -> limits);
+        int recorded;
+        synchronized (exchange) {
+            recorded = exchange.events();
+        }
+        Poll.until("it has read the history", () -> gateway.client.lastEventSequence() >= recorded);
+        return gateway;
     }
 
     @Test

@@ -31,7 +31,9 @@ class RecoveryTest {
                 trader.sendBid(250, 2);
                 Poll.until("the order is entered", () -> venue.traderPrices().size() > before);
                 venue.makerOrder(org.calx.model.Side.SELL, 250, 2);
+                int disconnects = trader.disconnects;
                 cable.cut();
+                trader.until("it notices", () -> trader.disconnects > disconnects);
                 cable.losesAnswers = false;
                 trader.answer(trader.sendBid(241, 1));
                 assertThat(trader.lines)

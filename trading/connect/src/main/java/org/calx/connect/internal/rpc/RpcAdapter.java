@@ -13,6 +13,7 @@ import javax.crypto.spec.SecretKeySpec;
 import org.calx.connect.rpc.RpcException;
 import org.calx.connect.rpc.RpcSocket;
 import org.calx.maker.Notices;
+import org.calx.maker.VenueRefusal;
 import org.calx.maker.port.Tap;
 import tools.jackson.databind.JsonNode;
 
@@ -25,6 +26,16 @@ public final class RpcAdapter implements AutoCloseable {
 
     /** A venue and an API key. @param signs whether the login is a signature, so that the secret never travels; a recording could not repeat that */
     public record Login(URI url, String key, String secret, boolean signs) {
+        /** A gateway's address with its binary port, which then takes the orders. The port is the address's fragment. */
+        public static URI withBinary(URI url, String hostAndPort) {
+            return URI.create(url + "#" + hostAndPort);
+        }
+
+        /** The same without a binary port. */
+        public Login withoutBinary() {
+            return new Login(URI.create(url.toString().replaceFirst("#.*", "")), key, secret, signs);
+        }
+
         @Override
         public String toString() {
             return url + " as " + key;
@@ -46,6 +57,7 @@ public final class RpcAdapter implements AutoCloseable {
     private final Listener listener;
     private final RpcSocket socket;
     private final Channels channels;
+    private final BinaryRoute binary;
     private final RpcOrders orders;
     private final RpcQueries queries;
     private final boolean isLegacy;
@@ -59,9 +71,14 @@ public final class RpcAdapter implements AutoCloseable {
         this.login = login;
         this.listener = listener;
         isLegacy = tap.isLegacy();
-        socket = new RpcSocket(login.url(), login.secret(), tap, notices, new Messages());
+        if (login.url().getFragment() != null && tap != Tap.NONE) {
+            throw new VenueRefusal(
+                    "a session that uses binary cannot be recorded or played; remove binary or wire", null);
+        }
+        binary = new BinaryRoute(login);
+        socket = new RpcSocket(login.withoutBinary().url(), login.secret(), tap, notices, new Messages());
         channels = new Channels(socket, isLegacy);
-        orders = new RpcOrders(socket);
+        orders = new RpcOrders(socket, binary);
         queries = new RpcQueries(socket, isLegacy);
     }
 
@@ -69,6 +86,9 @@ public final class RpcAdapter implements AutoCloseable {
     public int poll(long newNowNs) {
         nowNs = newNowNs;
         channels.setTime(nowNs);
+        if (binary.poll() instanceof String fault) {
+            disconnect("the binary port: " + fault);
+        }
         int messages = socket.poll(nowNs);
         if (socket.isOpen() && nowNs - socket.heardNs() >= LOST_AFTER_NS) {
             disconnect("it was silent for 10 s");
@@ -121,7 +141,10 @@ public final class RpcAdapter implements AutoCloseable {
                 .thenCompose(_ -> socket.call("public/set_heartbeat", Map.of("interval", HEARTBEAT_SECONDS)))
                 .thenCompose(_ -> cancelsOnDisconnect
                         ? enableCancelOnDisconnect()
-                        : socket.call("private/disable_cancel_on_disconnect", Map.of("scope", "connection")));
+                        : socket.call("private/disable_cancel_on_disconnect", Map.of("scope", "connection")))
+                .thenCompose(_ -> login.url().getFragment() == null
+                        ? CompletableFuture.completedFuture(null)
+                        : binary.logOn(cancelsOnDisconnect));
     }
 
     /** Whether half of the token's life has passed. */
@@ -190,6 +213,7 @@ public final class RpcAdapter implements AutoCloseable {
 
     @Override
     public void close() {
+        binary.close();
         socket.close();
     }
 
@@ -201,6 +225,7 @@ public final class RpcAdapter implements AutoCloseable {
 
         @Override
         public void onLost() {
+            binary.drop();
             channels.reset();
             listener.onLost();
         }

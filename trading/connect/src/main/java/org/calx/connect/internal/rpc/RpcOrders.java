@@ -10,21 +10,25 @@ import org.calx.connect.rpc.RpcSocket;
 /** Sends requests about orders, each once. A future fails with an {@link RpcException}. */
 public final class RpcOrders {
     private final RpcSocket socket;
+    private final BinaryRoute binary;
 
     /** An order after a request, with the trades that the request has made. */
     public record Result(OwnOrder order, List<Trade> trades) {}
 
-    RpcOrders(RpcSocket socket) {
+    RpcOrders(RpcSocket socket, BinaryRoute binary) {
+        this.binary = binary;
         this.socket = socket;
     }
 
     public CompletableFuture<Result> place(String symbol, LimitOrder order, String label) {
-        return place(symbol, order, label, Map.of());
+        return binary.takes(label) ? binary.place(symbol, order, label, "") : place(symbol, order, label, Map.of());
     }
 
     /** For a Calx gateway, which takes the label as an id too, and can later say whether it has seen it. */
     public CompletableFuture<Result> placeOnce(String symbol, LimitOrder order, String label) {
-        return place(symbol, order, label, Map.of("client_order_id", label));
+        return binary.takes(label)
+                ? binary.place(symbol, order, label, label)
+                : place(symbol, order, label, Map.of("client_order_id", label));
     }
 
     /** For Deribit, which has no client order ids, but drops an order that arrives late. */
@@ -54,6 +58,9 @@ public final class RpcOrders {
 
     /** @param order with the new price and total amount */
     public CompletableFuture<Result> edit(String orderId, LimitOrder order) {
+        if (binary.takes("")) {
+            return binary.edit(Long.parseLong(orderId), order);
+        }
         Map<String, Object> params = terms(order);
         params.put("order_id", orderId);
         return call("private/edit", params);
@@ -61,6 +68,9 @@ public final class RpcOrders {
 
     /** The same for the one open order with a label. */
     public CompletableFuture<Result> editByLabel(String symbol, LimitOrder order, String label) {
+        if (binary.takes(label)) {
+            return binary.edit(binary.find(label), order);
+        }
         Map<String, Object> params = terms(order);
         params.putAll(Map.of("instrument_name", symbol, "label", label));
         return call("private/edit_by_label", params);
@@ -80,16 +90,20 @@ public final class RpcOrders {
     }
 
     public CompletableFuture<Result> cancel(String orderId) {
-        return call("private/cancel", Map.of("order_id", orderId));
+        return binary.takes("")
+                ? binary.cancel(Long.parseLong(orderId))
+                : call("private/cancel", Map.of("order_id", orderId));
     }
 
     public CompletableFuture<?> cancelByLabel(String label) {
-        return socket.call("private/cancel_by_label", Map.of("label", label));
+        return binary.takes(label) && !label.isEmpty()
+                ? binary.cancelAll(label)
+                : socket.call("private/cancel_by_label", Map.of("label", label));
     }
 
     /** The whole account's. */
     public CompletableFuture<?> cancelAll() {
-        return socket.call("private/cancel_all", Map.of());
+        return binary.takes("") ? binary.cancelAll("") : socket.call("private/cancel_all", Map.of());
     }
 
     private CompletableFuture<Result> call(String method, Map<String, ?> params) {

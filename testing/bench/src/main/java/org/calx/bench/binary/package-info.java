@@ -1,0 +1,2 @@
+/** The servers and clients of {@code bench binary}. */
+package org.calx.bench.binary;

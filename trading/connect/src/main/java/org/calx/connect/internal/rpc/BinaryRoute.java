@@ -1,0 +1,327 @@
+package org.calx.connect.internal.rpc;
+
+import java.math.BigDecimal;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import javax.net.ssl.SSLContext;
+import org.calx.connect.internal.LimitOrder;
+import org.calx.connect.rpc.RpcException;
+import org.calx.sdk.BinaryEndpoint;
+import org.calx.sdk.BinaryListener;
+import org.calx.sdk.BinaryLogon;
+import org.calx.sdk.BinaryOrders;
+import org.calx.sdk.CalxException;
+import org.calx.sdk.Credentials;
+import org.calx.sdk.binary.Applied;
+import org.calx.sdk.binary.AuctionOnly;
+import org.calx.sdk.binary.CancelOnDisconnect;
+import org.calx.sdk.binary.Execution;
+import org.calx.sdk.binary.Instrument;
+import org.calx.sdk.binary.LogonAccepted;
+import org.calx.sdk.binary.OrderAccepted;
+import org.calx.sdk.binary.OrderAmended;
+import org.calx.sdk.binary.OrderCancelled;
+import org.calx.sdk.binary.Rejected;
+import org.calx.sdk.binary.Side;
+import org.calx.sdk.binary.TimeInForce;
+import org.calx.sdk.binary.TradingStatus;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Takes an {@link RpcAdapter}'s orders to a Calx gateway's binary port, and answers in the shape of JSON-RPC. It lives and ends with the
+ * WebSocket, so its users recover from a lost connection as they do without it.
+ */
+final class BinaryRoute implements BinaryListener {
+    private static final int MAX_LABEL = 16;
+    private static final int MICROS_SCALE = 6;
+
+    /** The upper half of an account's sessions. One is drawn for each connection, so that a standby needs no number of its own. */
+    private static final int FIRST_SESSION = 64;
+
+    private record Listing(int id, String symbol, long tickMicros) {}
+
+    private static final class Order {
+        Listing listing;
+        String label;
+        boolean isBuy;
+        long priceTicks;
+        long lots;
+        long filledLots;
+        String cancelReason;
+
+        boolean isOpen() {
+            return cancelReason == null && filledLots < lots;
+        }
+    }
+
+    private final RpcAdapter.Login login;
+    private final Map<String, Listing> bySymbol = new HashMap<>();
+    private final Map<Integer, Listing> byId = new HashMap<>();
+    private final Map<Long, Order> orders = new HashMap<>();
+    private final Map<Long, CompletableFuture<Long>> waiting = new TreeMap<>();
+    private final Queue<Runnable> answers = new ArrayDeque<>();
+    private final Queue<Long> ended = new ArrayDeque<>();
+    private BinaryOrders client;
+    private CompletableFuture<Void> loggedOn = new CompletableFuture<>();
+    private String fault;
+    private boolean hasLongLabels;
+
+    BinaryRoute(RpcAdapter.Login login) {
+        this.login = login;
+    }
+
+    CompletableFuture<Void> logOn(boolean cancelsOnDisconnect) {
+        BinaryEndpoint endpoint = BinaryEndpoint.of(login.url().getFragment());
+        try {
+            endpoint = "wss".equals(login.url().getScheme()) ? endpoint.withTls(SSLContext.getDefault()) : endpoint;
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+        int session = FIRST_SESSION + ThreadLocalRandom.current().nextInt(FIRST_SESSION);
+        BinaryLogon logon = BinaryLogon.of(Credentials.secret(login.key(), login.secret()), session)
+                .withCancelOnDisconnect(
+                        cancelsOnDisconnect ? CancelOnDisconnect.ON : CancelOnDisconnect.OFF, Duration.ZERO);
+        client = new BinaryOrders(endpoint, logon, this);
+        loggedOn = new CompletableFuture<>();
+        return loggedOn;
+    }
+
+    /** Whether it takes a request with this label. After one that is too long, all go by the WebSocket, so that none overtakes another. */
+    boolean takes(String label) {
+        hasLongLabels |= label.length() > MAX_LABEL;
+        return !hasLongLabels && client != null && client.isLoggedOn();
+    }
+
+    /** Completes futures after all reports at hand, so that they show the latest state. @return why the connection is lost, or null */
+    String poll() {
+        try {
+            if (client != null) {
+                client.poll();
+            }
+        } catch (CalxException e) {
+            fault = e.getMessage();
+        }
+        while (!answers.isEmpty()) {
+            answers.remove().run();
+        }
+        // The answer to a request may come in a later poll than the end of its order.
+        while (!ended.isEmpty() && (waiting.isEmpty() || ended.size() > Short.MAX_VALUE)) {
+            orders.remove(ended.remove());
+        }
+        return fault;
+    }
+
+    /** Ends the connection; requests without an answer fail as lost. */
+    void drop() {
+        if (client != null) {
+            client.abort();
+        }
+        client = null;
+        fault = null;
+        orders.clear();
+        answers.clear();
+        List<CompletableFuture<?>> lost = new ArrayList<>(waiting.values());
+        lost.add(loggedOn);
+        waiting.clear();
+        lost.forEach(future -> future.completeExceptionally(RpcException.lost("binary")));
+    }
+
+    void close() {
+        if (client != null) {
+            client.close();
+        }
+    }
+
+    CompletableFuture<RpcOrders.Result> place(String symbol, LimitOrder terms, String label, String clientOrderId) {
+        Listing listing = bySymbol.get(symbol);
+        if (listing == null) {
+            return rejected(13_020, "not_found", symbol + " is not listed");
+        }
+        return send(() -> client.newOrder()
+                        .instrumentId(listing.id())
+                        .side(terms.isBuy() ? Side.BUY : Side.SELL)
+                        .priceTicks(ticks(terms.price(), listing))
+                        .quantityLots(terms.amount().longValueExact())
+                        .displayLots(terms.displayAmount().longValueExact())
+                        .minimumLots(terms.minAmount().longValueExact())
+                        .postOnly(terms.isPostOnly())
+                        .auctionOnly(terms.life() == LimitOrder.Life.AT_CLOSE ? AuctionOnly.CLOSING : AuctionOnly.NONE)
+                        .timeInForce(
+                                switch (terms.life()) {
+                                    case DAY -> TimeInForce.DAY;
+                                    case GOOD_TILL_CANCELLED, AT_CLOSE -> TimeInForce.GOOD_TIL_CANCELLED;
+                                    case IMMEDIATE_OR_CANCEL -> TimeInForce.IMMEDIATE_OR_CANCEL;
+                                    case FILL_OR_KILL -> TimeInForce.FILL_OR_KILL;
+                                })
+                        .clientOrderId(clientOrderId)
+                        .label(label))
+                .thenApply(this::result);
+    }
+
+    CompletableFuture<RpcOrders.Result> edit(long orderId, LimitOrder terms) {
+        Order order = orders.get(orderId);
+        if (order == null) {
+            return rejected(11_044, "not_open_order", "the order is not open");
+        }
+        return send(() -> client.amendOrder()
+                        .orderId(orderId)
+                        .priceTicks(ticks(terms.price(), order.listing))
+                        .quantityLots(terms.amount().longValueExact())
+                        .postOnly(terms.isPostOnly()))
+                .thenApply(_ -> result(orderId));
+    }
+
+    /** The id of an open order with this label, or 0. */
+    long find(String label) {
+        return orders.entrySet().stream()
+                .filter(order ->
+                        order.getValue().isOpen() && order.getValue().label.equals(label))
+                .mapToLong(Map.Entry::getKey)
+                .findAny()
+                .orElse(0);
+    }
+
+    CompletableFuture<RpcOrders.Result> cancel(long orderId) {
+        return send(() -> client.cancelOrder().orderId(orderId)).thenApply(_ -> result(orderId));
+    }
+
+    /** @param label empty for all */
+    CompletableFuture<?> cancelAll(String label) {
+        return send(() -> client.massCancel().label(label));
+    }
+
+    private CompletableFuture<Long> send(Runnable draft) {
+        if (!client.canSend()) {
+            return rejected(10_047, "matching_engine_queue_full", "too many requests are unanswered");
+        }
+        try {
+            draft.run();
+        } catch (ArithmeticException | IllegalArgumentException e) {
+            return rejected(-32_602, "invalid_params", "needs whole ticks and lots, and ASCII: " + e.getMessage());
+        }
+        CompletableFuture<Long> answer = new CompletableFuture<>();
+        waiting.put(client.send(), answer);
+        client.flush();
+        return answer;
+    }
+
+    private static long ticks(BigDecimal price, Listing listing) {
+        return price.movePointRight(MICROS_SCALE)
+                .divide(BigDecimal.valueOf(listing.tickMicros()))
+                .longValueExact();
+    }
+
+    private static <T> CompletableFuture<T> rejected(int code, String name, String text) {
+        return CompletableFuture.failedFuture(error(code, name, text));
+    }
+
+    private static RpcException error(int code, String name, String text) {
+        ObjectNode error =
+                JsonNodeFactory.instance.objectNode().put("code", code).put("message", name);
+        error.putObject("data").put("reason", text);
+        return RpcException.refused("binary", error);
+    }
+
+    /** Fills come by the WebSocket's channel. A repeated client order id may name an order that has ended, whose outcome is then unknown. */
+    private RpcOrders.Result result(long orderId) {
+        Order order = orders.get(orderId);
+        if (order == null) {
+            throw RpcException.lost("binary");
+        }
+        ObjectNode row = JsonNodeFactory.instance
+                .objectNode()
+                .put("order_id", Long.toString(orderId))
+                .put("instrument_name", order.listing.symbol())
+                .put("label", order.label)
+                .put("direction", order.isBuy ? "buy" : "sell")
+                .put("order_state", order.isOpen() ? "open" : order.cancelReason == null ? "filled" : "cancelled")
+                .put("cancel_reason", Objects.requireNonNullElse(order.cancelReason, ""))
+                .put("price", BigDecimal.valueOf(order.priceTicks * order.listing.tickMicros(), MICROS_SCALE))
+                .put("amount", BigDecimal.valueOf(order.lots))
+                .put("filled_amount", BigDecimal.valueOf(order.filledLots));
+        return new RpcOrders.Result(new OwnOrder(row), List.of());
+    }
+
+    @Override
+    public void onLogonAccepted(LogonAccepted message) {
+        answers.add(() -> loggedOn.complete(null));
+    }
+
+    @Override
+    public void onDisconnected(String reason) {
+        fault = reason;
+    }
+
+    @Override
+    public void onInstrument(Instrument message) {
+        Listing listing = new Listing(message.instrumentId(), message.symbol(), message.tickMicros());
+        byId.put(listing.id(), listing);
+        bySymbol.compute(listing.symbol(), (_, _) -> message.status() == TradingStatus.EXPIRED ? null : listing);
+    }
+
+    @Override
+    public void onOrderAccepted(OrderAccepted message) {
+        Order order = new Order();
+        order.listing = byId.get(message.instrumentId());
+        order.label = message.label();
+        order.isBuy = message.side() == Side.BUY;
+        order.priceTicks = message.priceTicks();
+        order.lots = message.quantityLots();
+        order.filledLots = message.filledLots();
+        if (order.listing != null) {
+            orders.put(message.orderId(), order);
+        }
+    }
+
+    @Override
+    public void onOrderAmended(OrderAmended message) {
+        if (orders.get(message.orderId()) instanceof Order order) {
+            order.priceTicks = message.priceTicks();
+            order.lots = message.quantityLots();
+        }
+    }
+
+    @Override
+    public void onExecution(Execution message) {
+        if (orders.get(message.orderId()) instanceof Order order && order.listing.id() == message.instrumentId()) {
+            order.filledLots += message.quantityLots();
+            if (!order.isOpen()) {
+                ended.add(message.orderId());
+            }
+        }
+    }
+
+    @Override
+    public void onOrderCancelled(OrderCancelled message) {
+        if (orders.get(message.orderId()) instanceof Order order) {
+            order.cancelReason = String.valueOf(message.reason()).toLowerCase(Locale.ROOT);
+            ended.add(message.orderId());
+        }
+    }
+
+    @Override
+    public void onApplied(Applied message) {
+        long request = message.request();
+        long orderId = message.orderId();
+        answers.add(() -> waiting.remove(request).complete(orderId));
+    }
+
+    @Override
+    public void onRejected(Rejected message) {
+        long request = message.request();
+        RpcException error = error(message.code(), "rejected", message.text());
+        answers.add(() -> waiting.remove(request).completeExceptionally(error));
+    }
+}
