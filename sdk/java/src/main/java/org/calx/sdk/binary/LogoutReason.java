@@ -8,7 +8,7 @@ public enum LogoutReason {
     /** The logon failed, or the key has ended. Do not try again. */
     REJECTED,
     /** A passing condition. Connect again, to this gateway or another. */
-    TRY_AGAIN,
+    RETRY,
     /** Another connection has taken the session. */
     REPLACED,
     /** This gateway lacks reports after the given sequence. Try another, or log on with 0. */

@@ -95,7 +95,7 @@
         <enum name="LogoutReason" encodingType="uint8" description="Why a connection ends.">
             <validValue name="REQUESTED" description="The client asked for it.">0</validValue>
             <validValue name="REJECTED" description="The logon failed, or the key has ended. Do not try again.">1</validValue>
-            <validValue name="TRY_AGAIN" description="A passing condition. Connect again, to this gateway or another.">2</validValue>
+            <validValue name="RETRY" description="A passing condition. Connect again, to this gateway or another.">2</validValue>
             <validValue name="REPLACED" description="Another connection has taken the session.">3</validValue>
             <validValue name="CANNOT_RESUME" description="This gateway lacks reports after the given sequence. Try another, or log on with 0.">4</validValue>
             <validValue name="PROTOCOL_ERROR" description="A message was malformed or out of place.">5</validValue>

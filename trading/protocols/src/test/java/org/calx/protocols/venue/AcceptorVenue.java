@@ -1,10 +1,12 @@
 package org.calx.protocols.venue;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.calx.api.client.ExchangeClient;
 import org.calx.fix.FixAcceptor;
 import org.calx.fix.FixSettings;
 import org.calx.gateway.GatewayConfig;
+import org.calx.gateway.GatewayExtension;
 import org.calx.gateway.GatewayServer;
 import org.calx.gateway.auth.MemoryKeyStore;
 import org.calx.testkit.process.Poll;
@@ -19,7 +21,10 @@ public final class AcceptorVenue extends SmallVenue {
     public AcceptorVenue(Path folder) {
         acceptor = FixAcceptor.open(FixSettings.local(0, folder));
         gateway = GatewayServer.start(
-                GatewayConfig.local(0, new MemoryKeyStore().put(KEY, SECRET)), client, lastEventSequence(), acceptor);
+                GatewayConfig.local(0, new MemoryKeyStore().put(KEY, SECRET)),
+                client,
+                lastEventSequence(),
+                GatewayExtension.all(List.of(acceptor, binary)));
         Poll.until("the acceptor is open", acceptor::isOpen);
     }
 

@@ -71,6 +71,7 @@ class VenuePortsTest implements VenueListener {
                 ? "address = \"127.0.0.1:%d\", sender = B, account = 12, target = CALX, user = %s, password = %s, heartbeat = 60s, version = \""
                         + (type.contains("50") ? "5.0SP2" : "4.4") + "\", reset-on-logon = " + type.contains("reset")
                 : "url = \"http://127.0.0.1:%d\", key = %s, secret = %s, cancel-on-disconnect = false";
+        keys += type.endsWith("binary") ? ", binary = \"" + venue.binary.address() + '"' : "";
         Path file = Files.writeString(
                 folder.resolve("v.conf"),
                 "v { " + keys.formatted(cable.port(), SmallVenue.KEY, SmallVenue.SECRET) + " }");
@@ -126,7 +127,7 @@ class VenuePortsTest implements VenueListener {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"calx", "deribit", "fix44", "fix50"})
+    @ValueSource(strings = {"calx", "calx-binary", "deribit", "fix44", "fix50"})
     void tradesCancelsAndReconcilesAfterARestart(String type) throws IOException {
         open(type);
         assertThat(book.asks()).startsWith(new Level(2_510_000, 10), new Level(2_520_000, 11));

@@ -136,7 +136,7 @@ final class Acceptor implements AutoCloseable {
             Optional<Greeting.Terms> terms =
                     logon.isEmpty() ? Optional.empty() : Optional.of(greeting.signIn(logon.get()));
             if (terms.isPresent() && !caller.takePlace(signedIn, terms.get().keyId())) {
-                throw new Greeting.Refusal(LogoutReason.TRY_AGAIN, "the key has its share of the connections");
+                throw new Greeting.Refusal(LogoutReason.RETRY, "the key has its share of the connections");
             }
             target.adopt(wire, caller, terms);
             return true;

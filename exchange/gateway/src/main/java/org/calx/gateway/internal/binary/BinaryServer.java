@@ -158,7 +158,7 @@ public final class BinaryServer implements GatewayExtension {
                 if (!isStopped) {
                     isStopped = true;
                     host.peers.forEach(peer ->
-                            peer.logout(LogoutReason.TRY_AGAIN, "the gateway is stopping", SessionEnd.GATEWAY_STOPPED));
+                            peer.logout(LogoutReason.RETRY, "the gateway is stopping", SessionEnd.GATEWAY_STOPPED));
                     serve();
                 }
                 stopped.complete(null);
@@ -174,7 +174,7 @@ public final class BinaryServer implements GatewayExtension {
         @Override
         public Optional<Greeting.Refusal> obstacle() {
             if (protocolVersion == 0 || isStopped || !isGatewayReady.getAsBoolean()) {
-                return Optional.of(new Greeting.Refusal(LogoutReason.TRY_AGAIN, "the gateway is not ready"));
+                return Optional.of(new Greeting.Refusal(LogoutReason.RETRY, "the gateway is not ready"));
             }
             int needed = ProtocolVersion.DEFAULTER_PAYS_FIRST.number();
             return protocolVersion < needed

@@ -60,7 +60,7 @@ final class FeedPeer extends Peer {
         try {
             host.dispatcher.admit(caller.session, "public/get_order_book");
         } catch (RpcException e) {
-            logout(LogoutReason.TRY_AGAIN, e.symbol());
+            logout(LogoutReason.RETRY, e.symbol());
             return;
         }
         int instrumentId = request.instrumentId();
@@ -93,7 +93,7 @@ final class FeedPeer extends Peer {
             return false;
         }
         if (cursor.isLost()) {
-            logout(LogoutReason.TRY_AGAIN, "the client reads too slowly");
+            logout(LogoutReason.RETRY, "the client reads too slowly");
             return false;
         }
         if (!missingBooks.isEmpty()) {

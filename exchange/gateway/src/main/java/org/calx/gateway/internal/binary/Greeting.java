@@ -139,7 +139,7 @@ final class Greeting {
                 call("private/calx.resume_session", Json.object().put("session_id", logon.guardId()));
             } catch (Refusal ended) {
                 // If its grace is over, the reports say what was cancelled.
-                if (ended.reason == LogoutReason.TRY_AGAIN) {
+                if (ended.reason == LogoutReason.RETRY) {
                     throw ended;
                 }
             }
@@ -157,7 +157,7 @@ final class Greeting {
             JsonNode error = Json.parse(answer.text()).path("error");
             JsonNode data = error.path("data");
             throw new Refusal(
-                    TRANSIENT.contains(error.path("code").asInt(0)) ? LogoutReason.TRY_AGAIN : LogoutReason.REJECTED,
+                    TRANSIENT.contains(error.path("code").asInt(0)) ? LogoutReason.RETRY : LogoutReason.REJECTED,
                     error.path("message").asString("") + ": "
                             + (data.path("param").asString("") + " "
                                             + data.path("reason").asString(""))

@@ -86,7 +86,7 @@ final class OrderPeer extends Peer {
             try {
                 barrier = host.context.client().heartbeat();
             } catch (IllegalStateException full) {
-                logout(LogoutReason.TRY_AGAIN, "the exchange is overloaded");
+                logout(LogoutReason.RETRY, "the exchange is overloaded");
             }
             return;
         }
@@ -158,7 +158,7 @@ final class OrderPeer extends Peer {
 
     private void copyReports() {
         if (cursor.isLost()) {
-            logout(LogoutReason.TRY_AGAIN, "the client reads too slowly");
+            logout(LogoutReason.RETRY, "the client reads too slowly");
             return;
         }
         int frame = cursor.peek();
@@ -211,7 +211,7 @@ final class OrderPeer extends Peer {
             slowDown();
             if (host.dispatcher.isFlooding(caller.session)) {
                 endFrames();
-                logout(LogoutReason.TRY_AGAIN, "far above the rate limit while the venue is overloaded");
+                logout(LogoutReason.RETRY, "far above the rate limit while the venue is overloaded");
             }
             return;
         }

@@ -112,11 +112,11 @@ abstract class Peer {
     private void converse(Poller poller) throws IOException {
         if (caller.closeReason() != null) {
             boolean hasKey = caller.session.identity() != null;
-            logout(hasKey ? LogoutReason.TRY_AGAIN : LogoutReason.REJECTED, caller.closeReason());
+            logout(hasKey ? LogoutReason.RETRY : LogoutReason.REJECTED, caller.closeReason());
             return;
         }
         if (host.lease.isLost(host.nowNs)) {
-            logout(LogoutReason.TRY_AGAIN, "the gateway has lost the exchange");
+            logout(LogoutReason.RETRY, "the gateway has lost the exchange");
             return;
         }
         // After a pause on this side, its heartbeats are still in the socket.
@@ -129,7 +129,7 @@ abstract class Peer {
             poller.keepPolling();
         }
         if (listens && host.nowNs - heardNs > timeoutNs) {
-            logout(LogoutReason.TRY_AGAIN, "no heartbeat from the client");
+            logout(LogoutReason.RETRY, "no heartbeat from the client");
         } else if (!isEnding && host.nowNs - wroteNs >= heartbeatNs && wire.unwritten() == 0) {
             heartbeat.append(wire.out()).sequence(sentSequence());
         }

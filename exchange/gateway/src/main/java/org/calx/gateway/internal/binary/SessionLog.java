@@ -108,7 +108,7 @@ final class SessionLog {
         boolean isOwn = peer != null && result.senderId() == ownSenderId && peer.serial() == serial;
         if (result.reason() != RejectReason.NONE) {
             if (isOwn) {
-                peer.logout(LogoutReason.TRY_AGAIN, "the logon did not reach the exchange in time");
+                peer.logout(LogoutReason.RETRY, "the logon did not reach the exchange in time");
             }
         } else if (note == Note.RELEASE) {
             session.release(sender.gateway, serial);
