@@ -15,6 +15,7 @@ import org.calx.testkit.venue.SmallVenue;
 /** A small venue whose gateway also accepts FIX. */
 public final class AcceptorVenue extends SmallVenue {
     public final FixAcceptor acceptor;
+    final BinaryServer binary = BinaryServer.open(BinarySettings.local(0));
     final GatewayServer gateway;
     private final ExchangeClient client = exchange.client(GATEWAY, 1);
 

@@ -230,7 +230,7 @@ class VenuePortsTest implements VenueListener {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"calx", "fix44"})
+    @ValueSource(strings = {"calx", "calx-binary", "fix44"})
     void aCutKeepsItsPlaceAndOneThatComesTooLateCancels(String type) throws IOException {
         open(type);
         ChildOrder first = buy(1, 10, 2_500_000, ChildOrder.Type.LIMIT);
