@@ -67,7 +67,7 @@ public final class Connection implements Subscriber {
         FrameWriter frames = new FrameWriter(out);
         place = count.enter(address);
         if (place == null) {
-            frames.add(FrameWriter.close(WsCloseCodes.RETRY_LATER, "too many connections"));
+            frames.add(FrameWriter.close(WsCloseCodes.TRY_AGAIN_LATER, "too many connections"));
             frames.flush();
             onEnd.accept(this);
             return false;
