@@ -9,6 +9,8 @@ import org.calx.gateway.GatewayConfig;
 import org.calx.gateway.GatewayExtension;
 import org.calx.gateway.GatewayServer;
 import org.calx.gateway.auth.MemoryKeyStore;
+import org.calx.gateway.internal.binary.BinaryServer;
+import org.calx.gateway.internal.binary.BinarySettings;
 import org.calx.testkit.process.Poll;
 import org.calx.testkit.venue.SmallVenue;
 
