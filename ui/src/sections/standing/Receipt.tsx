@@ -7,7 +7,7 @@ import { useVisitor } from '../useVisitor';
 
 /** What a receipt or a dispute is about. A `hold` stands for a lease's metered hours and for payments. */
 export interface Subject {
-  kind: 'trade' | 'order' | 'delivery' | 'hold';
+  kind: 'trade' | 'order' | 'delivery' | 'hold' | 'transaction';
   id: number;
 }
 

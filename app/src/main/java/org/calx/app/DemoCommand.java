@@ -29,6 +29,7 @@ import org.calx.lab.finance.FinanceDemo;
 import org.calx.lab.grid.GridDemo;
 import org.calx.lab.run.DemoAnalytics;
 import org.calx.lab.run.DemoContracts;
+import org.calx.lab.run.DemoHome;
 import org.calx.lab.run.DemoRecords;
 import org.calx.lab.run.DemoRun;
 import org.calx.lab.run.DemoService;
@@ -187,6 +188,7 @@ final class DemoCommand implements Callable<Integer> {
         }
         services.add(new DemoAnalytics());
         services.add(new DemoContracts());
+        services.add(new DemoHome());
         if (supervision) {
             services.add(new SupervisionDemo());
         }

@@ -42,6 +42,9 @@ final class VenueSetup {
         RejectReason.ALREADY_DEFINED, RejectReason.CAPACITY_REACHED, RejectReason.SECOND_OPERATOR_NEEDED
     };
 
+    /** Enough for the forecasts' intervals, as far as the prices go back. */
+    private static final int HISTORY_MONTHS = 6;
+
     private final ExchangeClient operator;
     private final VenueMirror venue;
     private final List<DemoProduct> products;
@@ -75,7 +78,7 @@ final class VenueSetup {
         steps.then("set guards, matching and blocks", batch -> setGuards(batch, dayNs));
         appendMembers(steps);
         if (!hasMarket(DemoProduct.COMPUTE_MARKET)) {
-            steps.then("publish past fixings", this::publishHistory, RejectReason.FIXING_FINAL);
+            steps.then("publish past fixings", batch -> publishHistory(batch, false), RejectReason.FIXING_FINAL);
         }
     }
 
@@ -85,7 +88,7 @@ final class VenueSetup {
         steps.then("set auctions, matching and margin methods", batch -> setFurtherRules(batch, dayNs));
         appendMembers(steps);
         if (venue.listings().instruments().isEmpty()) {
-            steps.then("publish past fixings", this::publishHistory, RejectReason.FIXING_FINAL);
+            steps.then("publish past fixings", batch -> publishHistory(batch, true), RejectReason.FIXING_FINAL);
             for (MarketView market : venue.listings().markets()) {
                 steps.then("list the first months", batch -> listMonths(batch, market));
             }
@@ -333,10 +336,12 @@ final class VenueSetup {
         return new ApiKey(key.keyId(), key.accountId(), key.scopes() & ~unknown);
     }
 
-    private void publishHistory(StepRunner.Batch batch) {
-        LocalDate firstOfMonth = startDate.withDayOfMonth(1);
+    /** @param isDefined whether it is a venue with a page, whose charts and forecasts need more than the first month */
+    private void publishHistory(StepRunner.Batch batch, boolean isDefined) {
         for (DemoProduct product : products) {
-            for (IndexFixing past : product.index().history(firstOfMonth, startDate)) {
+            boolean isCharted = isDefined && !product.isDerived();
+            LocalDate first = startDate.withDayOfMonth(1).minusMonths(isCharted ? HISTORY_MONTHS : 0);
+            for (IndexFixing past : product.index().history(first, startDate)) {
                 if (product.isFixedOn(past.date())) {
                     batch.add(
                             product.spec().code() + " of " + past.date(),

@@ -31,6 +31,7 @@ import org.calx.grid.client.SimulatedCluster;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.protocol.Enrolment.Price;
 import org.calx.grid.state.Digests;
+import org.calx.lab.demo.DemoConfig;
 import org.calx.service.method.ApiJson;
 import org.calx.service.method.NoParams;
 import tools.jackson.databind.JsonNode;
@@ -42,6 +43,9 @@ import tools.jackson.databind.JsonNode;
  */
 final class SimulatedCredit implements AutoCloseable {
     private static final long TICK_NS = TimeUnit.SECONDS.toNanos(3);
+    private static final long USUAL_DAY_MS = TimeUnit.NANOSECONDS.toMillis(DemoConfig.DEFAULT.dayNs());
+    private static final long FIRST_DAY_MS = 10_000;
+    private static final int MAX_HURRIED_TICKS = 6;
     private static final BigDecimal CURE = new BigDecimal("10000");
 
     private final HttpRpc lender;
@@ -50,6 +54,9 @@ final class SimulatedCredit implements AutoCloseable {
     private final Thread thread;
     private volatile boolean stopping;
     private boolean isSecuritised;
+    private boolean hasUnits;
+    private boolean hasHurried;
+    private int hurriedTicks;
 
     SimulatedCredit(String url, Map<String, String> secrets) {
         lender = new HttpRpc(url, FinanceDemo.LENDER, secrets.get(FinanceDemo.LENDER));
@@ -66,6 +73,7 @@ final class SimulatedCredit implements AutoCloseable {
                     isSetUp = true;
                 }
                 cluster.tick();
+                hurryToFirstUnits();
                 borrower.list("private/finance.get_loans", new NoParams(), LoanView.class).stream()
                         .filter(loan -> loan.state() == LoanState.ACTIVE)
                         .forEach(this::manage);
@@ -98,11 +106,31 @@ final class SimulatedCredit implements AutoCloseable {
                 "mesa",
                 "US-TEX");
         cluster.offer(
-                2, GradeClass.A, BigDecimal.ONE, new Price("H100", new BigDecimal("3.90"), false, Optional.empty(), 0));
+                2, GradeClass.A, BigDecimal.ONE, new Price("H100", new BigDecimal("4.90"), false, Optional.empty(), 0));
         cluster.tick();
         call(borrower, "finance.register_titles", call(borrower, "grid.get_title_statement", new NoParams()));
         call(lender, "finance.fund_loan", new Act("fund", request("first", Optional.of(FinanceDemo.LENDER_ACCOUNT))));
         request("second", Optional.empty());
+    }
+
+    /** Units are issued at a settlement. So that visitors find some, a demo at the usual pace runs faster until the first. */
+    private void hurryToFirstUnits() {
+        if (hasUnits) {
+            return;
+        }
+        boolean isIssued = lender.call("public/finance.get_funds", ApiJson.MAPPER.createObjectNode())
+                .valueStream()
+                .anyMatch(fund -> fund.path("units").asLong() > 0);
+        long dayMs = lender.call("public/calx.get_venue", ApiJson.MAPPER.createObjectNode())
+                .at("/demo_clock/day_ms")
+                .asLong(0);
+        if (!isIssued && !hasHurried && dayMs == USUAL_DAY_MS) {
+            call(lender, "calx.set_demo_clock", Map.of("day_ms", FIRST_DAY_MS));
+            hasHurried = true;
+        } else if (hasHurried && dayMs == FIRST_DAY_MS && (isIssued || ++hurriedTicks > MAX_HURRIED_TICKS)) {
+            call(lender, "calx.set_demo_clock", Map.of("day_ms", USUAL_DAY_MS));
+        }
+        hasUnits = isIssued;
     }
 
     private long request(String requestId, Optional<Integer> onlyLender) {

@@ -25,19 +25,23 @@ import org.calx.grid.client.RpcException;
 import org.calx.grid.client.SimulatedCluster;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.protocol.Enrolment.Price;
+import org.calx.grid.protocol.Enrolment.SetPrice;
 import org.calx.grid.protocol.Health.NodeState;
 import org.calx.grid.state.Digests;
+import org.calx.service.method.ApiJson;
 import org.calx.service.method.NoParams;
 
 /** Three simulated providers and a buyer, who use the public API alone. Every two minutes the buyer rents, and one of its nodes fails. */
 final class SimulatedMarket implements AutoCloseable {
     static final List<Site> SITES = List.of(
-            new Site("fjord", "NO", 11, 30, GradeClass.A, "2.65"),
-            new Site("rhine", "DE", 11, 380, GradeClass.A, "2.50"),
-            new Site("prairie", "US-TEX", 18, 400, GradeClass.B, "2.30"));
+            new Site("fjord", "NO", 11, 30, GradeClass.A, "1.04"),
+            new Site("rhine", "DE", 11, 380, GradeClass.A, "1.01"),
+            new Site("prairie", "US-TEX", 18, 400, GradeClass.B, "0.97"));
 
     private static final long TICK_NS = TimeUnit.SECONDS.toNanos(2);
     private static final int TICKS_PER_ROUND = 60;
+    private static final int TICKS_PER_PRICE = 10;
+    private static final BigDecimal PRICE_WITHOUT_INDEX = new BigDecimal("2.50");
     private static final int FAILURE_TICK = 5;
     private static final int REPAIR_TICK = 35;
     private static final BigDecimal ROUND_HOURS = new BigDecimal("0.03");
@@ -52,8 +56,8 @@ final class SimulatedMarket implements AutoCloseable {
     private AutoCloseable local;
     private LeaseView lease;
 
-    /** @param meanCarbon g/kWh, made up */
-    record Site(String name, String region, int noonUtc, int meanCarbon, GradeClass grade, String h100Price) {}
+    /** @param meanCarbon g/kWh, made up @param premium its price as a multiple of the index */
+    record Site(String name, String region, int noonUtc, int meanCarbon, GradeClass grade, String premium) {}
 
     SimulatedMarket(String url, Map<String, String> secrets) {
         this.url = url;
@@ -115,18 +119,17 @@ final class SimulatedMarket implements AutoCloseable {
                         : "",
                 site.name(),
                 site.region());
-        BigDecimal price = new BigDecimal(site.h100Price());
         cluster.offer(
                 8,
                 site.grade(),
                 new BigDecimal(site.grade() == GradeClass.A ? "0.99" : "0.91"),
-                new Price("H100", price, false, Optional.of(price.divide(BigDecimal.TWO, 2, RoundingMode.UP)), 1));
+                h100(site, index("H100")));
         if (site.grade() == GradeClass.A) {
             cluster.offer(
                     2,
                     site.grade(),
                     new BigDecimal("2.10"),
-                    new Price("B200", price.multiply(BigDecimal.TWO), true, Optional.empty(), 0));
+                    new Price("B200", at(site, index("B200")), true, Optional.empty(), 0));
             account.allow(BOND);
             account.call("set_bond", new SetBond(BOND), Fleet.class);
         }
@@ -134,7 +137,42 @@ final class SimulatedMarket implements AutoCloseable {
         clusters.put(site.name(), cluster);
     }
 
+    /** The latest fixing, so that renting costs about what a hedge locks in. A price file may lack the model. */
+    private BigDecimal index(String model) {
+        HttpRpc rpc = rpc(GridDemo.BUYER);
+        boolean isListed = rpc.list("public/get_index_price_names", new NoParams(), String.class).stream()
+                .anyMatch(model::equalsIgnoreCase);
+        return isListed
+                ? rpc.call(
+                                "public/get_index_price",
+                                ApiJson.MAPPER.createObjectNode().put("index_name", model))
+                        .get("index_price")
+                        .decimalValue()
+                : PRICE_WITHOUT_INDEX;
+    }
+
+    private static BigDecimal at(Site site, BigDecimal index) {
+        return index.multiply(new BigDecimal(site.premium())).setScale(2, RoundingMode.UP);
+    }
+
+    private static Price h100(Site site, BigDecimal index) {
+        BigDecimal price = at(site, index);
+        return new Price("H100", price, false, Optional.of(price.divide(BigDecimal.TWO, 2, RoundingMode.UP)), 1);
+    }
+
+    private void followIndex() {
+        BigDecimal index = index("H100");
+        for (int i = 0; i < SITES.size(); i++) {
+            String provider = GridDemo.PROVIDERS.get(i);
+            new AgentClient(rpc(provider))
+                    .setPrice(new SetPrice(Digests.hex(secrets.get(provider)), h100(SITES.get(i), index)));
+        }
+    }
+
     private void play(int tick) {
+        if (tick % TICKS_PER_PRICE == TICKS_PER_PRICE - 1) {
+            followIndex();
+        }
         if (tick == 0) {
             lease = null;
             rent(Demand.of("H100", 8, ROUND_HOURS, Tier.SPOT));

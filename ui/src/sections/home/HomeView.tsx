@@ -1,0 +1,129 @@
+import { useState } from 'react';
+import { useFormat } from '../../format/useFormat';
+import {
+  Badge,
+  Chart,
+  Columns,
+  Empty,
+  LinkButton,
+  List,
+  Loaded,
+  Money,
+  Note,
+  Page,
+  Panel,
+  Segmented,
+  Stats,
+  usePolled,
+} from '../../kit';
+import { Holdings } from './Holdings';
+import type { Attention, Summary, Wealth } from './summary';
+import { useHomeTexts } from './texts';
+
+const PAUSE_MS = 5_000;
+const ROUTINE = ['payment_due', 'lease_ending'];
+
+export function HomeView() {
+  const texts = useHomeTexts();
+  const answer = usePolled<Summary>('private/home.get_summary', {}, PAUSE_MS);
+  const [chosen, choose] = useState('');
+  const balances = answer.value?.balances ?? [];
+  const wealth = balances.find(({ currency }) => currency === chosen) ?? balances[0];
+  const currencies = wealth && balances.length > 1 && (
+    <Segmented
+      label={texts.currency}
+      value={wealth.currency}
+      options={balances.map(({ currency }) => ({ value: currency, text: currency }))}
+      onChange={choose}
+    />
+  );
+  return (
+    <Page title={texts.title} lead={texts.lead} actions={currencies}>
+      <Loaded answer={answer}>
+        {(summary) => (
+          <>
+            {summary.unavailable.length > 0 && (
+              <Note>{texts.unavailable(summary.unavailable.map(texts.word).join(', '))}</Note>
+            )}
+            {wealth && <Figures wealth={wealth} />}
+            <Columns>
+              <Needs items={summary.attention} />
+              <History wealth={wealth} />
+            </Columns>
+            <Holdings summary={summary} />
+          </>
+        )}
+      </Loaded>
+    </Page>
+  );
+}
+
+/** The total, and then the parts that add up to it. */
+function Figures({ wealth }: { wealth: Wealth }) {
+  const texts = useHomeTexts();
+  const tile = (label: string, value: number) => ({ label, value: <Money value={value} currency={wealth.currency} /> });
+  const ifAny = (label: string, value: number) => value !== 0 && tile(label, value);
+  return (
+    <Stats
+      items={[
+        { ...tile(texts.total, wealth.total), note: texts.totalNote },
+        tile(texts.free, wealth.free),
+        tile(texts.margin, wealth.margin),
+        tile(texts.heldForCompute, wealth.held_for_compute),
+        tile(texts.heldForFinance, wealth.held_for_finance),
+        ifAny(texts.heldForOther, wealth.held_for_other),
+        ifAny(texts.options, wealth.options),
+        ifAny(texts.setAside, wealth.set_aside),
+      ]}
+    />
+  );
+}
+
+function History({ wealth }: { wealth?: Wealth }) {
+  const texts = useHomeTexts();
+  const points = wealth?.history.map(({ date, total }) => ({ x: Date.parse(date), y: total })) ?? [];
+  return (
+    <Panel title={texts.history}>
+      <Chart label={texts.history} height={200} series={[{ name: texts.total, kind: 'area', points }]} />
+      {!wealth && (
+        <Empty>
+          {texts.noMoney} <LinkButton href="#account">{texts.payIn}</LinkButton>
+        </Empty>
+      )}
+    </Panel>
+  );
+}
+
+const linkOf = ({ kind, id }: Attention) =>
+  kind === 'margin_call' ? '#trade' : kind === 'lease_ending' ? `#compute/leases/${id}` : `#finance/loans/${id}`;
+
+function Needs({ items }: { items: Attention[] }) {
+  const texts = useHomeTexts();
+  const format = useFormat();
+  return (
+    <List
+      title={texts.attention}
+      answer={{ value: items }}
+      rowKey={({ kind, id, currency }) => `${kind} ${id} ${currency}`}
+      empty={texts.nothingDue}
+      columns={[
+        {
+          key: 'what',
+          head: texts.what,
+          start: true,
+          cell: (item) => <a href={linkOf(item)}>{`${texts.word(item.kind)} ${item.id ?? ''}`}</a>,
+        },
+        { key: 'amount', head: texts.amount, cell: (item) => <Money value={item.amount} currency={item.currency} /> },
+        {
+          key: 'due',
+          head: texts.due,
+          cell: ({ kind, left_s }) => (
+            <Badge tone={ROUTINE.includes(kind) ? 'warn' : 'bad'}>
+              {left_s > 0 ? texts.within(format.length(left_s * 1000)) : texts.passed}
+            </Badge>
+          ),
+        },
+      ]}
+    />
+  );
+}

@@ -1,0 +1,67 @@
+import { Badge, List, Money, Note, Page, Row, Time, usePolled, type Tone } from '../../kit';
+import { usePages } from '../activity/usePages';
+import { useVisitor } from '../useVisitor';
+import { Targets } from './Targets';
+import { useNotificationTexts } from './texts';
+
+interface Item {
+  notification_id: number;
+  time_ms: number;
+  kind: string;
+  subject?: string;
+  state?: string;
+  amount?: number;
+  currency?: string;
+  deliveries: { target_id: number; channel: string; state: string; error?: string }[];
+}
+
+const PAUSE_MS = 5_000;
+const TONES: Partial<Record<string, Tone>> = { sent: 'good', pending: 'warn', failed: 'bad' };
+
+export function NotificationsView() {
+  const texts = useNotificationTexts();
+  const { roles } = useVisitor();
+  const pages = usePages();
+  const { value, error } = usePolled<{ notifications: Item[]; continuation?: string }>(
+    'private/home.get_notifications',
+    { continuation: pages.continuation },
+    PAUSE_MS,
+  );
+  const what = ({ kind, subject, state }: Item) =>
+    [texts.word(kind), subject, state && texts.word(state)].filter(Boolean).join(' · ');
+  const deliveries = (item: Item) => (
+    <Row>
+      {item.deliveries.length === 0 && texts.pageOnly}
+      {item.deliveries.map((each) => (
+        <span key={each.target_id}>
+          <Badge tone={TONES[each.state]}>{`${texts.word(each.channel)}: ${texts.word(each.state)}`}</Badge>{' '}
+          {each.error}
+        </span>
+      ))}
+    </Row>
+  );
+  return (
+    <Page title={texts.title} lead={texts.lead}>
+      {roles.includes('manage') ? <Targets /> : <Note>{texts.needsManager}</Note>}
+      <List
+        title={texts.recent}
+        answer={{ value: value?.notifications, error }}
+        rowKey={(item) => item.notification_id}
+        empty={texts.none}
+        columns={[
+          { key: 'time', head: texts.time, start: true, cell: (item) => <Time ms={item.time_ms} /> },
+          { key: 'what', head: texts.what, start: true, cell: what },
+          {
+            key: 'amount',
+            head: texts.amount,
+            spare: true,
+            cell: (item) => <Money value={item.amount} currency={item.currency} />,
+          },
+          { key: 'delivery', head: texts.delivery, start: true, cell: deliveries },
+        ]}
+      >
+        {pages.buttons(value?.continuation)}
+      </List>
+    </Page>
+  );
+}

@@ -1,0 +1,87 @@
+import { fireEvent, render, screen, waitFor, within } from '@testing-library/react';
+import type { ComponentType } from 'react';
+import { expect, it, vi } from 'vitest';
+import { createStore } from 'zustand/vanilla';
+import { ActivityView } from '../../src/sections/activity/ActivityView';
+import { HomeView } from '../../src/sections/home/HomeView';
+import type { Summary } from '../../src/sections/home/summary';
+import { NotificationsView } from '../../src/sections/notifications/NotificationsView';
+import { ExchangeContext } from '../../src/services/context';
+import type { Exchange } from '../../src/services/exchange';
+
+/** @param answers by the method's last name */
+function show(View: ComponentType, answers: Record<string, object>) {
+  const call = vi.fn((method: string) => Promise.resolve(answers[method.split('.')[1]!] ?? {}));
+  const exchange = {
+    api: { call },
+    session: { store: createStore(() => ({ scopes: ['read', 'trade', 'manage'] })) },
+    operator: { store: createStore(() => ({ operator: null })) },
+    services: createStore(() => ({ available: { grid: true, finance: false, supervision: true } })),
+    venue: { store: createStore(() => ({})) },
+  } as unknown as Exchange;
+  render(
+    <ExchangeContext value={exchange}>
+      <View />
+    </ExchangeContext>,
+  );
+  return call;
+}
+
+it('Home links what is due, and does not call the lists of a silent service empty', async () => {
+  const parts = { equity: 900, margin: 200, free: 700, held_for_compute: 100, held_for_finance: 0, held_for_other: 0 };
+  const summary: Summary = {
+    balances: [{ currency: 'USD', total: 1000, ...parts, options: 0, set_aside: 0, history: [] }],
+    positions: [],
+    position_count: 0,
+    leases: [],
+    jobs: [],
+    loans: [],
+    units: [],
+    month: [],
+    attention: [{ kind: 'lease_ending', id: 7, currency: 'USD', due_s: 1, left_s: 600 }],
+    unavailable: ['finance'],
+  };
+  show(HomeView, { get_summary: summary });
+  expect((await screen.findByText('Lease ends 7')).getAttribute('href')).toBe('#compute/leases/7');
+  expect(screen.getByText('Free').parentElement!.textContent).toContain('700.00');
+  expect(screen.queryByText(/^Finance: no answer/)).not.toBeNull();
+  expect(screen.queryByText(/You have no loans/)).toBeNull();
+});
+
+it('Activity pages back, and disputes a metered payment by its receipt', async () => {
+  const receipt = { kind: 'transaction', id: 812 };
+  const item = { id: 812, time_ms: 0, kind: 'paid', currency: 'USD', amount: -28.8, held: -28.8, receipt };
+  const items = [{ ...item, purpose: 'usage', subject: 'lease', subject_id: 7, hours: 8 }];
+  const call = show(ActivityView, { get_activity: { items, continuation: '812' } });
+  await screen.findByText(/Metered hours · 8.00 h/);
+
+  fireEvent.click(screen.getByRole('button', { name: 'Dispute' }));
+  fireEvent.change(screen.getByLabelText('What is wrong'), { target: { value: 'It was down.' } });
+  fireEvent.submit(screen.getByRole('form'));
+  await screen.findByText('Disputed');
+  expect(call).toHaveBeenCalledWith('private/supervision.open_dispute', { ...receipt, text: 'It was down.' });
+
+  fireEvent.click(screen.getByText('Older'));
+  await waitFor(() => expect(call).toHaveBeenCalledWith('private/records.get_activity', { continuation: '812' }));
+});
+
+it('Notifications shows a new webhook’s secret, and sends the ticked kinds', async () => {
+  const target = { target_id: 3, address: 'ada@a.example', state: 'active', kinds: ['new_key'], is_user: true };
+  const call = show(NotificationsView, {
+    get_notifications: { notifications: [] },
+    get_targets: { sends_mail: false, webhook_origins: ['https://a.example'], targets: [target] },
+    add_target: { secret: 'whsec_abc' },
+  });
+  fireEvent.click(await screen.findByText('Add a webhook'));
+  fireEvent.change(screen.getByLabelText('URL'), { target: { value: 'https://a.example/x' } });
+  fireEvent.submit(screen.getByRole('form'));
+  await screen.findByText('whsec_abc');
+  expect(screen.queryByText('Remove')).toBeNull();
+
+  await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull());
+  fireEvent.click(screen.getByText('Choose'));
+  fireEvent.click(within(screen.getByRole('dialog')).getByLabelText('Margin call'));
+  fireEvent.submit(screen.getByRole('form'));
+  const chosen = { target_id: 3, kinds: ['margin_call', 'new_key'] };
+  await waitFor(() => expect(call).toHaveBeenCalledWith('private/home.set_target', chosen));
+});
