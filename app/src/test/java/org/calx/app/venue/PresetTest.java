@@ -43,6 +43,16 @@ class PresetTest {
     }
 
     @Test
+    void powerOfAnotherZoneIsNamedAsThat() throws IOException {
+        Path file = Files.writeString(
+                temp.resolve("other.csv"), "地区,日期,时刻,日前电价\n山西,2026-07-07,01:00,300\n山西,2026-07-07,02:00,300\n");
+
+        assertThat(Calx.run("init", temp.resolve("v"), "--preset", "china", "--prices", file)
+                        .err())
+                .contains("power prices of 山西, and none of this venue's zone SD");
+    }
+
+    @Test
     void aPriceAboveTheZonesCapIsRejected() throws IOException {
         assertThat(Calx.run("init", temp.resolve("v"), "--preset", "china", "--prices", power(1_501))
                         .err())

@@ -107,8 +107,16 @@ final class PriceHistory {
         try {
             List<PowerPrice> prices = new ArrayList<>();
             PowerPriceReader.read(file, zone.code(), zone.time(), prices::add);
-            return prices.stream().anyMatch(price -> zone.isCalled(price.zone()))
-                    && UserTable.read(file, table -> Columns.place(table.header(), "model") < 0);
+            if (prices.isEmpty() || UserTable.read(file, table -> Columns.place(table.header(), "model") >= 0)) {
+                return false;
+            }
+            if (prices.stream().noneMatch(price -> zone.isCalled(price.zone()))) {
+                throw new UserError(
+                        ExitCode.USAGE,
+                        "--prices: %s has power prices of %s, and none of this venue's zone %s"
+                                .formatted(file, prices.getFirst().zone(), zone.code()));
+            }
+            return true;
         } catch (InputException _) {
             return false;
         }
