@@ -77,6 +77,7 @@ export function createUser(page, url, { matrix, shots }) {
       await page.waitForFunction(
         () => document.querySelector('main:not([aria-busy])')?.textContent.includes('Loading…') === false,
       );
+      faults.push(...(await page.locator('main [role=alert]').allInnerTexts()).map((text) => `${screen}: ${text}`));
       if (shots) await page.screenshot({ path: join(shots, `${screen}.png`), fullPage: true });
       for (const language of matrix ? ['zh', 'en'] : []) {
         await speak(language);

@@ -36,7 +36,7 @@ export function Jobs({ leaseId, mayRun }: { leaseId: number; mayRun: boolean }) 
         empty={mayRun ? l.noJobs : l.noJobsEver}
         rowActions={actions}
         columns={[
-          { key: 'job', head: l.job, start: true, cell: (job) => `${job.job_id} ${job.name}` },
+          { key: 'job', head: l.job, start: true, cell: (job) => `${job.name} (${job.job_id})` },
           { key: 'state', head: t.state, start: true, cell: ({ state }) => <StateBadge state={state} /> },
           { key: 'exit', head: l.exitCode, spare: true, cell: (job) => job.exit_code },
           { key: 'message', head: t.remarks, start: true, cell: (job) => job.message },
