@@ -1,4 +1,3 @@
-import type { CSSProperties } from 'react';
 import { useStore } from 'zustand';
 import { Body, Loaded, Panel, usePolled } from '../../kit';
 import css from './compute.module.css';
@@ -33,7 +32,7 @@ export function Availability({ model }: { model: string }) {
       <button
         key={date}
         type="button"
-        style={style as CSSProperties}
+        style={style}
         title={`${format.day(+start)}: ${t.freeOf(whole(available), whole(capacity))}`}
         aria-pressed={date === chosen}
         onClick={choose}
