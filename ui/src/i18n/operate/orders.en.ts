@@ -79,6 +79,7 @@ export const orders = {
     MAX: 'the larger of calls and puts',
   },
   fields: {
+    basisMicros: 'Basis',
     maxOrdersPerAccount: 'Max orders per account',
     maxFillsPerCommand: 'Max fills per command',
     marketId: 'Market',

@@ -81,6 +81,7 @@ export const orders: typeof en = {
     MAX: '看涨与看跌取大',
   },
   fields: {
+    basisMicros: '基差',
     maxOrdersPerAccount: '每个账户的最大委托数',
     maxFillsPerCommand: '每条指令的最大成交笔数',
     marketId: '市场',

@@ -102,7 +102,7 @@ export const ORDERS = {
   SetHolidays: [398, 'marketId:int32 firstDay:int32 dayBits:int32'],
   ExchangeForPhysical: [
     402,
-    'buyerAccountId:int32 sellerAccountId:int32 instrumentId:int32 priceTicks:int64 quantityLots:int64',
+    'buyerAccountId:int32 sellerAccountId:int32 instrumentId:int32 priceTicks:int64 quantityLots:int64 basisMicros:int64',
   ],
   SetAccountStatus: [332, 'accountId:int32 status:AccountStatus'],
   SetHedger: [300, 'accountId:int32 productId:int32 hedger:BooleanType'],
