@@ -15,6 +15,7 @@ export type Holding = { symbol: string; units: number; redeeming: number; invest
 export type Info = { agent_id: number; currency: string };
 export type LeaseReceivableTerms = { lease: SignedLease; face: Decimal };
 export type LeaseReceivableView = { id: number; state: "pending" | "offered" | "active" | "ended" | "cancelled"; seller: number; investor?: number; lease: ContractView; face: Decimal; quote: ReceivableQuote; price: Decimal; collected: Decimal; arrears: Decimal; written_off: Decimal };
+export type LoanDay = { time_s: number; debt: Decimal; collateral_value?: Decimal; ltv?: Decimal };
 export type LoanTerms = { model: string; gpus: number; commitment: Decimal; rate: Decimal; months: number; running_cost: Decimal; life_months?: number; draw_days?: number; reserve_months?: number; sweep_share?: Decimal; grace_days?: number; hedge_lots?: number; hedge_line?: Decimal; covenants: Array<Covenant> };
 export type LoanView = { id: number; state: "requested" | "active" | "defaulted" | "repaid" | "foreclosed" | "cancelled"; borrower: number; lender?: number; pool_id?: number; terms: LoanTerms; gpus: number; grades: Array<string>; simulated: boolean; collateral_value?: Decimal; undrawn: Decimal; loan: ClaimView; line: ClaimView; instalment: Decimal; next_due_s?: number; reserve: Decimal; swept: Decimal; covenants: Array<CovenantView>; auction?: AuctionView };
 export type MachineView = { title_id: number; gpus: number; working_gpus: number; state: "working" | "ungraded" | "down" | "missing"; grade: string; grade_measured_s?: number; grade_expires_s: number };
@@ -55,6 +56,7 @@ export type Methods = {
   /** Repays a whole loan, with interest up to now. */ 'private/finance.prepay': { params: { request_id: string; id: number }; result: LoanView };
   /** Bids for the collateral of a loan in default. */ 'private/finance.bid': { params: { request_id: string; id: number; amount: Decimal | number }; result: LoanView };
   /** Returns what it takes to repay a loan now, and its remaining instalments. */ 'private/finance.get_payoff': { params: { id: number }; result: PayoffQuote };
+  /** Lists a loan's loan-to-value on each day since its first draw, and now. */ 'private/finance.get_loan_history': { params: { id: number }; result: Array<LoanDay> };
   /** Repays part of a loan: arrears first, then principal with its interest up to now. */ 'private/finance.repay': { params: { request_id: string; id: number; amount: Decimal | number }; result: LoanView };
   /** Prices a delivery's next payments by the buyer's rating and the provider's record. */ 'private/finance.quote_receivable': { params: { delivery_id: number; face: Decimal | number }; result: ReceivableQuote };
   /** Lists the account's receivables and those on offer. */ 'private/finance.get_receivables': { params: Record<string, never>; result: Array<ReceivableView> };

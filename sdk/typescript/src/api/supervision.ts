@@ -8,7 +8,7 @@ export type Customer = { account_id: number; state: "submitted" | "needs_informa
 export type CustomerList = { customers: Array<Customer>; continuation?: string };
 export type DailyBulletin = { date: string; instruments: Array<Line> };
 export type Detail = { summary: Case; accounts: Array<number>; alerts: Array<Raised>; notes: Array<Note> };
-export type Dispute = { dispute_id: number; account_id: number; kind: "trade" | "order" | "delivery" | "hold"; id: number; state: "opened" | "answered" | "mediated" | "decided" | "closed"; due_ms: number; overdue: boolean; remedy: "none" | "bust" | "adjust" | "payment"; steps: Array<Note> };
+export type Dispute = { dispute_id: number; account_id: number; kind: "trade" | "order" | "delivery" | "hold" | "transaction"; id: number; state: "opened" | "answered" | "mediated" | "decided" | "closed"; due_ms: number; overdue: boolean; remedy: "none" | "bust" | "adjust" | "payment"; steps: Array<Note> };
 export type Head = { verifier_key: string; checkpoint: string; consistency: Array<string> };
 export type Hit = { date: string; group_id: number; instrument_name: string; order_ids: Array<number> };
 export type Level = { price: Decimal; lots: number; group_lots: number };
@@ -27,7 +27,7 @@ export type TrialResult = { alerts: number; hits: Array<Hit> };
 export type Unusual = { group_id: number; score: Decimal; reason: string };
 export type Version = { revision: number; state: "submitted" | "needs_information" | "approved" | "rejected"; time_ms: number; author: string; application: Application; documents: Array<"identity" | "address" | "registration" | "ownership" | "source_of_funds"> };
 export type Methods = {
-  /** Disputes one of the account's trades, orders, deliveries or holds, within 30 days. */ 'private/supervision.open_dispute': { params: { kind: "trade" | "order" | "delivery" | "hold"; id: number; text: string }; result: Dispute };
+  /** Disputes one of the account's trades, orders, deliveries, holds or transactions, within 30 days. */ 'private/supervision.open_dispute': { params: { kind: "trade" | "order" | "delivery" | "hold" | "transaction"; id: number; text: string }; result: Dispute };
   /** Lists the caller's disputes, or for staff the latest 200, open ones first. */ 'private/supervision.get_disputes': { params: Record<string, never>; result: Array<Dispute> };
   /** Answers, mediates, decides or closes a dispute. */ 'private/supervision.advance_dispute': { params: { dispute_id: number; state: "opened" | "answered" | "mediated" | "decided" | "closed"; text: string; remedy?: "none" | "bust" | "adjust" | "payment" }; result: Dispute };
   /** Returns proof files of a dispute's steps and subject. */ 'private/supervision.get_dispute_evidence': { params: { dispute_id: number }; result: Array<string> };
@@ -49,7 +49,7 @@ export type Methods = {
   /** A broker reports a client's order as it receives it. */ 'private/supervision.report_client_order': { params: { client_account_id: number; instrument_name: string; direction: "buy" | "sell" }; result: string };
   /** Reports how far one contributor moved a fixing. */ 'private/supervision.report_index_influence': { params: { account_id: number; product_id: number; date: string; fixing_micros: number; without_micros: number }; result: string };
   /** Returns the audit log's newest checkpoint. */ 'public/supervision.get_checkpoint': { params: { old_size?: number }; result: Head };
-  /** Returns proofs of the account's trade, order, delivery or held funds. */ 'private/supervision.get_receipts': { params: { kind: "trade" | "order" | "delivery" | "hold"; id: number; fields?: Array<string>; continuation?: string }; result: Receipts };
+  /** Returns proofs of the account's trade, order, delivery, held funds or transaction. */ 'private/supervision.get_receipts': { params: { kind: "trade" | "order" | "delivery" | "hold" | "transaction"; id: number; fields?: Array<string>; continuation?: string }; result: Receipts };
   /** Returns each event of an order, with the book at that moment. */ 'private/supervision.get_order_life': { params: { order_id: number }; result: Array<Moment> };
   /** Submits or replaces the account's application. */ 'private/supervision.submit_application': { params: { application: Application }; result: Customer };
   /** Adds or replaces a document of the application. */ 'private/supervision.add_document': { params: { kind: "identity" | "address" | "registration" | "ownership" | "source_of_funds"; content: string; offset?: number }; result: Customer };

@@ -118,6 +118,12 @@ public final class FinanceApi {
         return Request.of("private/finance.get_payoff", PayoffQuote.class).with("id", id);
     }
 
+    /** Lists a loan's loan-to-value on each day since its first draw, and now. */
+    public static Request<List<LoanDay>> getLoanHistory(long id) {
+        return Request.of("private/finance.get_loan_history", new TypeReference<List<LoanDay>>() {})
+                .with("id", id);
+    }
+
     /** Repays part of a loan: arrears first, then principal with its interest up to now. */
     public static Request<LoanView> repay(String requestId, long id, BigDecimal amount) {
         return Request.of("private/finance.repay", LoanView.class)

@@ -567,6 +567,21 @@ public final class GridApi {
         return Request.of("private/grid.get_budgets", new TypeReference<List<UserSpending>>() {});
     }
 
+    /** Returns a model's lowest price and free machines over time. Optional: hours. */
+    public static Request<PriceHistory> getPriceHistory(String model) {
+        return Request.of("public/grid.get_price_history", PriceHistory.class).with("model", model);
+    }
+
+    /** Returns how many of a model are free in the coming hours or days. Optional: step_hours, count. */
+    public static Request<Availability> getAvailability(String model) {
+        return Request.of("public/grid.get_availability", Availability.class).with("model", model);
+    }
+
+    /** Returns the activity, memory and power of a lease's nodes over time. */
+    public static Request<LeaseUsage> getLeaseUsage(long leaseId) {
+        return Request.of("private/grid.get_lease_usage", LeaseUsage.class).with("lease_id", leaseId);
+    }
+
     /** Gives carbon credits to an account. */
     public static Request<Outcome> importCredits(long accountId, List<Credit> credits) {
         return Request.of("private/grid.import_credits", Outcome.class)

@@ -6,6 +6,11 @@ import org.calx.sdk.Request;
 public final class RecordsApi {
     private RecordsApi() {}
 
+    /** Pages through the account's trades and payments in all services. Optional: group, count, continuation. */
+    public static Request<ActivityPage> getActivity() {
+        return Request.of("private/records.get_activity", ActivityPage.class);
+    }
+
     /** Pages through the market's history, of expired instruments too. Optional: instrument_name, currency, kind, query, order_id, include_unfilled, start_timestamp, end_timestamp, start_seq, end_seq, start_id, end_id, resolution, oldest_first, count, offset, continuation, after_event. */
     public static Request<HistoryPage> publicGetHistory(String subject) {
         return Request.of("public/records.get_history", HistoryPage.class).with("subject", subject);

@@ -10,7 +10,7 @@ import tools.jackson.core.type.TypeReference;
 public final class SupervisionApi {
     private SupervisionApi() {}
 
-    /** Disputes one of the account's trades, orders, deliveries or holds, within 30 days. */
+    /** Disputes one of the account's trades, orders, deliveries, holds or transactions, within 30 days. */
     public static Request<Dispute> openDispute(String kind, long id, String text) {
         return Request.of("private/supervision.open_dispute", Dispute.class)
                 .with("kind", kind)
@@ -151,7 +151,7 @@ public final class SupervisionApi {
         return Request.of("public/supervision.get_checkpoint", Head.class);
     }
 
-    /** Returns proofs of the account's trade, order, delivery or held funds. Optional: fields, continuation. */
+    /** Returns proofs of the account's trade, order, delivery, held funds or transaction. Optional: fields, continuation. */
     public static Request<Receipts> getReceipts(String kind, long id) {
         return Request.of("private/supervision.get_receipts", Receipts.class)
                 .with("kind", kind)
