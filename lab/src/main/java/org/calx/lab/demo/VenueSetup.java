@@ -42,8 +42,8 @@ final class VenueSetup {
         RejectReason.ALREADY_DEFINED, RejectReason.CAPACITY_REACHED, RejectReason.SECOND_OPERATOR_NEEDED
     };
 
-    /** Enough for the forecasts' intervals, as far as the prices go back. */
-    private static final int HISTORY_MONTHS = 6;
+    /** For the charts and the forecasts' intervals. The exchange takes no fixing that is more than 100 days old. */
+    private static final int HISTORY_DAYS = 98;
 
     private final ExchangeClient operator;
     private final VenueMirror venue;
@@ -340,7 +340,7 @@ final class VenueSetup {
     private void publishHistory(StepRunner.Batch batch, boolean isDefined) {
         for (DemoProduct product : products) {
             boolean isCharted = isDefined && !product.isDerived();
-            LocalDate first = startDate.withDayOfMonth(1).minusMonths(isCharted ? HISTORY_MONTHS : 0);
+            LocalDate first = isCharted ? startDate.minusDays(HISTORY_DAYS) : startDate.withDayOfMonth(1);
             for (IndexFixing past : product.index().history(first, startDate)) {
                 if (product.isFixedOn(past.date())) {
                     batch.add(

@@ -77,6 +77,16 @@ public final class Underlyings {
                 product.currency().name());
     }
 
+    /** The catalogue's name of a model. */
+    public String modelName(String model) {
+        return accelerators.name(model);
+    }
+
+    /** The catalogue's name of a compute product's model. */
+    public String modelName(ProductSpec product) {
+        return modelName(of(product).model());
+    }
+
     /** Whether a product is on this model, by any of its names. */
     public boolean isOn(ProductSpec product, String model) {
         return product.productClass() == ProductClass.COMPUTE

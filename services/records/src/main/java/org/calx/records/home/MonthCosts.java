@@ -33,16 +33,13 @@ final class MonthCosts {
             Underlyings underlyings, YearMonth month, Collection<PositionView> positions, List<BilledUsage> usage) {
         Map<Key, List<BilledUsage>> bills = usage.stream()
                 .collect(Collectors.groupingBy(
-                        billed -> new Key(underlyings.accelerators().name(billed.model()), billed.currency())));
+                        billed -> new Key(underlyings.modelName(billed.model()), billed.currency())));
         Map<Key, List<PositionView>> hedges = positions.stream()
                 .filter(position -> isOn(month, position.instrument()))
                 .collect(Collectors.groupingBy(position -> {
                     ProductSpec product = position.instrument().product.spec;
                     return new Key(
-                            underlyings
-                                    .accelerators()
-                                    .name(underlyings.of(product).model()),
-                            product.currency().name());
+                            underlyings.modelName(product), product.currency().name());
                 }));
         return Stream.concat(bills.keySet().stream(), hedges.keySet().stream())
                 .distinct()

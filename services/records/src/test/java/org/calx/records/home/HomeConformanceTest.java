@@ -234,11 +234,8 @@ class HomeConformanceTest extends ServiceConformance {
         assertThat(notifications()).isEmpty();
     }
 
-    @Test
-    void aMarginCallAndALiquidationReachTheAccountsPeopleOnceAndSessionsAreNoKeys() {
-        people = List.of(new Contact(8, ADA));
-        ExchangeClient operator = venue.clocked.operator;
-        int day = (int) LocalDate.of(2027, 1, 15).toEpochDay();
+    /** The customer buys 40 lots at 2.50, which settle at 2.40. */
+    private void loseUntilCalled(ExchangeClient operator, int day) {
         venue.done(operator.listInstrument(new InstrumentSpec(
                 FUTURE, "H100-29JAN27", ClockedVenue.PRODUCT, day - 14, day + 16, day + 14, 730, 2_500_000)));
         venue.done(operator.setMark(FUTURE, 2_500_000));
@@ -257,6 +254,14 @@ class HomeConformanceTest extends ServiceConformance {
         venue.done(operator.setSettlementPrice(FUTURE, day, 2_400_000));
         venue.done(operator.settleInstrument(FUTURE, day));
         venue.done(operator.callMargin(CUSTOMER));
+    }
+
+    @Test
+    void aMarginCallAndALiquidationReachTheAccountsPeopleOnceAndSessionsAreNoKeys() {
+        people = List.of(new Contact(8, ADA));
+        ExchangeClient operator = venue.clocked.operator;
+        int day = (int) LocalDate.of(2027, 1, 15).toEpochDay();
+        loseUntilCalled(operator, day);
 
         // 40 lots need 8,000, and have lost 40 x 730 x 0.10 = 2,920 of 10,000.
         assertThat(takeMail(ADA).subject()).isEqualTo("[Calx] Margin call: 920.00 USD");
