@@ -17,7 +17,7 @@ import org.calx.service.Vat;
 
 /** Writes one account's charges of one month as rows of the FinOps Open Cost and Usage Specification 1.2. */
 public final class Focus {
-    /** The 21 mandatory columns, then the conditional ones that apply. New ones go last, for readers that count columns. */
+    /** The 21 mandatory columns, then the others that apply or that its validator needs. New ones go last, for readers that count columns. */
     public static final List<String> COLUMNS = List.of(
             "BilledCost",
             "EffectiveCost",
@@ -52,7 +52,17 @@ public final class Focus {
             "SkuPriceId",
             "RegionName",
             "ResourceName",
-            "ResourceType");
+            "ResourceType",
+            "SkuMeter",
+            "SkuPriceDetails",
+            "ChargeFrequency",
+            "ServiceSubcategory",
+            "InvoiceId",
+            "CommitmentDiscountStatus",
+            "PricingCurrency",
+            "PricingCurrencyEffectiveCost",
+            "PricingCurrencyListUnitPrice",
+            "PricingCurrencyContractedUnitPrice");
 
     private final Settings settings;
     private final int accountId;
@@ -103,6 +113,8 @@ public final class Focus {
         row.put("BillingAccountId", Integer.toString(accountId));
         row.put("BillingAccountName", "Account " + accountId);
         row.put("BillingCurrency", settings.currency().name());
+        row.put("PricingCurrency", settings.currency().name());
+        row.put("PricingCurrencyEffectiveCost", row.get("EffectiveCost"));
         row.put("BillingPeriodStart", time(periodStartS));
         row.put("BillingPeriodEnd", time(periodEndS));
         row.put("ChargePeriodStart", time(charge.fromS()));
@@ -117,6 +129,8 @@ public final class Focus {
         row.put("RegionName", cluster.region);
         row.put("ResourceName", "Lease " + charge.leaseId());
         row.put("ResourceType", "Lease");
+        row.put("ServiceSubcategory", "Containers");
+        row.put("ChargeFrequency", "One-Time");
         switch (charge.kind()) {
             case USAGE -> usage(row, charge, "Allocated, healthy time");
             case CORRECTION -> {
@@ -154,9 +168,10 @@ public final class Focus {
                         .divide(BigDecimal.valueOf(charge.unitS()), 6, RoundingMode.HALF_EVEN)
                         .stripTrailingZeros()
                         .toPlainString();
-        row.put("ListUnitPrice", price);
-        row.put("ContractedUnitPrice", price);
+        COLUMNS.stream().filter(column -> column.endsWith("UnitPrice")).forEach(column -> row.put(column, price));
         row.put("SkuId", charge.model() + "-" + charge.tier().name().toLowerCase(Locale.ROOT));
+        row.put("SkuMeter", "Allocated time");
+        row.put("ChargeFrequency", "Usage-Based");
         row.put("SkuPriceId", row.get("SkuId") + "-lease-" + charge.leaseId());
     }
 
