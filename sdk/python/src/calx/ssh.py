@@ -5,9 +5,6 @@ import re
 import signal
 import sys
 import threading
-import time
-import urllib.error
-import urllib.request
 from collections.abc import Sequence
 from pathlib import Path
 from ssl import SSLContext
@@ -15,11 +12,7 @@ from ssl import SSLContext
 from calx.api import grid
 from calx.client import Client
 from calx.errors import CalxError
-
-_MAX_WRITE_BYTES = 256 << 10
-_MAX_TRIES = 60
-_RETRY_S = 0.5
-_TIMEOUT_S = 300
+from calx.tunnel import TunnelLink, read_ahead
 
 
 class Ssh:
@@ -67,27 +60,29 @@ class Ssh:
         public_key = Path(f"{self._key}.pub").read_text(encoding="utf-8")
         ticket = client.send(grid.open_ssh(lease_id=self._lease_id, public_key=public_key))["ticket"]
 
-        def exchange(place: int | str, body: bytes | None) -> tuple[int, bytes]:
-            return _exchange(f"{self._url}/data/grid/tunnel/{place}", ticket, body, ssl)
+        def link() -> TunnelLink:
+            return TunnelLink(self._url, ticket, ssl)
 
         def send() -> None:
-            sent = 0
-            while (block := os.read(0, _MAX_WRITE_BYTES)) and exchange(sent, block)[0] == 200:
+            sent, out = 0, link()
+            for block in read_ahead(0):
+                if out.exchange(sent, block)[0] != 200:
+                    break
                 sent += len(block)
-            exchange("end", b"")
+            out.exchange("end", b"")
 
         if hasattr(signal, "SIGHUP"):
             # ssh hangs up on its proxy, which would leave the connection counted until the venue misses it.
             signal.signal(signal.SIGHUP, lambda *_: sys.exit(0))
         threading.Thread(target=send, daemon=True).start()
-        received = 0
+        received, back = 0, link()
         try:
-            while (answer := exchange(received, None))[0] == 200:
+            while (answer := back.exchange(received, None))[0] == 200:
                 sys.stdout.buffer.write(answer[1])
                 sys.stdout.buffer.flush()
                 received += len(answer[1])
         finally:
-            exchange("end", b"")
+            link().exchange("end", b"")
         if answer[1]:
             raise CalxError(answer[1].decode(errors="replace"))
 
@@ -99,21 +94,3 @@ def lease_of(paths: Sequence[str]) -> int:
     if len(paths) < 2 or len(leases) != 1 or len(remote) != (1 if paths[-1] in remote else len(paths) - 1):
         raise CalxError("either the sources or the target must be in one lease, such as 17:checkpoints")
     return leases.pop()
-
-
-def _exchange(url: str, ticket: str, body: bytes | None, ssl: SSLContext | None) -> tuple[int, bytes]:
-    answer = (503, b"")
-    for _ in range(_MAX_TRIES):
-        headers = {"Calx-Ticket": ticket, "Content-Type": "application/octet-stream"}
-        request = urllib.request.Request(url, body, headers, method="GET" if body is None else "PUT")
-        try:
-            with urllib.request.urlopen(request, timeout=_TIMEOUT_S, context=ssl) as reply:
-                return 200, bytes(reply.read())
-        except urllib.error.HTTPError as error:
-            answer = (error.code, error.read())
-            if error.code < 502:
-                break
-        except OSError as error:
-            answer = (503, str(error).encode())
-        time.sleep(_RETRY_S)
-    return answer

@@ -5,9 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.lang.System.Logger.Level;
 import java.net.HttpURLConnection;
-import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.calx.grid.state.Texts;
@@ -18,34 +16,24 @@ import org.calx.grid.state.Texts;
  */
 public record Tunnel(DataLink link, String ticket) {
     /** The most that one request writes. */
-    public static final int MAX_WRITE_BYTES = 256 << 10;
+    public static final int MAX_WRITE_BYTES = 1 << 20;
 
     private static final int MAX_TRIES = 60;
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /** Sends a stream until it or the tunnel ends. */
     public void send(InputStream in) {
-        byte[] block = new byte[MAX_WRITE_BYTES];
-        long offset = 0;
-        try {
-            for (int count = fill(in, block); count > 0; count = fill(in, block)) {
-                if (exchange("tunnel/" + offset, Arrays.copyOf(block, count)).status() != HttpURLConnection.HTTP_OK) {
+        try (ReadAhead ahead = new ReadAhead(in, MAX_WRITE_BYTES)) {
+            long offset = 0;
+            for (byte[] block = ahead.take(); block.length > 0; block = ahead.take()) {
+                if (exchange("tunnel/" + offset, block).status() != HttpURLConnection.HTTP_OK) {
                     return;
                 }
-                offset += count;
+                offset += block.length;
             }
-        } catch (IOException closed) {
-            System.getLogger(Tunnel.class.getName()).log(Level.DEBUG, "the stream has ended", closed);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
-    }
-
-    /** Waits for one byte, and takes what else has come: each request costs a round trip. */
-    private static int fill(InputStream in, byte[] block) throws IOException {
-        int count = in.read(block);
-        while (count > 0 && count < block.length && in.available() > 0) {
-            count += Math.max(0, in.read(block, count, block.length - count));
-        }
-        return count;
     }
 
     /** Says that nothing more is sent. @param reason empty for an ordinary end */

@@ -9,7 +9,7 @@ import org.calx.grid.client.Tunnel;
 
 /** One direction of a tunnel. Both ends name offsets, so a request whose answer was lost can be repeated. Thread-safe. */
 final class Pipe {
-    static final int CAPACITY_BYTES = 2 * Tunnel.MAX_WRITE_BYTES;
+    static final int CAPACITY_BYTES = Tunnel.MAX_WRITE_BYTES;
 
     private byte[] unread = new byte[0];
     private long start;
@@ -27,10 +27,12 @@ final class Pipe {
             throw new EOFException(Objects.requireNonNullElse(end, "bytes are missing before this offset"));
         }
         if (offset == start + unread.length) {
-            unread = ByteBuffer.allocate(unread.length + bytes.length)
-                    .put(unread)
-                    .put(bytes)
-                    .array();
+            unread = unread.length == 0
+                    ? bytes
+                    : ByteBuffer.allocate(unread.length + bytes.length)
+                            .put(unread)
+                            .put(bytes)
+                            .array();
             notifyAll();
         }
         return true;
@@ -41,7 +43,7 @@ final class Pipe {
         if (offset < start || offset > start + unread.length) {
             throw new EOFException("the tunnel is not at this offset");
         }
-        unread = Arrays.copyOfRange(unread, (int) (offset - start), unread.length);
+        unread = offset == start ? unread : Arrays.copyOfRange(unread, (int) (offset - start), unread.length);
         start = offset;
         notifyAll();
         while (unread.length == 0 && end == null) {

@@ -39,7 +39,7 @@ public final class Tunnels implements DataHandler {
     private static final Pattern KEY = Pattern.compile("((?:ssh|ecdsa|sk)-[\\w@.-]+ [A-Za-z0-9+/=]+)(?: .*)?");
     private static final int MAX_PER_ACCOUNT = 16;
 
-    /** Each holds up to a MiB. */
+    /** Each holds up to a MiB in each direction. */
     private static final int MAX_OPEN = 256;
 
     /** An end that works asks again after every {@link DataHandler#MAX_WAIT}. */
@@ -149,8 +149,7 @@ public final class Tunnels implements DataHandler {
         byte[] bytes = body.readNBytes(Tunnel.MAX_WRITE_BYTES + 1);
         boolean isEnd = path.endsWith("end");
         if (!place.matches() || bytes.length > Tunnel.MAX_WRITE_BYTES || isEnd && !"PUT".equals(verb)) {
-            return Reply.of(
-                    HTTP_BAD_REQUEST, "GET tunnel/OFFSET, or PUT at most 256 KiB to tunnel/OFFSET or tunnel/end");
+            return Reply.of(HTTP_BAD_REQUEST, "GET tunnel/OFFSET, or PUT at most 1 MiB to tunnel/OFFSET or tunnel/end");
         }
         end.seenNs.set(System.nanoTime());
         long deadlineNs = System.nanoTime() + MAX_WAIT.toNanos();
