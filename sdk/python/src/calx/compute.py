@@ -57,7 +57,8 @@ def _parser() -> argparse.ArgumentParser:
     run("file")
     run("--lease", type=int, help="run on this lease instead of renting the file's resources")
     run("--hours", type=float, help="rent the file's resources for at most this long")
-    run("--env", "--secret", action="append", default=[], help="NAME=VALUE, or the NAME of a secret")
+    run("--env", action="append", default=[], help="NAME=VALUE, or the NAME of a secret")
+    run("--secret", action="append", default=[], help="the NAME of a secret, or NAME=VALUE")
     run("--detach", action="store_true", help="return once the job is submitted")
     add("logs", "print a job's output", "job")("--follow", "-f", action="store_true", help="stream until the job ends")
     add("outputs", "download a job's outputs", "job")("folder")
@@ -180,7 +181,7 @@ def _confirm(options: argparse.Namespace, what: str) -> bool:
 
 
 def _run(jobs: Jobs, options: argparse.Namespace) -> int:
-    names = [variable for variable in options.env if "=" not in variable]
+    names = [variable for variable in options.env + options.secret if "=" not in variable]
     for name in names:
         if name not in os.environ:
             raise CalxError(f"--env {name}: this shell has no such variable; export it first")
@@ -189,7 +190,8 @@ def _run(jobs: Jobs, options: argparse.Namespace) -> int:
         lease_id=options.lease,
         hours=None if options.hours is None else Decimal(str(options.hours)),
         env=dict(variable.split("=", 1) for variable in options.env if "=" in variable),
-        secrets={name: os.environ[name] for name in names},
+        secrets={name: os.environ[name] for name in names}
+        | dict(variable.split("=", 1) for variable in options.secret if "=" in variable),
         confirm=lambda quote: _confirm(options, _offer(quote)),
     )
     print(f"job {job['job_id']} on lease {job['lease_id']}", file=sys.stdout if options.detach else sys.stderr)

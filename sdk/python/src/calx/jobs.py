@@ -1,6 +1,7 @@
 """Running job files on rented machines. The service reads the file."""
 
 import base64
+import codecs
 import hashlib
 import io
 import random
@@ -47,7 +48,7 @@ class Jobs:
         path = Path(file)
         given = {"lease_id": lease_id, "hours": hours, "env": dict(env or {}), "secrets": dict(secrets or {})}
         task: dict[str, Any] = {name: value for name, value in given.items() if value is not None}
-        task["file"] = path.read_text(encoding="utf-8-sig")
+        task["file"] = _text(path)
         plan = self._client.send(grid.plan_job(**task))
         quote = plan.get("quote")
         if quote and not confirm(quote):
@@ -133,3 +134,13 @@ class Jobs:
             data = base64.b64encode(content[offset : offset + _ZIP_PIECE_BYTES]).decode()
             offset = self._client.send(grid.upload_folder(sha256=sha256, offset=offset, data=data))["offset"]
         return {"folder_sha256": sha256}
+
+
+def _text(file: Path) -> str:
+    """Windows PowerShell saves UTF-16."""
+    content = file.read_bytes()
+    try:
+        return content.decode("utf-16" if content[:2] in (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE) else "utf-8-sig")
+    except UnicodeDecodeError as error:
+        line = content.count(b"\n", 0, error.start) + 1
+        raise CalxError(f"{file}: line {line} is not UTF-8; save the file as UTF-8") from error

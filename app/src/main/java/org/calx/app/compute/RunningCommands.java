@@ -5,6 +5,7 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,24 +42,31 @@ final class RunningCommands {
         private BigDecimal hours;
 
         @Option(
-                names = {"--env", "--secret"},
+                names = "--env",
                 paramLabel = "NAME[=VALUE]",
                 description = "A variable. Without a value it is a secret, read from this environment.")
         private List<String> env = new ArrayList<>();
+
+        @Option(names = "--secret", paramLabel = "NAME[=VALUE]", description = "A secret, also if it has a value.")
+        private List<String> secrets = new ArrayList<>();
 
         @Option(names = "--detach", description = "Return once the job is submitted.")
         private boolean detach;
 
         @Override
         void run() {
+            Map<String, String> environment = new HashMap<>(System.getenv());
+            for (String secret : secrets) {
+                String[] parts = secret.split("=", 2);
+                env.add(parts[0]);
+                if (parts.length == 2) {
+                    environment.put(parts[0], parts[1]);
+                }
+            }
             exitCode = jobs().run(
                             file,
                             new JobCommands.Options(
-                                    Optional.ofNullable(lease),
-                                    Optional.ofNullable(hours),
-                                    env,
-                                    System.getenv(),
-                                    detach));
+                                    Optional.ofNullable(lease), Optional.ofNullable(hours), env, environment, detach));
         }
     }
 

@@ -278,6 +278,8 @@ class RentedCoreTest {
                 .hasMessageContaining("job.yaml: line 3: the path /data is not supported");
         assertThatThrownBy(() -> run("resources: {cores: 1}\ncommand: ls\nenv:\n  HF_TOKEN:\n", Map.of()))
                 .hasMessageContaining("pass --env HF_TOKEN");
+        assertThatThrownBy(() -> run("resources: {cores: 1}\ncommand: ls\n", Map.of(), "CALX_REGISTRY_PASSWORD=plain"))
+                .hasMessageContaining("CALX_REGISTRY_PASSWORD must be a secret");
         assertThat(rpc.exchange("pieces/" + "0".repeat(64), "1.folders.true.9999999999.00", null)
                         .status())
                 .isEqualTo(403);

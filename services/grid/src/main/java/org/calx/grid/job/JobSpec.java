@@ -93,16 +93,25 @@ public record JobSpec(
             "cpus",
             "use_spot",
             "image_id");
-    private static final Map<String, String> UNSUPPORTED = unsupported("service pool config experimental", "remove it");
+    private static final Map<String, String> UNSUPPORTED = unsupported(
+            "service pool config experimental event_callback managed_secrets volume_mounts api_server_access",
+            "remove it");
 
     private static final Map<String, String> UNSUPPORTED_RESOURCES = unsupported(
             "cloud infra zone instance_type any_of ordered",
-                    "the venue picks the cheapest provider; region and grade narrow its choice",
-            "memory disk_size disk_tier network_tier local_disk", "a lease gets its share of its nodes",
-            "job_recovery", "a spot job always starts again after a preemption, with its outputs",
-            "autostop", "a job's own machines are given back when it ends; for a lease, use calx compute autostop",
-            "max_hourly_cost", "give max_price, which is for one GPU or core",
-            "ports labels accelerator_args", "remove it");
+            "the venue picks the cheapest provider; region and grade narrow its choice",
+            "memory disk_size ephemeral_storage disk_tier network_tier local_disk",
+            "a lease gets its share of its nodes",
+            "job_recovery",
+            "a spot job always starts again after a preemption, with its outputs",
+            "autostop",
+            "a job's own machines are given back when it ends; for a lease, use calx compute autostop",
+            "max_hourly_cost",
+            "give max_price, which is for one GPU or core",
+            "ports",
+            "reach a port with calx compute forward",
+            "labels accelerator_args priority priority_class",
+            "remove it");
 
     /**
      * Reads a file.
@@ -127,10 +136,14 @@ public record JobSpec(
                 "\n",
                 JobYaml.list(
                         either(fields, "command", "run")
-                                .orElseThrow(() -> new IllegalArgumentException("command is missing")),
+                                .orElseThrow(() ->
+                                        new IllegalArgumentException("command is missing; SkyPilot calls it run")),
                         "command"));
-        // SkyPilot goes on after a command that fails.
-        String mode = fields.containsKey("run") ? "set +e; " : "";
+        Optional<String> setup =
+                Optional.ofNullable(fields.get("setup")).map(node -> String.join("\n", JobYaml.list(node, "setup")));
+        boolean isSkyPilot = fields.containsKey("run");
+        String scripts = setup.orElse("") + "\n" + command;
+        String mode = isSkyPilot ? SkyPilotScripts.preamble(scripts) : "";
         Map<String, String> env = environment(fields, given, secrets);
         List<String> outputs = fields.containsKey("outputs") ? outputs(fields.get("outputs")) : List.of();
         return new JobSpec(
@@ -147,15 +160,17 @@ public record JobSpec(
                                                 "docker:(" + IMAGE + ")",
                                                 "docker:IMAGE; images of virtual machines are not supported")
                                         .group(1)),
-                either(fields, "folder", "workdir").map(node -> scalar(node, "the folder")),
+                either(fields, "folder", "workdir")
+                        .map(node -> scalar(node, fields.containsKey("workdir") ? "workdir" : "folder")),
                 !fields.containsKey("workdir"),
-                Optional.ofNullable(fields.get("setup"))
-                        .map(node -> mode + String.join("\n", JobYaml.list(node, "setup"))),
+                setup.map(mode::concat),
                 mode + command,
                 env,
                 outputs,
                 Optional.ofNullable(fields.get("time_limit")).map(JobSpec::seconds),
-                fields.containsKey("network") && isTrue(fields.get("network"), "network"),
+                fields.containsKey("network")
+                        ? isTrue(fields.get("network"), "network")
+                        : isSkyPilot && SkyPilotScripts.download(scripts),
                 JobData.read(fields, outputs, env),
                 Stream.of("gpus", "cores", "accelerators", "cpus").anyMatch(resources::containsKey));
     }
@@ -258,8 +273,9 @@ public record JobSpec(
     }
 
     private static boolean isTrue(Node node, String what) {
-        return Boolean.parseBoolean(
-                matching(node, what, "(?i)true|false", "true or false").group());
+        return matching(node, what, "(?i)(true|yes|on)|false|no|off", "true or false")
+                        .group(1)
+                != null;
     }
 
     private static long seconds(Node node) {

@@ -1,5 +1,6 @@
 package org.calx.grid.job;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,9 +26,15 @@ final class JobYaml {
     /** @throws IllegalArgumentException naming the line that is wrong */
     static Node root(String text) {
         try {
-            return new Compose(LoadSettings.builder().build())
-                    .composeString(text)
-                    .orElseThrow(() -> new IllegalArgumentException("it is empty"));
+            List<Node> documents = new ArrayList<>();
+            new Compose(LoadSettings.builder().build())
+                    .composeAllFromString(text)
+                    .forEach(documents::add);
+            documents.removeIf(JobYaml::isNull);
+            if (documents.size() > 1) {
+                throw at(documents.get(1), "several tasks in one file (---) are not supported; give each its own file");
+            }
+            return documents.stream().findFirst().orElseThrow(() -> new IllegalArgumentException("it is empty"));
         } catch (MarkedYamlEngineException e) {
             throw new IllegalArgumentException(line(e.getProblemMark()) + e.getProblem(), e);
         } catch (StackOverflowError e) {
@@ -43,21 +50,41 @@ final class JobYaml {
         for (NodeTuple field : tuples(node, what)) {
             String written = scalar(field.getKeyNode(), "a key");
             String key = written.replace('-', '_');
-            if (unsupported.containsKey(key)) {
+            if (unsupported.containsKey(key) && !isNull(field.getValueNode())) {
                 throw at(
-                        field.getKeyNode(), "SkyPilot's key " + written + " is not supported; " + unsupported.get(key));
+                        field.getKeyNode(),
+                        "SkyPilot's key " + written + " is not supported; " + unsupported.get(key)
+                                + others(node, key, unsupported));
             }
-            if (!known.contains(key)) {
+            if (!known.contains(key) && !unsupported.containsKey(key)) {
                 throw at(field.getKeyNode(), written + " is unknown; " + what + " has " + String.join(", ", known));
             }
             if (fields.put(key, field.getValueNode()) != null) {
                 throw at(field.getKeyNode(), written + " appears twice");
             }
         }
-        fields.values()
-                .removeIf(value ->
-                        value instanceof ScalarNode scalar && scalar.getValue().isEmpty());
+        // As a folder, ~ is the home folder.
+        fields.entrySet()
+                .removeIf(field -> field.getValue() instanceof ScalarNode scalar
+                        && (scalar.getValue().isEmpty()
+                                || isNull(scalar)
+                                        && !("folder".equals(field.getKey()) && "~".equals(scalar.getValue()))));
         return fields;
+    }
+
+    private static String others(Node node, String named, Map<String, String> unsupported) {
+        List<String> keys = tuples(node, "").stream()
+                .filter(field -> !isNull(field.getValueNode()))
+                .map(field -> scalar(field.getKeyNode(), "a key"))
+                .filter(key -> unsupported.containsKey(key) && !key.equals(named))
+                .toList();
+        return keys.isEmpty() ? "" : ". Also not supported: " + String.join(", ", keys);
+    }
+
+    private static boolean isNull(Node node) {
+        return node instanceof ScalarNode scalar
+                && scalar.isPlain()
+                && scalar.getValue().matches("|~|null|Null|NULL");
     }
 
     /** Names with their values; null for one that is left out or written as null. */
@@ -69,9 +96,7 @@ final class JobYaml {
             if (values.containsKey(name)) {
                 throw at(field.getKeyNode(), name + " appears twice");
             }
-            values.put(
-                    name,
-                    ((ScalarNode) field.getValueNode()).isPlain() && value.matches("|~|null|Null|NULL") ? null : value);
+            values.put(name, isNull(field.getValueNode()) ? null : value);
         }
         return values;
     }

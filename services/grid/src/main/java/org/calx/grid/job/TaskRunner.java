@@ -1,6 +1,7 @@
 package org.calx.grid.job;
 
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +29,10 @@ import org.calx.service.method.Validator;
 
 /** Turns job files into jobs. */
 public record TaskRunner(Grid grid, Jobs jobs, JobRentals rentals, FileStore files, JobSecrets secrets) {
+
+    /** The passwords that Calx itself reads. A plain variable is stored in clear. */
+    private static final List<String> CREDENTIALS =
+            List.of("AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN", "CALX_REGISTRY_PASSWORD", "SKYPILOT_DOCKER_PASSWORD");
 
     /** Checks a task, and says what to upload and what it costs. */
     public TaskPlan plan(int accountId, Task task) {
@@ -127,9 +132,11 @@ public record TaskRunner(Grid grid, Jobs jobs, JobRentals rentals, FileStore fil
             if (spec.resources().isEmpty() && task.leaseId().isEmpty()) {
                 throw new IllegalArgumentException("the job file has no resources; add them, or pass --lease");
             }
-            if (spec.data().usesS3() && spec.env().containsKey("AWS_SECRET_ACCESS_KEY")) {
-                throw new IllegalArgumentException(
-                        "AWS_SECRET_ACCESS_KEY must be a secret; export it, and pass --env AWS_SECRET_ACCESS_KEY");
+            for (String name : CREDENTIALS) {
+                if (!spec.env().getOrDefault(name, "").isEmpty()
+                        && (spec.data().usesS3() || !name.startsWith("AWS_"))) {
+                    throw new IllegalArgumentException(name + " must be a secret; export it, and pass --env " + name);
+                }
             }
             return spec;
         } catch (IllegalArgumentException e) {

@@ -71,7 +71,7 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
                     case Syncing.IMAGE -> "runs buyers' images";
                     case Syncing.S3 -> "moves data to and from S3";
                     case Syncing.VOLUMES -> "keeps volumes";
-                    case Syncing.NETWORK -> "lets jobs reach the internet";
+                    case Syncing.NETWORK -> "lets jobs reach the internet (unless its file says network: false)";
                     case Syncing.FILES -> "returns outputs and takes large folders";
                     default -> "gives jobs their nodes' addresses";
                 })

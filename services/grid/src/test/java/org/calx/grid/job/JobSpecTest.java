@@ -3,6 +3,7 @@ package org.calx.grid.job;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -45,9 +46,38 @@ class JobSpecTest {
         assertThat(spec.needs()).containsExactly("image", "ranks");
     }
 
+    @Test
+    void nullMeansThatAKeyIsLeftOut() {
+        JobSpec spec = read("""
+                ---
+                name: null
+                workdir: ~
+                setup: null
+                resources: {cloud: null, infra: , image_id: null, accelerators: H100, use_spot: yes}
+                run: ls
+                ---
+                """);
+        assertThat(List.of(spec.folder(), spec.setup(), spec.image())).allMatch(Optional::isEmpty);
+        assertThat(spec.name()).isEqualTo("job");
+        assertThat(spec.resources().orElseThrow().tier()).isEqualTo(Tier.SPOT);
+    }
+
+    @Test
+    void aSkyPilotTaskThatDownloadsGoesWhereThereIsANetwork() {
+        assertThat(read("setup: uv pip install torch\nrun: ls").needs()).contains("network");
+        assertThat(read("run: cd a && git clone https://example.com/b").needs()).contains("network");
+        assertThat(read("run: pip install ./a.whl\nnetwork: false").needs()).isEmpty();
+        assertThat(read("run: |\n  # pip install torch\n  curl localhost:8000").needs())
+                .isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             resources: {disk_size: 500}              | SkyPilot's key disk_size is not supported
+            resources: {ports: 80, memory: 8+, zone: a} | Also not supported: memory, zone
+            event_callback: echo                     | SkyPilot's key event_callback is not supported
+            workdir: {url: 'https://example.com/a'}  | workdir must be a single value
+            '--- {run: pwd}'                         | several tasks in one file
             resources: {accelerators: [H100, A100]}  | a choice of several is not supported
             resources: {accelerators: H100, cpus: 4} | cpus is not supported with accelerators
             resources: {accelerators: H100, gpus: 2} | gives gpus in both
