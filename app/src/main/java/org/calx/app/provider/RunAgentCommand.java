@@ -24,7 +24,8 @@ public final class RunAgentCommand implements Callable<Integer> {
 
     @Option(
             names = "--outbound",
-            description = "local: let jobs connect to the internet, but not to private networks or this machine's.")
+            description =
+                    "Let jobs connect to the internet, but not to private networks or yours. On Slurm, your firewall must see to that.")
     private boolean outbound;
 
     @Option(

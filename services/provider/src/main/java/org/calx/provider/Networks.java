@@ -51,6 +51,16 @@ public final class Networks {
                 && closed(blocked).stream().noneMatch(network -> contains(network, address));
     }
 
+    /** An IPv4 network or address as CIDR without host bits, as Kubernetes wants it. */
+    public static String canonical(String network) {
+        String[] parts = network.split("/");
+        int prefix = parts.length == 1 ? Integer.SIZE : Integer.parseInt(parts[1]);
+        long first = new BigInteger(1, InetAddress.ofLiteral(parts[0]).getAddress()).longValue()
+                & -1L << Integer.SIZE - prefix;
+        return (first >> 24) + "." + (first >> 16 & 0xff) + "." + (first >> 8 & 0xff) + "." + (first & 0xff) + "/"
+                + prefix;
+    }
+
     private static boolean contains(String network, InetAddress address) {
         String[] parts = network.split("/");
         byte[] first = InetAddress.ofLiteral(parts[0]).getAddress();

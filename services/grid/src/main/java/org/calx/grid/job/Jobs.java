@@ -16,6 +16,7 @@ import org.calx.grid.api.Running.Logs;
 import org.calx.grid.api.Running.Submit;
 import org.calx.grid.market.Leases;
 import org.calx.grid.protocol.Syncing;
+import org.calx.grid.protocol.Work;
 import org.calx.grid.protocol.Work.Chunk;
 import org.calx.grid.protocol.Work.GetFolder;
 import org.calx.grid.protocol.Work.JobAck;
@@ -32,8 +33,9 @@ import org.calx.service.method.ApiException;
 
 /** Queues jobs on leases, and keeps what agents report of them. */
 public final class Jobs {
-    /** So much of the start of a log is kept, and as much of its end. */
-    private static final long KEPT_LOG_BYTES = 8 << 20;
+    private static final long KEPT_LOG_BYTES = Work.KEPT_LOG_BYTES;
+    /** Keeps the sum of many attempts' offsets from overflowing. */
+    private static final long MAX_LOG_OFFSET = 1L << 48;
 
     private static final long LOGS_KEPT_S = Duration.ofDays(30).toSeconds();
     /** How long a job waits for a lease that its provider cannot deliver. */
@@ -187,7 +189,12 @@ public final class Jobs {
             return new JobAck(report.logOffset() + data.length);
         }
         if (report.logOffset() > job.attemptBytes) {
-            return new JobAck(job.attemptBytes);
+            if (job.attemptBytes < KEPT_LOG_BYTES || report.logOffset() > MAX_LOG_OFFSET) {
+                return new JobAck(job.attemptBytes);
+            }
+            // The agent has skipped a middle that would not be kept.
+            grid.changed(job).logBytes += report.logOffset() - job.attemptBytes;
+            job.attemptBytes = report.logOffset();
         }
         append(
                 grid.changed(job),

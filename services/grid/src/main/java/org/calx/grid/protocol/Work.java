@@ -10,6 +10,9 @@ public final class Work {
     /** Max bytes of a folder or log in one call. */
     public static final int CHUNK_BYTES = 32 * 1024;
 
+    /** So much of the start of a log is kept, and as much of its end. */
+    public static final long KEPT_LOG_BYTES = 8 << 20;
+
     /** The length of {@link #CHUNK_BYTES} in base64. */
     public static final int CHUNK_CHARS = (CHUNK_BYTES + 2) / 3 * 4;
 
@@ -135,7 +138,8 @@ public final class Work {
     /** The answer to {@link ReportJob}. */
     public record JobAck(
             @Field(
-                    value = "The offset to send next. Overlaps are dropped, and so is a report after a gap.",
+                    value =
+                            "The offset to send next. Overlaps are dropped, and so is a report after a gap in the first 8 MiB.",
                     unit = "bytes")
             long logOffset) {}
 

@@ -30,6 +30,9 @@ import tools.jackson.databind.JsonNode;
  */
 final class Agent implements AutoCloseable {
 
+    /** A job's start takes a cycle each to fetch, pull, submit and relay. */
+    private static final int HURRIED_CYCLES = 15;
+
     private final Engine engine;
     private final Link link;
     private final InstantSource clock;
@@ -54,6 +57,7 @@ final class Agent implements AutoCloseable {
 
     private long usageS;
     private long nowS;
+    private int hurriedCycles;
 
     Agent(Engine engine, Probe probe, Link link, Path folder, int heartbeatS, InstantSource clock) {
         this.engine = engine;
@@ -88,7 +92,13 @@ final class Agent implements AutoCloseable {
         return nodes;
     }
 
+    /** Whether a job is new, so that the next cycle should come soon. */
+    boolean isHurried() {
+        return hurriedCycles > 0;
+    }
+
     void cycle() {
+        hurriedCycles = Math.max(0, hurriedCycles - 1);
         steps.attempt("get work", this::fetchPlan);
         nowS = venueS();
         steps.attempt("register nodes", () -> nodes.register(link, nowS));
@@ -124,6 +134,12 @@ final class Agent implements AutoCloseable {
         Work.Update update = synced.update();
         journal.clock().observe(beforeS, update.nowS(), clock.instant().getEpochSecond());
         revision = update.revision();
+        if (update.plan()
+                .filter(next ->
+                        plan == null ? !next.jobs().isEmpty() : !plan.jobs().containsAll(next.jobs()))
+                .isPresent()) {
+            hurriedCycles = HURRIED_CYCLES;
+        }
         plan = update.plan().orElse(plan);
         connections = synced.sessions();
         nodes.setVoided(synced.voided());

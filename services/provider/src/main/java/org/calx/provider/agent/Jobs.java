@@ -25,6 +25,7 @@ import org.calx.provider.engine.Engine;
 import org.calx.provider.engine.InvalidJobException;
 import org.calx.provider.engine.Job;
 import org.calx.provider.engine.JobKey;
+import org.calx.provider.engine.LogFile;
 import org.calx.provider.engine.Run;
 import org.calx.provider.storage.StorageRules;
 
@@ -160,20 +161,27 @@ final class Jobs implements AutoCloseable {
                         : wait.map(Engine.Wait::reason).orElse(null);
         JobState state = state(run, onFailedNode, nowS);
         JobState meanwhile = state.isFinal() ? JobState.RUNNING : state;
+        Optional<LogFile> leftover = leftovers.log(key);
+        Optional<LogFile> file = leftover.or(() -> engine.logFile(key));
         for (int chunks = 0; run.state() != Run.State.QUEUED; chunks++) {
-            long offset = reported.containsKey(key) ? reported.get(key).logOffset() : 0;
-            byte[] log = leftovers.log(key, offset).orElseGet(() -> engine.log(key, offset, Work.CHUNK_BYTES));
+            long sent = reported.containsKey(key) ? reported.get(key).logOffset() : 0;
+            long offset = file.map(found -> found.skip(sent)).orElse(sent);
+            byte[] log = leftover.map(found -> Disk.read(found.path(), offset, Work.CHUNK_BYTES))
+                    .orElseGet(() -> engine.log(key, offset, Work.CHUNK_BYTES));
             if (chunks == MAX_CHUNKS) {
                 return;
             }
             // An offset that stays means that the venue keeps no more of this log.
-            if (log.length == 0 || send(key, meanwhile, null, null, offset, log) == offset) {
+            if (log.length == 0 || send(key, meanwhile, null, null, offset, log) == sent) {
                 break;
             }
         }
         Reported before = reported.getOrDefault(key, new Reported(JobState.QUEUED, 0, null));
         if (before.state() != state || !Objects.equals(before.message(), message)) {
             send(key, state, run.exitCode(), message, before.logOffset(), new byte[0]);
+        }
+        if (state.isFinal()) {
+            file.map(LogFile::path).ifPresent(Disk::delete);
         }
     }
 

@@ -1,24 +1,21 @@
 package org.calx.provider.agent;
 
 import java.io.IOException;
-import java.io.OutputStream;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.calx.grid.protocol.Work;
 import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
 import org.calx.provider.engine.Engine;
 import org.calx.provider.engine.JobKey;
+import org.calx.provider.engine.LogFile;
 import org.calx.provider.engine.Run;
 
 /** What is left of jobs whose leases are wiped, in the agent's folder until the venue has it. */
 final class Leftovers {
     private static final int BLOCK_BYTES = 1 << 20;
-
-    /** Bounds the time for which copying holds up the agent. */
-    private static final long MAX_LOG_BYTES = 256L << 20;
 
     private final Path folder;
 
@@ -32,15 +29,19 @@ final class Leftovers {
             return;
         }
         Path home = Disk.folder(home(run.job()), "rwx------");
-        try (OutputStream out = Files.newOutputStream(home.resolve("log"))) {
-            long offset = 0;
-            while (offset < MAX_LOG_BYTES) {
+        Optional<LogFile> source = engine.logFile(run.job());
+        try (RandomAccessFile out = new RandomAccessFile(home.resolve("log").toFile(), "rw")) {
+            while (true) {
+                long copied = out.getFilePointer();
+                long offset = source.filter(_ -> copied >= LogFile.HEAD_BYTES)
+                        .map(file -> file.skip(copied))
+                        .orElse(copied);
                 byte[] block = engine.log(run.job(), offset, BLOCK_BYTES);
                 if (block.length == 0) {
                     break;
                 }
+                out.seek(offset);
                 out.write(block);
-                offset += block.length;
             }
         } catch (IOException e) {
             throw new ToolException("keep the log of " + run.job().name(), e);
@@ -54,11 +55,11 @@ final class Leftovers {
                 .toList();
     }
 
-    /** A piece of a job's output; empty if the engine still has the job. */
-    Optional<byte[]> log(JobKey job, long offset) {
+    /** Empty if the engine still has the job. */
+    Optional<LogFile> log(JobKey job) {
         return Optional.of(home(job))
                 .filter(home -> Files.exists(home.resolve("run.json")))
-                .map(home -> Disk.read(home.resolve("log"), offset, Work.CHUNK_BYTES));
+                .map(home -> new LogFile(home.resolve("log")));
     }
 
     void delete(JobKey job) {

@@ -224,13 +224,13 @@ public record Provider(Tools tools, Path folder) {
         return new RunningAgent(this, membership, membership.site().engine(tools, folder), vacate);
     }
 
-    /** The same on a single machine whose jobs may connect to the internet. @param blocked the provider's public networks, as CIDR */
+    /** The same with jobs that may connect to the internet. @param blocked the provider's public networks, as CIDR */
     public RunningAgent startWithOutbound(boolean vacate, List<String> blocked) {
         Membership membership = Membership.load(folder);
-        if (!(membership.site().engine(tools, folder) instanceof LocalEngine engine)) {
+        Engine engine = membership.site().engine(tools, folder);
+        if (membership.site().slurm() != null && !blocked.isEmpty()) {
             throw new UserError(
-                    ExitCode.USAGE,
-                    "--outbound is for a single machine; a cluster's own network decides what its jobs reach");
+                    ExitCode.USAGE, "Slurm cannot enforce --block; block these networks in the nodes' firewall");
         }
         for (String network : blocked) {
             if (!network.matches(

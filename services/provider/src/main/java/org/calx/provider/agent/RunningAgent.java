@@ -21,6 +21,7 @@ import org.calx.provider.engine.Engine;
 public final class RunningAgent implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(RunningAgent.class.getName());
     private static final long PAUSE_MS = 500;
+    private static final long SHORT_PAUSE_MS = 100;
     private static final long RENEWAL_NS = TimeUnit.HOURS.toNanos(1);
     private static final long RETRY_NS = TimeUnit.MINUTES.toNanos(1);
     private static final int MAX_VACATE_CYCLES = 100;
@@ -80,10 +81,10 @@ public final class RunningAgent implements AutoCloseable {
                 renewalNs = System.nanoTime() + RENEWAL_NS;
                 measure(agent, () -> provider.renewGrade(site));
             }
-        } while (!stop.await(PAUSE_MS, TimeUnit.MILLISECONDS));
+        } while (!stop.await(agent.isHurried() ? SHORT_PAUSE_MS : PAUSE_MS, TimeUnit.MILLISECONDS));
         for (int cycles = 0; vacate && !agent.isIdle() && cycles < MAX_VACATE_CYCLES; cycles++) {
             agent.vacate();
-            Thread.sleep(PAUSE_MS / 5);
+            Thread.sleep(SHORT_PAUSE_MS);
         }
     }
 

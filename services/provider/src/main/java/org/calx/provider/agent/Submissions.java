@@ -36,9 +36,10 @@ record Submissions(
                             new Journal.Attempt(
                                     lease.slots(),
                                     seenS(order),
-                                    needs.filter(each -> each.hasFiles()
-                                                    || each.image().isPresent())
-                                            .isPresent(),
+                                    !order.env().isEmpty()
+                                            || needs.filter(each -> each.hasFiles()
+                                                            || each.image().isPresent())
+                                                    .isPresent(),
                                     needs.filter(Syncing.Details::hasResults).isPresent()));
         }
         if (!waiting.isEmpty()) {

@@ -82,6 +82,20 @@ public interface Engine {
     /** A piece of a job's output; empty at its present end. */
     byte[] log(JobKey job, long offset, int maxBytes);
 
+    /** The file that {@link #log} reads, if there is one. The agent deletes it once the venue has its end. */
+    default Optional<LogFile> logFile(JobKey job) {
+        return Optional.empty();
+    }
+
+    /**
+     * Lets leases that are held from now on connect to the internet, and adds the feature {@code network}.
+     *
+     * @param blockedNetworks public ones of the provider's, as CIDR
+     */
+    default void allowOutbound(List<String> blockedNetworks) {
+        throw new ToolException("this engine has no outbound network");
+    }
+
     /** Why a job that was given to {@link #submit} has not started, if the engine knows. */
     default Optional<Wait> waiting(JobKey job) {
         return Optional.empty();
@@ -121,7 +135,7 @@ public interface Engine {
         throw new ToolException("this cluster returns no outputs");
     }
 
-    /** Removes what an ended job no longer needs: the data in its inbox, and a working folder of its own. */
+    /** Removes what an ended job no longer needs: its variables, the data in its inbox, and a working folder of its own. */
     default void clear(JobKey job) {}
 
     /** With the feature {@code ssh}: an SSH server for one connection on its standard input and output, as the tenant of a held lease. */

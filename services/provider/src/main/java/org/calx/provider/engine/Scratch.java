@@ -63,8 +63,9 @@ public record Scratch(Tools tools, Path folder, String owner) {
         List<String> remove = new ArrayList<>(
                 List.of("rm", "-rf", "--one-file-system", "--", ownWork(job).toString()));
         Disk.list(files(job)).stream()
-                .filter(file ->
-                        file.getFileName().toString().matches("s3|(folder|checkpoint|volume-.*)\\.tar|image\\.sif"))
+                .filter(file -> file.getFileName()
+                        .toString()
+                        .matches("s3|env\\..*|(folder|checkpoint|volume-.*)\\.tar|image\\.sif"))
                 .forEach(file -> remove.add(file.toString()));
         // What a tenant has made undeletable goes with its lease.
         tools.attempt(remove, "");

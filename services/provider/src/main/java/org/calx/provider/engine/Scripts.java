@@ -18,7 +18,11 @@ final class Scripts {
             export USER LOGNAME="$USER" CALX_NODE_IPS CALX_NUM_NODES=$# CALX_GPUS_PER_NODE="${CALX_GPUS_PER_NODE:-0}"
             export MASTER_ADDR="$1" MASTER_PORT=$((29500 + ${SLURM_JOB_ID:-${CALX_FIRST_UNIT:-0}} % 1000)) NODE_RANK="$CALX_NODE_RANK"
             export SKYPILOT_NODE_RANK="$NODE_RANK" SKYPILOT_NODE_IPS="$CALX_NODE_IPS" SKYPILOT_NUM_NODES=$#
-            export SKYPILOT_NUM_GPUS_PER_NODE="$CALX_GPUS_PER_NODE"
+            export SKYPILOT_NUM_GPUS_PER_NODE="$CALX_GPUS_PER_NODE" SKYPILOT_SETUP_NUM_GPUS_PER_NODE="$CALX_GPUS_PER_NODE"
+            export SKYPILOT_SETUP_NODE_RANK="$NODE_RANK" SKYPILOT_SETUP_NODE_IPS="$CALX_NODE_IPS"
+            # It is the same in every attempt, so it can name a checkpoint.
+            IFS=- read -r _ _ CALX_JOB_ID _ <"$job/attempt"
+            export CALX_JOB_ID SKYPILOT_TASK_ID="calx-$CALX_JOB_ID" SKYPILOT_MANAGED_JOB_ID="$CALX_JOB_ID"
             # torchrun takes its options' defaults from these.
             export PET_MASTER_PORT="$MASTER_PORT"
             [ $# = 1 ] || export PET_NNODES=$# PET_NODE_RANK="$NODE_RANK" PET_MASTER_ADDR="$1"

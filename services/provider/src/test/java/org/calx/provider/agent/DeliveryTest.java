@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.Running.JobView;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Work.JobState;
+import org.calx.provider.Disk;
 import org.calx.provider.Tools;
 import org.calx.provider.engine.Run;
 import org.calx.testkit.process.Poll;
@@ -108,5 +110,19 @@ class DeliveryTest extends AgentTestBase {
         restartAgent();
         await(() -> view(job).state() == JobState.SUCCEEDED);
         assertThat(log(job)).asString().isEqualTo("result\n");
+    }
+
+    @Test
+    void theEndOfAHugeLogArrivesAfterItsLeaseIsWiped() {
+        JobView job = submit("echo start; head -c 300M /dev/zero; echo result", Optional.empty());
+        await(() -> engine.runs().stream().anyMatch(run -> run.job().jobId() == job.jobId()));
+        Poll.until("the job has ended", () -> engine.runs().stream().allMatch(Run::hasEnded));
+
+        buyer.call("release", new LeaseId(lease.leaseId()), LeaseView.class);
+        await(() -> engine.held().isEmpty()
+                && Disk.list(folder.resolve("leftovers")).isEmpty());
+
+        assertThat(new String(log(job), StandardCharsets.UTF_8).replace("\0", ""))
+                .isEqualTo("start\n\n[the middle of output beyond 16 MiB is not kept]\nresult\n");
     }
 }

@@ -113,7 +113,15 @@ class KubernetesEngineTest extends EngineConformance {
         kubelet.kubectl("""
                 {"apiVersion": "node.k8s.io/v1", "kind": "RuntimeClass", "metadata": {"name": "nvidia"}, "handler": "nvidia"}
                 """, "create", "-f", "-");
-        kubelet.kubectl("", "taint", "node", "k2", "nvidia.com/gpu=present:NoSchedule", "repair=true:NoSchedule");
+        kubelet.kubectl(
+                "",
+                "taint",
+                "node",
+                "k2",
+                "nvidia.com/gpu=present:NoSchedule",
+                "calx.org/rent=true:NoSchedule",
+                "sku=gpu:NoSchedule",
+                "repair=true:NoSchedule");
         Assignment lease = hold(new Slot("k2", 1));
         Job job = job(lease, "true");
         submit(lease, job);
@@ -131,6 +139,24 @@ class KubernetesEngineTest extends EngineConformance {
                         "--namespace=calx-" + lease.leaseId(),
                         "-ojsonpath={..runtimeClassName} {..medium}"))
                 .isEqualTo("nvidia Memory");
+    }
+
+    @Test
+    void anOutboundNetworkLeavesOutTheProvidersOwnAndEndsWithItsOption() {
+        Assignment lease = hold(slot());
+        String[] query = {
+            "get", "networkpolicy", "lease", "--namespace=calx-" + lease.leaseId(), "-ojsonpath={..ipBlock}"
+        };
+        Engine open = engine();
+        open.allowOutbound(List.of("203.0.113.9/24"));
+
+        open.hold(lease);
+        assertThat(open.features()).contains("network");
+        assertThat(kubelet.kubectl("", query))
+                .contains("0.0.0.0/0", "10.0.0.0/8", "169.254.0.0/16", "203.0.113.0/24", "127.0.0.1/32");
+
+        engine().hold(lease);
+        assertThat(kubelet.kubectl("", query)).isEmpty();
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Map;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Work.Assignment;
 import org.calx.grid.protocol.Work.Slot;
@@ -136,9 +137,51 @@ class LocalEngineTest extends EngineConformance {
                 engine().checks().stream()
                         .anyMatch(check -> "disk".equals(check.name()) && check.status() == Check.Status.PASS),
                 "cannot mount a disk image: needs loop devices and e2fsprogs");
-        // The log is on that disk too, so the job prints only once there is room again.
-        String fill = "fallocate -l 100M first && f=fits; e=$(fallocate -l 100M second 2>&1) || rm second; echo $f $e";
-        assertThat(output(hold(slot()), fill)).startsWith("fits").contains("No space left");
+        String fill = "fallocate -l 100M first && echo fits; cat /dev/zero >second || seq 5000";
+        assertThat(output(hold(slot()), fill))
+                .startsWith("fits")
+                .contains("No space left")
+                .endsWith("\n5000\n");
+    }
+
+    @Test
+    void aLongLogTakesLittleOfTheMachinesDisk() {
+        Assignment lease = hold(slot());
+        Job job = job(lease, "echo start; head -c 100M /dev/zero; echo result");
+        submit(lease, job);
+        await(job, Run::hasEnded);
+
+        String file = engine().logFile(job.key()).orElseThrow().path().toString();
+        assertThat(Long.parseLong(Tools.system().run("du", "-m", file).split("\t")[0]))
+                .isLessThan(50);
+        assertThat(log(job)).startsWith("start\n");
+        assertThat(engine().log(job.key(), "start\n".length() + (100 << 20), 100))
+                .asString()
+                .isEqualTo("result\n");
+    }
+
+    @Test
+    void anEndedJobsVariablesLeaveTheDiskBeforeItsLeaseDoes() {
+        Assignment lease = hold(slot());
+        Job job = job(lease, "job", "", "echo ${#TOKEN}", Map.of("TOKEN", "hf_private"), null);
+        submit(lease, job);
+        await(job, Run::hasEnded);
+        List<String> search = List.of("grep", "-rl", "hf_private", folder.toString());
+        assertThat(Tools.system().attempt(search, "").text()).isNotEmpty();
+
+        engine().clear(job.key());
+
+        assertThat(Tools.system().attempt(search, "").text()).isEmpty();
+        assertThat(log(job)).isEqualTo("10\n");
+    }
+
+    @Test
+    void aSkyPilotScriptFindsItsJobsNumber() {
+        Assignment lease = hold(slot());
+        Job job = job(lease, "echo $SKYPILOT_TASK_ID $SKYPILOT_SETUP_NODE_RANK");
+        submit(lease, job);
+        await(job, Run::hasEnded);
+        assertThat(log(job)).isEqualTo("calx-" + job.key().jobId() + " 0\n");
     }
 
     @Test

@@ -25,6 +25,7 @@ import org.calx.provider.engine.Engine;
 import org.calx.provider.engine.InvalidJobException;
 import org.calx.provider.engine.Job;
 import org.calx.provider.engine.JobKey;
+import org.calx.provider.engine.LogFile;
 import org.calx.provider.engine.Run;
 import org.calx.provider.engine.Trial;
 import tools.jackson.databind.JsonNode;
@@ -38,22 +39,23 @@ public final class KubernetesEngine implements Engine {
     /** Without a {@link SharedFolder}, a job's folder travels in a Secret, which holds 1 MiB. */
     private static final int MAX_FOLDER_BYTES = 900 << 10;
 
-    private static final long MIB = 1 << 20;
     private static final String SHARED = "shared.json";
-    /** Of a node's cores and memory; the rest is left to its daemons. */
-    private static final int SHARED_PERCENT = 90;
 
     private final Tools tools;
     private final Path folder;
     private final KubernetesSettings settings;
     private final Kubectl api;
+    private final KubernetesNodes nodes;
     private JobKey cachedJob;
+    /** Null unless jobs may connect to the internet. */
+    private List<String> blocked;
 
     public KubernetesEngine(Tools tools, Path folder, KubernetesSettings settings) {
         this.tools = tools;
         this.folder = folder;
         this.settings = settings;
         api = new Kubectl(tools, settings);
+        nodes = new KubernetesNodes(api, settings);
     }
 
     @Override
@@ -63,23 +65,7 @@ public final class KubernetesEngine implements Engine {
 
     @Override
     public List<Node> nodes() {
-        return api.nodes().stream().map(this::node).toList();
-    }
-
-    private Node node(JsonNode node) {
-        boolean ready = node.at("/status/conditions")
-                .valueStream()
-                .anyMatch(condition -> condition.path("type").asString("").equals("Ready")
-                        && condition.path("status").asString("").equals("True"));
-        boolean cordoned = node.at("/spec/unschedulable").asBoolean(false);
-        JsonNode allocatable = node.at("/status/allocatable");
-        return new Node(
-                node.at("/metadata/name").asString(),
-                (int) Pods.quantity(allocatable.path(settings.gpuResource())),
-                (int) Pods.quantity(allocatable.path("cpu")) * SHARED_PERCENT / 100,
-                Pods.quantity(allocatable.path("memory")) / MIB * SHARED_PERCENT / 100,
-                !ready ? Availability.DOWN : cordoned ? Availability.DRAINED : Availability.UP,
-                !ready ? "not ready" : cordoned ? "cordoned" : "");
+        return nodes.read();
     }
 
     @Override
@@ -96,7 +82,7 @@ public final class KubernetesEngine implements Engine {
     public void hold(Assignment lease) {
         // A quota that names the GPUs as 0 keeps them from a lease of cores.
         Map<String, Long> quota = new TreeMap<>(Map.of(settings.gpuResource(), 0L));
-        limits(lease)
+        nodes.limits(lease)
                 .values()
                 .forEach(slot -> slot.forEach((resource, amount) -> quota.merge(resource, amount, Long::sum)));
         long leaseId = lease.leaseId();
@@ -112,11 +98,16 @@ public final class KubernetesEngine implements Engine {
         }
         Disk.folder(home(leaseId), "rwx------");
         path.ifPresent(own -> Disk.save(home(leaseId).resolve(SHARED), new SharedFolder(leaseId, own, units(lease))));
-        api.apply(Manifests.lease(leaseId, quota));
+        api.apply(Manifests.lease(leaseId, quota, Optional.ofNullable(blocked).map(nodes::closedNetworks)));
         shared(leaseId).ifPresent(shared -> {
             shared.scratch(tools).create();
             api.apply(Manifests.list(shared.objects()));
         });
+    }
+
+    @Override
+    public void allowOutbound(List<String> blockedNetworks) {
+        blocked = List.copyOf(blockedNetworks);
     }
 
     private static int units(Assignment lease) {
@@ -145,6 +136,14 @@ public final class KubernetesEngine implements Engine {
     @Override
     public void clear(JobKey job) {
         shared(job.leaseId()).ifPresent(shared -> shared.scratch(tools).clear(job));
+        // If this fails, they go with the namespace.
+        api.succeeds(
+                "delete",
+                "secret",
+                job.name(),
+                job.name() + "-registry",
+                "--ignore-not-found",
+                "--namespace=" + Manifests.namespace(job.leaseId()));
     }
 
     @Override
@@ -159,26 +158,6 @@ public final class KubernetesEngine implements Engine {
                 .orElseThrow(() -> new ToolException(
                         "on Kubernetes you log in to a running job; start one, such as sleep infinity")));
         return tools.builder(command);
-    }
-
-    /** By node: each slot's GPUs, with the same share of the cores and memory. */
-    private Map<String, Map<String, Long>> limits(Assignment lease) {
-        Map<String, Node> nodes = nodes().stream().collect(Collectors.toMap(Node::name, node -> node));
-        boolean cores = lease.model().equals(Enrolment.CPU);
-        Map<String, Map<String, Long>> limits = new TreeMap<>();
-        for (Slot slot : lease.slots()) {
-            Node node = nodes.get(slot.node());
-            int nodeUnits = node == null ? 0 : cores ? node.cores() : node.gpus();
-            if (nodeUnits < slot.units()) {
-                throw new ToolException("node " + slot.node() + " lacks the units of lease " + lease.leaseId());
-            }
-            Map<String, Long> resources = new TreeMap<>();
-            resources.put("cpu", Math.max(1L, (long) node.cores() * slot.units() / nodeUnits));
-            resources.put("memory", node.memoryMib() * slot.units() / nodeUnits * MIB);
-            resources.put(cores ? "cpu" : settings.gpuResource(), (long) slot.units());
-            limits.put(slot.node(), resources);
-        }
-        return limits;
     }
 
     @Override
@@ -202,6 +181,9 @@ public final class KubernetesEngine implements Engine {
     @Override
     public Set<String> features() {
         Set<String> features = new TreeSet<>(Set.of(Syncing.IMAGE, Syncing.PARTS));
+        if (blocked != null) {
+            features.add(Syncing.NETWORK);
+        }
         if (api.mayPatch("services")) {
             features.add(Syncing.RANKS);
         }
@@ -235,7 +217,7 @@ public final class KubernetesEngine implements Engine {
         Map<String, byte[]> files = shared.isPresent() ? Map.of() : job.files(MAX_FOLDER_BYTES);
         List<ObjectNode> objects = new ArrayList<>();
         List<ObjectNode> pods = new ArrayList<>();
-        limits(lease)
+        nodes.limits(lease)
                 .forEach((node, limits) ->
                         pods.add(Manifests.pod(key, pods.size(), node, settings.image(), limits, files)));
         shared.ifPresentOrElse(
@@ -312,12 +294,12 @@ public final class KubernetesEngine implements Engine {
         Map<String, List<JsonNode>> pods = api.get("pods", "--all-namespaces", "--selector=" + Manifests.JOB).stream()
                 .collect(Collectors.groupingBy(
                         pod -> pod.at("/metadata/labels").path(Manifests.JOB).asString()));
-        Map<String, Availability> nodes = new HashMap<>();
-        nodes().forEach(node -> nodes.put(node.name(), node.availability()));
+        Map<String, Availability> states = new HashMap<>();
+        nodes().forEach(node -> states.put(node.name(), node.availability()));
         return noted.stream()
                 .map(each -> each.run().hasEnded()
                         ? each.run()
-                        : update(each, pods.getOrDefault(each.run().job().name(), List.of()), nodes))
+                        : update(each, pods.getOrDefault(each.run().job().name(), List.of()), states))
                 .toList();
     }
 
@@ -333,6 +315,8 @@ public final class KubernetesEngine implements Engine {
             pods.forEach(this::stop);
         }
         if (run.hasEnded()) {
+            logs(run.job()).update(run, noted.pods());
+            pods.stream().flatMap(pod -> Pods.failure(pod).stream()).distinct().forEach(logs(run.job())::explain);
             // What is left has no kubelet to end it, and would use up the quota.
             pods.stream()
                     .filter(pod -> !Pods.hasEnded(pod))
@@ -353,12 +337,21 @@ public final class KubernetesEngine implements Engine {
     /** The pods' logs are read once after each {@link #runs}. */
     @Override
     public byte[] log(JobKey job, long offset, int maxBytes) {
-        PodLogs logs = new PodLogs(tools, api.command(), note(job));
+        PodLogs logs = logs(job);
         if (!job.equals(cachedJob)) {
             Disk.load(note(job), Noted.class).ifPresent(noted -> logs.update(noted.run(), noted.pods()));
             cachedJob = job;
         }
-        return logs.read(offset, maxBytes);
+        return Disk.read(logs.file().path(), offset, maxBytes);
+    }
+
+    @Override
+    public Optional<LogFile> logFile(JobKey job) {
+        return Optional.of(logs(job).file());
+    }
+
+    private PodLogs logs(JobKey job) {
+        return new PodLogs(tools, api.command(), note(job));
     }
 
     private List<JsonNode> pods(JobKey job) {

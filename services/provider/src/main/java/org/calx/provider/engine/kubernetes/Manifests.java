@@ -3,6 +3,7 @@ package org.calx.provider.engine.kubernetes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -26,6 +27,7 @@ final class Manifests {
     private static final String POD = """
             {"restartPolicy": "Never", "serviceAccountName": "tenant", "automountServiceAccountToken": false,
              "enableServiceLinks": false, "terminationGracePeriodSeconds": 30,
+             "tolerations": [{"key": "calx.org/rent", "operator": "Exists"}, {"key": "sku", "value": "gpu", "effect": "NoSchedule"}],
              "securityContext": {"runAsNonRoot": true, "seccompProfile": {"type": "RuntimeDefault"}},
              "containers": [{
                "name": "job", "workingDir": "/work",
@@ -58,8 +60,12 @@ final class Manifests {
         return FIRST_UID + (int) (leaseId % 100_000_000);
     }
 
-    /** A namespace that admits only unprivileged pods, its quota, and a network policy that shuts out everything else. */
-    static String lease(long leaseId, Map<String, Long> limits) {
+    /**
+     * A namespace that admits only unprivileged pods, its quota, and a network policy that shuts out everything else.
+     *
+     * @param closed if its pods may connect to the internet, the networks that they must not reach
+     */
+    static String lease(long leaseId, Map<String, Long> limits, Optional<List<String>> closed) {
         ObjectNode namespace = object("v1", "Namespace", namespace(leaseId), leaseId);
         namespace.withObject("/metadata").remove("namespace");
         namespace.withObject("/metadata/labels").put("pod-security.kubernetes.io/enforce", "restricted");
@@ -68,6 +74,13 @@ final class Manifests {
                 (resource, amount) -> quota.withObject("/spec/hard").put("requests." + resource, amount.toString()));
         ObjectNode policy = object("networking.k8s.io/v1", "NetworkPolicy", "lease", leaseId);
         policy.set("spec", JSON.readTree(OWN_PODS_ONLY));
+        closed.ifPresent(networks -> {
+            ArrayNode egress =
+                    policy.withArray("/spec/egress").add(JSON.readTree(DNS).at("/egress/0"));
+            ObjectNode internet =
+                    egress.addObject().withArray("/to").addObject().putObject("ipBlock");
+            networks.forEach(internet.put("cidr", "0.0.0.0/0").putArray("except")::add);
+        });
         return list(List.of(namespace, quota, policy, object("v1", "ServiceAccount", "tenant", leaseId)));
     }
 

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.calx.provider.engine.Engine;
 import org.calx.provider.engine.JobKey;
 import org.calx.provider.engine.Run;
@@ -63,6 +64,16 @@ final class Pods {
                     default -> Engine.Wait.Cause.ENGINE;
                 };
         return reason.isEmpty() ? Optional.empty() : Optional.of(new Engine.Wait(cause, text));
+    }
+
+    /** Why Kubernetes has rejected or evicted a pod, or could not start it, of which its log says nothing. */
+    static Optional<String> failure(JsonNode pod) {
+        return Stream.of(pod.path("status"), pod.at("/status/containerStatuses/0/state/terminated"))
+                .filter(status -> !status.path("reason").asString("").matches("|Completed|Error|DeadlineExceeded"))
+                .map(status -> ("Kubernetes says " + status.path("reason").asString("") + " "
+                                + status.path("message").asString(""))
+                        .strip())
+                .findFirst();
     }
 
     /** Null unless its container has ended. */

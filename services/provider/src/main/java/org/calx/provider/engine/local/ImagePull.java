@@ -28,7 +28,7 @@ public record ImagePull(JobKey job, Path folder) {
         Path login = folder.resolve("login.json");
         if (!run().hasStarted()) {
             Disk.write(Disk.folder(folder, "rwx------").resolve("login.json"), order.registryConfig(image));
-            run().start(tools, folder.resolve("log"), command.apply(login));
+            run().start(tools, command.apply(login));
         }
         Run run = run().read(0, 0);
         if (!run.hasEnded()) {
@@ -53,7 +53,7 @@ public record ImagePull(JobKey job, Path folder) {
     }
 
     private String lastLine() {
-        Path log = folder.resolve("log");
+        Path log = run().log();
         String tail = new String(
                         Disk.read(log, Math.max(0, log.toFile().length() - MAX_LOG_BYTES), MAX_LOG_BYTES), UTF_8)
                 .strip();

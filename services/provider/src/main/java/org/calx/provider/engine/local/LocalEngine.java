@@ -25,6 +25,7 @@ import org.calx.provider.engine.Engine;
 import org.calx.provider.engine.InvalidJobException;
 import org.calx.provider.engine.Job;
 import org.calx.provider.engine.JobKey;
+import org.calx.provider.engine.LogFile;
 import org.calx.provider.engine.Run;
 import org.calx.provider.engine.Scratch;
 import org.calx.provider.engine.Trial;
@@ -70,7 +71,7 @@ public final class LocalEngine implements Engine {
         return LocalChecks.sandbox(tools);
     }
 
-    /** Lets leases that are held from now on connect to the internet. @param blockedNetworks public ones of the provider's, as CIDR */
+    @Override
     public void allowOutbound(List<String> blockedNetworks) {
         blocked = List.copyOf(blockedNetworks);
     }
@@ -318,7 +319,15 @@ public final class LocalEngine implements Engine {
 
     @Override
     public byte[] log(JobKey job, long offset, int maxBytes) {
-        return Disk.read(scratch(job.leaseId()).log(job), offset, maxBytes);
+        return Disk.read(logFile(job).orElseThrow().path(), offset, maxBytes);
+    }
+
+    @Override
+    public Optional<LogFile> logFile(JobKey job) {
+        // An older agent's jobs write to the lease's disk.
+        Path own = run(job).log();
+        return Optional.of(new LogFile(
+                run(job).units().isPresent() ? own : scratch(job.leaseId()).log(job)));
     }
 
     @Override

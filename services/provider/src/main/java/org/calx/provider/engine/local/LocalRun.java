@@ -12,6 +12,7 @@ import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
 import org.calx.provider.Tools;
 import org.calx.provider.engine.JobKey;
+import org.calx.provider.engine.LogFile;
 import org.calx.provider.engine.Run;
 
 /** The accounting of one attempt: a folder that a small supervisor writes, which outlives the agent. */
@@ -22,7 +23,7 @@ record LocalRun(JobKey job, Path folder) {
      */
     private static final String SUPERVISOR = """
             run=$1 log=$2; shift 2
-            echo "$$ $(date +%s)" >"$run/start.$$" && ln "$run/start.$$" "$run/start" || exit
+            echo "$$ $(date +%%s)" >"$run/start.$$" && ln "$run/start.$$" "$run/start" || exit
             echo
             exec >/dev/null
             # Through a pipe, which the tenant may open again as /dev/stderr; that would truncate a file.
@@ -30,9 +31,19 @@ record LocalRun(JobKey job, Path folder) {
               chmod 666 /dev/stdout
               "$@" 2>&1
               echo $? >"$run/status"
-            } | { cat >>"$log" || cat; }
-            echo "$(cat "$run/status") $(date +%s)" >"$run/end.next" && mv "$run/end.next" "$run/end"
-            """;
+            } | {
+              # The log has a bounded size, and its end outlasts a failure to write.
+              bytes=0
+              while dd bs=16K count=1024 status=none >>"$log"; do
+                before=$bytes bytes=$(stat -c %%s "$log")
+                [ "$bytes" != "$before" ] || exit
+                hole=$((bytes - %1$d - %2$d))
+                [ $hole -le 0 ] || fallocate -p -o %1$d -l $hole "$log" || break
+              done
+              tail -c %2$d >>"$log" || cat
+            }
+            echo "$(cat "$run/status") $(date +%%s)" >"$run/end.next" && mv "$run/end.next" "$run/end"
+            """.formatted(LogFile.HEAD_BYTES, LogFile.TAIL_BYTES);
 
     /** From SIGTERM to SIGKILL. */
     private static final long GRACE_S = 30;
@@ -41,11 +52,16 @@ record LocalRun(JobKey job, Path folder) {
         return Files.exists(folder.resolve("start"));
     }
 
+    /** It is not on the lease's disk, which the job may fill. */
+    Path log() {
+        return folder.resolve("log");
+    }
+
     /** Returns once the start is recorded. @param tools their whole environment is passed on */
-    void start(Tools tools, Path log, List<String> program) {
+    void start(Tools tools, List<String> program) {
         Disk.folder(folder, "rwx------");
         List<String> command = new ArrayList<>(List.of("setsid", "sh", "-c", SUPERVISOR, "calx-job"));
-        command.addAll(List.of(folder.toString(), log.toString()));
+        command.addAll(List.of(folder.toString(), log().toString()));
         command.addAll(program);
         try {
             Process supervisor = tools.builder(command)

@@ -36,7 +36,7 @@ record Tenancy(Tools tools, Machine machine, Podman podman, Path home, Holding h
             scratch().separate(job.key());
         }
         if (imageId != null) {
-            run.start(tools, scratch().log(job.key()), container(run, units, imageId));
+            run.start(tools, container(run, units, imageId));
             return;
         }
         List<String> program = new ArrayList<>(Sandbox.words("/bin/sh /calx/init.sh /calx"));
@@ -52,7 +52,6 @@ record Tenancy(Tools tools, Machine machine, Podman podman, Path home, Holding h
         }
         run.start(
                 tools.only("PATH"),
-                scratch().log(job.key()),
                 limited(sandbox(scratch().files(job.key()), scratch().work(job.key()), units, program)));
     }
 

@@ -20,6 +20,9 @@ import org.calx.provider.telemetry.ToolOutput;
 final class SlurmAccounting {
     private static final String COLUMNS = "JobIDRaw,State,Submit,Start,End,AllocTRES,ExitCode";
 
+    /** The exit code after SIGKILL. */
+    private static final int KILLED = 137;
+
     private SlurmAccounting() {}
 
     /** @param jobs by Slurm's id @param sellsCores whether a lease's units are cores */
@@ -62,6 +65,8 @@ final class SlurmAccounting {
             int status = Integer.parseInt(exit.split(":")[0]);
             int signal = Integer.parseInt(exit.split(":")[1]);
             exitCode = status != 0 || allocation.state().equals("COMPLETED") ? status : signal != 0 ? 128 + signal : 1;
+            // Slurm notes it as 0:125, which is no signal.
+            exitCode = "OUT_OF_MEMORY".equals(allocation.state()) ? KILLED : exitCode;
         }
         return new Run(job, state, exitCode, allocation.startS(), allocation.endS(), units);
     }

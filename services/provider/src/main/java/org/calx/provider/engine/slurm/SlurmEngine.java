@@ -25,6 +25,7 @@ import org.calx.provider.Tools;
 import org.calx.provider.engine.Engine;
 import org.calx.provider.engine.Job;
 import org.calx.provider.engine.JobKey;
+import org.calx.provider.engine.LogFile;
 import org.calx.provider.engine.Run;
 import org.calx.provider.engine.Scratch;
 import org.calx.provider.engine.Trial;
@@ -48,6 +49,7 @@ public final class SlurmEngine implements Engine {
     private final SlurmAdmin admin;
     private final Apptainer apptainer;
     private final SlurmGrace grace;
+    private boolean hasOutbound;
 
     /** @param folder the agent's own, for what it must remember of leases */
     public SlurmEngine(Tools tools, Path folder, SlurmSettings settings) {
@@ -198,6 +200,9 @@ public final class SlurmEngine implements Engine {
         if (apptainer.isInstalled()) {
             features.add(Syncing.IMAGE);
         }
+        if (hasOutbound) {
+            features.add(Syncing.NETWORK);
+        }
         if (Sshd.isUsable(tools)) {
             features.add(Syncing.SSH);
         }
@@ -317,7 +322,18 @@ public final class SlurmEngine implements Engine {
 
     @Override
     public byte[] log(JobKey job, long offset, int maxBytes) {
-        return Disk.read(new Scratch(tools, scratchFolder(job.leaseId()), null).log(job), offset, maxBytes);
+        return Disk.read(logFile(job).orElseThrow().path(), offset, maxBytes);
+    }
+
+    @Override
+    public Optional<LogFile> logFile(JobKey job) {
+        return Optional.of(new LogFile(new Scratch(tools, scratchFolder(job.leaseId()), null).log(job)));
+    }
+
+    /** It only says so to buyers: Slurm's jobs have their nodes' network. */
+    @Override
+    public void allowOutbound(List<String> blockedNetworks) {
+        hasOutbound = true;
     }
 
     static String name(long leaseId) {

@@ -22,7 +22,8 @@ final class SlurmScripts {
      */
     static final String TASK = """
             trap 'stopped=1' TERM
-            exec > >(trap '' TERM; exec cat) 2>&1
+            # A full disk holds the job up until there is room, and does not end its log.
+            exec > >(trap '' TERM; until cat; do sleep 1; done) 2>&1
             relay=$!
             if [ -f "$1/image.sif" ]; then sh "$1/enter.sh" "$1" /calx/init.sh /calx "${@:2}"; else sh "$1/run.sh" "$@"; fi
             status=$?
