@@ -32,7 +32,8 @@ def main(arguments: list[str] | None = None) -> int:
             return _call(client, options)
     except ApiError as error:
         data = error.data if isinstance(error.data, dict) else {}
-        _say(f"{data.get('param', '')} {data.get('reason', error.name)}".strip())
+        subject = f"{options.file}:" if data.get("param") == "file" else data.get("param", "")
+        _say(f"{subject} {data.get('reason', error.name)}".strip())
     except (CalxError, OSError, UnicodeError, tarfile.TarError) as error:
         _say(str(error))
     return 1

@@ -47,6 +47,11 @@ class JobSpecTest {
     }
 
     @Test
+    void aNoBreakSpaceIsNamed() {
+        assertThatThrownBy(() -> read("name:\u00a0copied\nrun: ls")).hasMessageContaining("no-break spaces");
+    }
+
+    @Test
     void nullMeansThatAKeyIsLeftOut() {
         JobSpec spec = read("""
                 ---
