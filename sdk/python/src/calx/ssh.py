@@ -1,6 +1,5 @@
 """Stock OpenSSH to a lease, through the venue. The venue vouches for the other end, so no host key is checked."""
 
-import os
 import re
 import signal
 import sys

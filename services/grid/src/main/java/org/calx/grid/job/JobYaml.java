@@ -36,7 +36,13 @@ final class JobYaml {
             }
             return documents.stream().findFirst().orElseThrow(() -> new IllegalArgumentException("it is empty"));
         } catch (MarkedYamlEngineException e) {
-            throw new IllegalArgumentException(line(e.getProblemMark()) + e.getProblem() + (text.contains("\u00a0") ? "; the file has no-break spaces, which YAML does not take for spaces" : ""), e);
+            throw new IllegalArgumentException(
+                    line(e.getProblemMark())
+                            + e.getProblem()
+                            + (text.contains("\u00a0")
+                                    ? "; the file has no-break spaces, which YAML does not take for spaces"
+                                    : ""),
+                    e);
         } catch (StackOverflowError e) {
             throw new IllegalArgumentException("it is nested too deeply", e);
         } catch (YamlEngineException e) {
