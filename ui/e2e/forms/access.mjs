@@ -43,9 +43,9 @@ export async function newcomer(user, stage) {
   } finally {
     provider.close();
   }
-  const { account_id: id } = (
-    await stage.call(await stage.keyOf(0, 'operator'), 'private/identity.get_customers', { query: name })
-  )[0];
+  await user.go('account');
+  // The reference is RF, two check digits, CALX and the account's number.
+  const id = Number(/CALX(\d+)/.exec(await user.panel('Pay in').locator('code').innerText())[1]);
   await stage.operate(`deposit --account ${id} --amount 5000`);
   await user.see('Your account has money');
   await user.look('account');
@@ -55,6 +55,9 @@ export async function newcomer(user, stage) {
   await user.send('Rent for at most 38.40 USD');
   await user.send('Run', { 'Shell command': 'nvidia-smi' });
   await user.see('This machine is simulated', user.page.getByRole('log'));
+  await user.page.getByTestId('door-home').click();
+  await user.see('H100');
+  await user.look('home');
 }
 
 /** A person with a password looks after the account's keys, bank accounts and people. */

@@ -82,6 +82,7 @@ export async function credit(user, stage) {
 /** A put is requested and underwritten, and a fund is bought and, after a settlement, redeemed. */
 export async function invest(user, stage) {
   const [holder, insurer] = [await stage.customer('investor'), await stage.customer('insurer')];
+  await stage.operate('fixing --product H100 --price 2.50 --final');
   await user.arrive(holder, 'finance/policies');
   const put = { 'Resale index': 'H100', GPUs: 8, Strike: 2, Expiry: '2027-06-30', Premium: 1 };
   await user.ask('Request a residual-value put', put, { reviewed: true });
@@ -95,7 +96,6 @@ export async function invest(user, stage) {
   await user.ask('Invest', { Amount: '20,000' });
   await user.see('20,000.00', user.panel('Your units'));
   await user.look('funds');
-  await stage.operate('fixing --product H100 --price 2.50 --final');
   await stage.operate('clock --set 2027-01-13T10:00:00Z');
   await user.ask('Redeem', { Units: 10 });
   await user.go('statements');

@@ -3,7 +3,7 @@ import { useFormat } from '../format/useFormat';
 import { numberAxis, timeTicks } from './axis';
 import type { ChartProps, Series } from './Chart';
 
-const MARGIN_PX = { top: 18, right: 14, bottom: 24, label: 10 };
+const MARGIN_PX = { top: 18, right: 14, bottom: 24, label: 16 };
 const DIGIT_PX = 7;
 const X_TICK_PX = 110;
 const Y_TICK_PX = 56;

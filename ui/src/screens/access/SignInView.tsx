@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useState } from 'react';
 import { Body, Code, Form, Note, Page, Panel, useAction } from '../../kit';
 import { keepSignIn, pendingSignIn } from '../../services/account/signInLinks';
-import { useExchange } from '../../services/context';
+import { useExchange, useLinkState } from '../../services/context';
 import { SignUpLink } from '../header/SignUpLink';
 import { QrCode } from './QrCode';
 import { useTexts } from './texts';
@@ -33,6 +33,7 @@ const RETRY_MS = 250;
 export function SignInView() {
   const texts = useTexts();
   const { api, session } = useExchange();
+  const isLive = useLinkState() === 'live';
   const { run, busy, fault } = useAction();
   const [hasOidc, setHasOidc] = useState(false);
   const [invited, setInvited] = useState<Invited | null>(null);
@@ -63,6 +64,8 @@ export function SignInView() {
   );
 
   useEffect(() => {
+    // Logging out reconnects, and the options can be read only afterwards.
+    if (!isLive) return;
     const load = async () => {
       const pending = pendingSignIn();
       const { token } = pending;
@@ -78,7 +81,7 @@ export function SignInView() {
     };
     const timer = setTimeout(() => void run(load));
     return () => clearTimeout(timer);
-  }, [api, run, start, texts.ssoRefused]);
+  }, [api, isLive, run, start, texts.ssoRefused]);
 
   const toProvider = async ({ code }: { code?: string }) => {
     const { url, flow } = await api.call<{ url: string; flow: string }>('public/identity.start_oidc');
