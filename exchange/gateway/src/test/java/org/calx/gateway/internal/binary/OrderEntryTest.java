@@ -83,7 +83,13 @@ class OrderEntryTest {
                     .contains("triggered")
                     .filteredOn(line -> line.startsWith("TAKER"))
                     .hasSize(2);
+        }
+    }
 
+    @Test
+    void theGatewayAndTheExchangeNameWhatIsWrong() {
+        try (BinaryVenue venue = new BinaryVenue();
+                Trader trader = venue.trader()) {
             trader.bid(240, 1).triggerTicks(3);
             assertThat(trader.call()).singleElement().asString().startsWith("-32602 a stop order needs");
             trader.bid(240, 1).instrumentId(9);

@@ -140,19 +140,17 @@ class RecoveryTest {
 
     @Test
     void aGatewayWithoutTheHistorySaysSoAndGivesTheOpenOrders() {
-        try (BinaryVenue venue = new BinaryVenue()) {
-            long sequence;
-            try (Trader earlier = venue.trader()) {
-                earlier.rest(240, 1);
-                sequence = earlier.client.sequence();
-                venue.makerOrder(org.calx.model.Side.SELL, 260, 1);
-                TestGateway late = venue.second(venue.lastEventSequence());
-                try (Trader later = new Trader(
-                        BinaryEndpoint.of(late.address()), Trader.logon(1).after(sequence))) {
-                    assertThat(later.awaitLogon().lines).containsExactly("reset", "open BUY 1 at 240");
-                    assertThat(later.disconnects).isPositive();
-                    later.rest(241, 1);
-                }
+        try (BinaryVenue venue = new BinaryVenue();
+                Trader earlier = venue.trader()) {
+            earlier.rest(240, 1);
+            long sequence = earlier.client.sequence();
+            venue.makerOrder(org.calx.model.Side.SELL, 260, 1);
+            TestGateway late = venue.second(venue.lastEventSequence());
+            try (Trader later = new Trader(
+                    BinaryEndpoint.of(late.address()), Trader.logon(1).after(sequence))) {
+                assertThat(later.awaitLogon().lines).containsExactly("reset", "open BUY 1 at 240");
+                assertThat(later.disconnects).isPositive();
+                later.rest(241, 1);
             }
         }
     }
