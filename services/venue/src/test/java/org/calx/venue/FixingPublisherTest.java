@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.calx.api.client.SigningKey;
+import org.calx.index.input.ObservationCsv;
 import org.calx.index.methodology.Methodology;
 import org.calx.index.push.IndexService;
 import org.calx.index.venue.DueFixings;
@@ -151,9 +152,14 @@ class FixingPublisherTest implements DayListener {
 
     @Test
     void aFixingIsConvertedOnlyAtTheRateOfItsDay() throws IOException {
-        FlatPrices.gpu(venue.folder.prices().resolve("june.csv"), 6, 25, 26, _ -> "14.40");
-        Path prices = venue.folder.prices().resolve("june.csv");
-        Files.writeString(prices, Files.readString(prices).replace("USD", "CNY"));
+        StringBuilder offers = new StringBuilder(ObservationCsv.HEADER + "\n");
+        for (int day = 25; day <= 26; day++) {
+            for (int provider = 0; provider < 6; provider++) {
+                offers.append("2026-06-%d,list,cloud-%d,,,H100,1,on-demand,CNY,gpu-hour,14.40,,test,false\n"
+                        .formatted(day, provider));
+            }
+        }
+        Files.writeString(venue.folder.prices().resolve("june.csv"), offers);
         Files.writeString(
                 venue.folder.prices().resolve("rates.csv"), "date,from,to,rate,source\n2026-06-26,USD,CNY,7.2,bank\n");
         DueFixings.Terms terms =

@@ -26,7 +26,7 @@ record PriceUnit(boolean isOfInstance, int hours, String currency) {
                 slash > 0 && !CurrencyText.codes(unit.substring(0, slash)).isEmpty() ? unit.substring(0, slash) : "";
         String per = currency.isEmpty() ? unit : unit.substring(slash + 1);
         return switch (per.replaceAll("[/·每]", "")) {
-            case "", "gpu-hour", "gpuh", "卡时", "卡小时" -> new PriceUnit(false, 1, currency);
+            case "", "gpu-hour", "卡时", "卡小时" -> new PriceUnit(false, 1, currency);
             case "instance-hour", "台时", "台小时" -> new PriceUnit(true, 1, currency);
             case "gpu-month", "卡月" -> new PriceUnit(false, MONTH_HOURS, currency);
             case "instance-month", "台月" -> new PriceUnit(true, MONTH_HOURS, currency);
