@@ -40,7 +40,7 @@ try {
   await go('finance/pools');
   await shoot('pool', main.getByRole('list', { name: 'Waterfall' }));
   await go('home');
-  await shoot('home', main.getByText('Equity'));
+  await shoot('home', main.getByText('Total by business date'));
 } finally {
   await context.close();
 }

@@ -1,6 +1,9 @@
 import { useData, withBase } from 'vitepress';
 import { defineComponent, h, onMounted, ref, watch } from 'vue';
 
+/** Labels are measured outside the page's text, whose taller lines would be cut off. */
+const LABEL_CSS = 'p { line-height: inherit; }';
+
 let loading;
 let diagramCount = 0;
 
@@ -24,7 +27,7 @@ export const Diagram = defineComponent({
     const svg = ref('');
     async function draw() {
       const mermaid = await loadMermaid();
-      mermaid.initialize({ startOnLoad: false, theme: isDark.value ? 'dark' : 'neutral' });
+      mermaid.initialize({ startOnLoad: false, theme: isDark.value ? 'dark' : 'neutral', themeCSS: LABEL_CSS });
       svg.value = (await mermaid.render(`diagram-${++diagramCount}`, decodeURIComponent(props.source))).svg;
     }
     onMounted(() => watch(isDark, draw, { immediate: true }));
