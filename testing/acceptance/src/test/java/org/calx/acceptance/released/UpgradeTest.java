@@ -60,7 +60,11 @@ class UpgradeTest {
             Path backup = temporary.resolve("before.zip");
             assertThat(Calx.output("upgrade", folder, "--force", "--backup", backup))
                     .containsSubsequence(
-                            "checked a copy", "node-0", "migrated the stores of records", "gateway-0", "is the newest");
+                            "checked a copy",
+                            "node-0",
+                            "migrated the stores of home, records",
+                            "gateway-0",
+                            "is the newest");
             assertThat(backup).exists();
             assertThat(folder.resolve("run/stores-before-upgrade")).doesNotExist();
         }
