@@ -167,6 +167,19 @@ class PausedVenueTest {
         try (Running kill = Launcher.shell(Map.of(), "kill -" + name + " \"$@\"", pids)) {
             assertThat(kill.exitCode()).isZero();
         }
+        if ("STOP".equals(name)) {
+            // On a busy machine, a process goes on answering until one of its threads gets to take the signal.
+            Poll.until("the venue is stopped", () -> Stream.of(pids).noneMatch(PausedVenueTest::isAwake));
+        }
+    }
+
+    private static boolean isAwake(String pid) {
+        try {
+            return Files.readAllLines(Path.of("/proc", pid, "status")).stream()
+                    .anyMatch(line -> line.matches("State:\\s+[RSD].*"));
+        } catch (IOException ended) {
+            return false;
+        }
     }
 
     @AfterEach
