@@ -1,6 +1,7 @@
 package org.calx.provider.agent;
 
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -128,11 +129,11 @@ final class Agent implements AutoCloseable {
 
     private void fetchPlan() {
         features = features == null ? List.copyOf(engine.features()) : features;
-        long beforeS = clock.instant().getEpochSecond();
+        Instant before = clock.instant();
         Syncing.Synced synced =
                 link.api().sync(new Syncing.Sync(link.secret(), revision, deliveries.faults(), features));
         Work.Update update = synced.update();
-        journal.clock().observe(beforeS, update.nowS(), clock.instant().getEpochSecond());
+        journal.clock().observe(before, update.nowS(), clock.instant());
         revision = update.revision();
         if (update.plan()
                 .filter(next ->

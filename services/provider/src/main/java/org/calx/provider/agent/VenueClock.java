@@ -1,6 +1,7 @@
 package org.calx.provider.agent;
 
 import java.lang.System.Logger.Level;
+import java.time.Instant;
 import org.calx.grid.protocol.Work.Assignment;
 import org.calx.provider.engine.Run;
 
@@ -17,10 +18,15 @@ final class VenueClock {
     /** Of the last usage report. It must rise even when the machine's clock is set back. */
     public long sequence;
 
-    /** Takes the venue's time, which it read between two times of this machine. */
-    void observe(long beforeS, long venueS, long afterS) {
+    /**
+     * Takes the venue's time, which it read between two times of this machine. A new offset is the lowest that fits, because usage that is
+     * stated ahead of the venue's time falls after the end of its lease and is not paid.
+     */
+    void observe(Instant before, long venueS, Instant after) {
+        long beforeS = before.getEpochSecond();
+        long afterS = after.getEpochSecond() + Integer.signum(after.getNano());
         if (venueS < beforeS + offsetS - TOLERANCE_S || venueS > afterS + offsetS + TOLERANCE_S) {
-            offsetS = venueS - Math.floorDiv(beforeS + afterS, 2);
+            offsetS = venueS - afterS;
             LOG.log(
                     Level.WARNING,
                     "this machine's clock is " + Math.abs(offsetS) + " s " + (offsetS < 0 ? "ahead of" : "behind")

@@ -1,0 +1,31 @@
+package org.calx.provider.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class VenueClockTest {
+    private static final int CASES = 200;
+    private static final int MAX_DELAY_MS = 4_000;
+
+    @Test
+    void aCorrectedClockIsNeverAheadOfTheVenue() {
+        long seed = Long.getLong("calx.seed", System.nanoTime());
+        System.out.println("calx.seed=" + seed);
+        Random random = new Random(seed);
+        for (int i = 0; i < CASES; i++) {
+            long trueOffsetMs = random.nextLong(60_000, 1_000_000) * (random.nextBoolean() ? 1 : -1);
+            Instant asked = Instant.parse("2026-08-05T12:00:00Z").plusMillis(random.nextInt(1_000));
+            Instant read = asked.plusMillis(random.nextInt(MAX_DELAY_MS));
+            int returnMs = random.nextInt(MAX_DELAY_MS);
+            VenueClock clock = new VenueClock();
+
+            clock.observe(asked, read.plusMillis(trueOffsetMs).getEpochSecond(), read.plusMillis(returnMs));
+
+            // Each of the two clocks is rounded by less than a second.
+            assertThat(clock.offsetS * 1_000).isBetween(trueOffsetMs - returnMs - 2_000, trueOffsetMs);
+        }
+    }
+}
