@@ -25,13 +25,21 @@ final class FeedPeer extends Peer {
 
     private static final long SNAPSHOT_TURN_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
+    /** How long a subscriber that is ahead of this gateway waits for it. After a restore, the gateway never gets there. */
+    private static final long MAX_CATCH_UP_NS = TimeUnit.SECONDS.toNanos(10);
+
     private final IntArrayList missingBooks = new IntArrayList();
 
     /** During a snapshot, the sequence at which each book was written; else null. */
     private Long2LongHashMap writtenAt;
 
+    /** A subscription that has not begun; else null. */
+    private Pending pending;
+
     private Cursor cursor;
     private boolean stopsAfterSnapshot;
+
+    private record Pending(int instrumentId, long afterSequence, long deadlineNs) {}
 
     FeedPeer(Host host, Wire wire, Caller caller) {
         super(host, wire, caller, HEARTBEAT_NS, TIMEOUT_NS);
@@ -50,6 +58,7 @@ final class FeedPeer extends Peer {
         } else if (template != Unsubscribe.TEMPLATE_ID) {
             throw new ProtocolException("template " + template + " is not for a connection to the feed");
         } else if (writtenAt == null) {
+            pending = null;
             cursor = null;
         } else {
             stopsAfterSnapshot = true;
@@ -70,12 +79,24 @@ final class FeedPeer extends Peer {
             return;
         }
         stopsAfterSnapshot = false;
-        long after = request.afterSequence();
+        cursor = null;
+        pending = new Pending(instrumentId, request.afterSequence(), host.nowNs + MAX_CATCH_UP_NS);
+        beginIfDue();
+    }
+
+    /** Multicast or another gateway may have taken the client further than this gateway is yet. */
+    private void beginIfDue() {
+        int instrumentId = pending.instrumentId();
+        long after = pending.afterSequence();
+        if (writtenAt == null && after > host.feedJournal.last() && host.nowNs - pending.deadlineNs() < 0) {
+            return;
+        }
+        pending = null;
         if (writtenAt != null || !host.feedJournal.reaches(instrumentId, after)) {
             after = host.feedJournal.last();
             writtenAt = new Long2LongHashMap(0);
             missingBooks.clear();
-            listings.live().reversed().stream()
+            host.context.mirror().listings().live().reversed().stream()
                     .mapToInt(instrument -> instrument.spec.instrumentId())
                     .filter(id -> instrumentId == Journal.ALL || id == instrumentId)
                     .forEach(missingBooks::addInt);
@@ -89,6 +110,9 @@ final class FeedPeer extends Peer {
 
     @Override
     boolean produce() {
+        if (pending != null) {
+            beginIfDue();
+        }
         if (cursor == null) {
             return false;
         }

@@ -23,6 +23,7 @@ import org.calx.sdk.BinaryBooks;
 import org.calx.sdk.BinaryEndpoint;
 import org.calx.sdk.BinaryFeed;
 import org.calx.sdk.binary.BookAction;
+import org.calx.sdk.binary.Heartbeat;
 import org.calx.sdk.binary.OrderUpdate;
 import org.calx.sdk.binary.Side;
 import org.calx.sdk.binary.SnapshotEnd;
@@ -44,6 +45,19 @@ class FeedTest {
     private static final class Books extends BinaryBooks {
         final Set<BookAction> actions = new HashSet<>();
         int snapshots;
+        int disconnects;
+        int heartbeats;
+
+        @Override
+        public void onDisconnected(String reason) {
+            super.onDisconnected(reason);
+            disconnects++;
+        }
+
+        @Override
+        public void onHeartbeat(Heartbeat message) {
+            heartbeats++;
+        }
 
         @Override
         public void onOrderUpdate(OrderUpdate message) {
@@ -172,6 +186,35 @@ class FeedTest {
         }
         Poll.until("it has read the history", () -> gateway.client.lastEventSequence() >= recorded);
         return gateway;
+    }
+
+    @Test
+    void aSubscriberThatIsAheadOfAGatewayWaitsForIt() throws IOException {
+        Books books = new Books();
+        try (BinaryVenue venue = new BinaryVenue();
+                Cable cable = new Cable(venue.first)) {
+            TestGateway second = venue.second(0);
+            try (BinaryFeed feed = new BinaryFeed(BinaryEndpoint.of(cable.address(), second.address()), 0, books)) {
+                await(feed::poll, "the snapshot has ended", () -> books.snapshots > 0);
+                second.holdsEvents = true;
+                venue.makerOrder(org.calx.model.Side.SELL, 250, 4);
+                BinaryBooks.Book book = books.book(SmallVenue.SYMBOL).orElseThrow();
+                await(feed::poll, "the offer is seen", () -> book.best(Side.SELL)
+                        .isPresent());
+
+                cable.unplug();
+                await(feed::poll, "it has left the first gateway", () -> books.disconnects > 0);
+                books.heartbeats = 0;
+                await(feed::poll, "the second gateway has answered", () -> books.heartbeats > 0);
+                second.holdsEvents = false;
+                venue.makerOrder(org.calx.model.Side.BUY, 240, 4);
+
+                await(feed::poll, "the bid is seen", () -> books.book(SmallVenue.SYMBOL)
+                        .flatMap(latest -> latest.best(Side.BUY))
+                        .isPresent());
+                assertThat(books.snapshots).isOne();
+            }
+        }
     }
 
     @Test
