@@ -29,14 +29,17 @@ class ApiPageTest {
 
     @Test
     void thePageListsEveryRefusal() throws IOException {
-        List<String> expected = new ArrayList<>();
+        List<String> rows = Files.readAllLines(PAGE.resolveSibling("rejects.md"));
         for (RejectReason reason : RejectReason.values()) {
             if (reason != RejectReason.NONE) {
                 RejectCode reject = RejectCode.of(reason);
-                expected.add("| %d | `%s` | `%s` |".formatted(reject.code(), reject.symbol(), reason.name()));
+                assertThat(rows)
+                        .filteredOn(row -> row.startsWith("| `" + reason.name() + "` |"))
+                        .singleElement()
+                        .asString()
+                        .endsWith("| `%s` (%d) |".formatted(reject.symbol(), reject.code()));
             }
         }
-        assertThat(Files.readAllLines(PAGE)).containsSubsequence(expected);
     }
 
     /** Deribit has one error for all funds that are missing; {@code data.reason} tells ours apart. */
