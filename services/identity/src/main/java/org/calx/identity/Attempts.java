@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Limits failed sign-ins by client address, in windows of a minute. A wrong password never locks its user out. Thread-safe. */
+/** Limits failed sign-ins by IPv4 address or IPv6 network, in windows of a minute. A wrong password never locks its user out. Thread-safe. */
 final class Attempts {
     private static final int MAX_FAILURES = 10;
     private static final long WINDOW_MS = 60_000;
@@ -13,7 +13,8 @@ final class Attempts {
     private long window;
 
     /** Counts the attempt first and takes it back on success, so that parallel guesses cannot slip past the limit. */
-    <T> T limit(String address, long nowMs, Supplier<T> attempt) {
+    <T> T limit(String clientAddress, long nowMs, Supplier<T> attempt) {
+        String address = Confirmations.network(clientAddress);
         synchronized (this) {
             if (nowMs / WINDOW_MS != window) {
                 window = nowMs / WINDOW_MS;
