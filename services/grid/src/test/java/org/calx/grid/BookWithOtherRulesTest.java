@@ -129,14 +129,14 @@ class BookWithOtherRulesTest extends MarketTestBase {
         Rpc user = market.as(new Caller(ALICE, "session", 0, "", ApiKey.CUSTOMER_SCOPES, 7, ""));
         Map.of(
                         "sell",
-                                new PlaceSell(
-                                        "s",
-                                        Optional.of(rented),
-                                        Optional.empty(),
-                                        Optional.empty(),
-                                        terms(8, 2, 4, "0.01")),
-                        "resell", new Resell(rented, Optional.of(BigDecimal.ONE), Optional.empty()),
-                        "release", new LeaseId(rented))
+                        new PlaceSell(
+                                "s", Optional.of(rented), Optional.empty(), Optional.empty(), terms(8, 2, 4, "0.01")),
+                        "resell",
+                        new Resell(rented, Optional.of(BigDecimal.ONE), Optional.empty()),
+                        "set_autostop",
+                        Map.of("lease_id", rented, "idle_minutes", 10),
+                        "release",
+                        new LeaseId(rented))
                 .forEach((method, params) -> assertThatThrownBy(
                                 () -> user.call("private/grid." + method, params, JsonNode.class))
                         .hasMessageContaining("only their own"));

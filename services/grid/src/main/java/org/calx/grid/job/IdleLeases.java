@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.market.Leases;
+import org.calx.grid.money.UserBudgets;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 
@@ -15,6 +16,7 @@ public record IdleLeases(Grid grid, Leases leases, Tunnels tunnels) {
             throw GridErrors.WRONG_STATE.because(
                     "only a lease that is rented for a period, and that can be released, stops when idle");
         }
+        new UserBudgets(grid).requireOwn(lease);
         lease.idleLimitS = Duration.ofMinutes(minutes.orElse(0)).toSeconds();
         lease.usedS = grid.nowS();
         grid.note(

@@ -173,6 +173,7 @@ public final class Resales {
         rest.state = LeaseState.RESERVED;
         rest.contractId = sold.contract();
         rest.userId = sold.userId;
+        rest.idleLimitS = sold.idleLimitS;
         rest.isTraded = sold.isTraded;
         rest.heldMicros = take(sold, rest.valueMicros(fromS, rest.endS));
         rest.resale = new Lease.Resale(fromS, sold.resale.priceMicros(), 0);
