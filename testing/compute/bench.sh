@@ -10,8 +10,11 @@ ssh_mib=$((upload_mib / 4))
 since() { awk "BEGIN { printf \"%.3f\", $EPOCHREALTIME - $1 }"; }
 noise() { head -c "$1M" /dev/zero | openssl enc -aes-128-ctr -pbkdf2 -nosalt -k "$2"; }
 is_free() { holds public/grid.get_prices '.[0].available > 0' && [ -z "$(ls agent/leases)" ]; }
+# The peak memory of the venue's processes since they started.
+venue_kib() { for pid in "$venue" $(pgrep -P "$venue"); do cat "/proc/$pid/status"; done | awk '/^VmHWM/ { sum += $2 } END { print sum }'; }
 publish_image
 start_venue
+venue=${daemons[0]}
 start_provider --cores 1 --
 
 printf 'resources: {cores: 1}\nimage: %s\ncommand: echo started\n' "$registry/train:1" >start.yaml
@@ -35,6 +38,7 @@ for size in "small $((upload_mib / 8))" "upload $upload_mib"; do
   noise "${size#* }" "$size" >src/data && sync
   command time -f "${size% *}_s %e\n${size% *}_peak_kib %M" -o time.txt "$root/calx" compute run upload.yaml --lease "$lease" --detach >run.log 2>&1
   cat time.txt
+  echo "${size% *}_venue_kib $(venue_kib)"
 done
 # curl gets its pieces cut and named beforehand.
 rm src/data && noise "$upload_mib" curl | split -b 8M - pieces/

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # A venue of `calx up` with a buyer and a seller, and a registry, all on loopback, for train.sh and bench.sh.
-# Needs root, and: apt-get install podman runc docker-registry openssh-server busybox-static jq curl
+# Needs root, and: apt-get install podman runc docker-registry openssh-server busybox-static jq curl time
 set -euo pipefail
 PATH=$PATH:/usr/sbin
 root=$(realpath "$(dirname "${BASH_SOURCE[0]}")/../..")
@@ -36,7 +36,7 @@ await() {
   local end=$((SECONDS + 900))
   until "$@" >"$dir/await.log" 2>&1; do
     [ $SECONDS -lt $end ] || { echo "timed out waiting for: $*" >&2 && exit 1; }
-    sleep 1
+    sleep 0.3
   done
 }
 

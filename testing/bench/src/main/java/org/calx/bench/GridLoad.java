@@ -2,8 +2,10 @@ package org.calx.bench;
 
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -57,25 +59,43 @@ final class GridLoad implements AutoCloseable {
     private static final int RENTS_PER_CYCLE = 200;
 
     private final InProcessExchange exchange = new InProcessExchange();
-    private final ServiceApi api = new ServiceApi("grid");
-    private final Store store;
-    private final ServiceRuntime runtime;
-    private final Service service;
+    private ServiceApi api;
+    private Path file;
+    private Store store;
+    private ServiceRuntime runtime;
+    private Service service;
     private long nowS = START_S;
     private long cycleNs;
     private long busyNs;
 
     GridLoad(Path folder) throws IOException {
         openVenue();
+        start(folder.resolve("grid.db"));
+    }
+
+    /** Stops the service, moves its store to another folder, and starts a new service that reads it. */
+    void restartIn(Path folder) throws IOException {
+        close();
+        Path moved = Files.move(file, folder.resolve(file.getFileName()));
+        try (FileChannel channel = FileChannel.open(moved, StandardOpenOption.WRITE)) {
+            channel.force(true);
+        }
+        start(moved);
+        work();
+    }
+
+    private void start(Path storeFile) throws IOException {
+        file = storeFile;
+        api = new ServiceApi("grid");
         GridProvider provider = new GridProvider(() -> Instant.ofEpochSecond(nowS));
-        store = Store.sqlite(folder.resolve("grid.db"));
+        store = Store.sqlite(file);
         store.migrate(provider.name(), provider.migrations());
         runtime = new ServiceRuntime(
                 Connection.of(exchange, exchange::feed), SENDER, null, ServiceConfig.DEFAULT_TIMING, provider.detail());
         service = provider.create(
                 runtime,
                 api,
-                ConfigFile.read(Files.writeString(folder.resolve("grid.conf"), ""), provider.configKeys()));
+                ConfigFile.read(Files.writeString(file.resolveSibling("grid.conf"), ""), provider.configKeys()));
         runtime.start(service, store);
         while (!runtime.isWorking()) {
             cycleNs += TimeUnit.MILLISECONDS.toNanos(50);

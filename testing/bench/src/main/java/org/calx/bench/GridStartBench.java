@@ -97,7 +97,9 @@ final class GridStartBench implements Callable<Integer> {
                                         .put("mib_per_s", uploadMib / all.get("upload_s")[0])
                                         .put("curl_mib_per_s", uploadMib / all.get("curl_s")[0])
                                         .put("peak_kib", all.get("upload_peak_kib")[0])
-                                        .put("peak_kib_of_an_eighth", all.get("small_peak_kib")[0]))
+                                        .put("peak_kib_of_an_eighth", all.get("small_peak_kib")[0])
+                                        .put("venue_peak_kib", all.get("upload_venue_kib")[0])
+                                        .put("venue_peak_kib_of_an_eighth", all.get("small_venue_kib")[0]))
                         .put(
                                 "ssh",
                                 new JsonLine()
