@@ -158,6 +158,13 @@ class RentedCoreTest {
     }
 
     @Test
+    void aLargePieceWithAnOldTicketIsRejectedSoThatItsSenderGetsANewOne() {
+        assertThat(rpc.exchange("pieces/" + "0".repeat(64), "expired", new byte[8 << 20])
+                        .status())
+                .isEqualTo(403);
+    }
+
+    @Test
     void aJobGetsItsFolderAndItsSecretAndReturnsItsOutputs() throws IOException {
         String token = "hf_" + UUID.randomUUID();
         byte[] data = new byte[9 << 20];

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
+import java.net.Proxy;
 import java.net.URI;
+import java.net.URLConnection;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
@@ -21,14 +23,13 @@ import org.calx.service.method.ApiJson;
 import org.calx.service.method.DataHandler;
 import org.calx.service.method.ServiceDeclaration;
 import org.calx.service.method.Wire;
+import org.calx.support.internal.http.BulkRequest;
 import tools.jackson.databind.JsonNode;
 
 /** One service as the gateway sees it: what it last declared, whether it is available, and calls to it. Thread-safe. */
 public final class ServiceLink {
     /** Calls that may wait for one service; each holds a connection. */
     static final int MAX_CALLS_IN_FLIGHT = 256;
-
-    private static final Duration MAX_TRANSFER = Duration.ofMinutes(5);
 
     private final ServiceEndpoint endpoint;
     private final HttpClient http;
@@ -112,24 +113,14 @@ public final class ServiceLink {
      * @param body null for a {@code GET}
      * @throws IOException if the service is not available
      */
-    public HttpResponse<InputStream> data(String path, String ticket, InputStream body, long bytes)
-            throws IOException, InterruptedException {
+    public DataHandler.Reply data(String path, String ticket, InputStream body, long bytes) throws IOException {
         URI url = activeUrl;
         if (url == null) {
             throw new ConnectException();
         }
-        HttpRequest.Builder request = HttpRequest.newBuilder(url.resolve(Wire.DATA_PATH + path))
-                .header("Authorization", "Bearer " + endpoint.token())
-                .header(DataHandler.TICKET, ticket)
-                .timeout(MAX_TRANSFER);
-        if (body != null) {
-            request.PUT(
-                    bytes == 0
-                            ? HttpRequest.BodyPublishers.noBody()
-                            : HttpRequest.BodyPublishers.fromPublisher(
-                                    HttpRequest.BodyPublishers.ofInputStream(() -> body), bytes));
-        }
-        return http.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
+        URLConnection connection = url.resolve(Wire.DATA_PATH + path).toURL().openConnection(Proxy.NO_PROXY);
+        connection.setRequestProperty("Authorization", "Bearer " + endpoint.token());
+        return BulkRequest.send(connection, ticket, body, bytes);
     }
 
     private RpcException explain(Throwable failure) {

@@ -6,17 +6,18 @@ import io.helidon.http.Status;
 import io.helidon.webserver.http.Handler;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.net.http.HttpResponse;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.calx.gateway.forward.ServiceLink;
 import org.calx.gateway.forward.Services;
 import org.calx.service.method.DataHandler;
+import org.calx.support.internal.http.BulkRequest;
 
 /** {@code /data/SERVICE/PATH}: streams bulk data to and from a service's {@link DataHandler}, on the connection's own thread. */
 public record DataRoute(Services services) implements Handler {
@@ -24,7 +25,7 @@ public record DataRoute(Services services) implements Handler {
     private static final Pattern TICKET = Pattern.compile("[\\w.-]{1,300}");
 
     @Override
-    public void handle(ServerRequest request, ServerResponse response) throws InterruptedException {
+    public void handle(ServerRequest request, ServerResponse response) {
         Matcher path = PATH.matcher(request.path().path());
         Optional<ServiceLink> service = path.matches() ? services.named(path.group(1)) : Optional.empty();
         String ticket =
@@ -52,12 +53,16 @@ public record DataRoute(Services services) implements Handler {
         }
     }
 
-    private static void relay(HttpResponse<InputStream> answer, ServerResponse response) {
-        response.status(answer.statusCode()).header(HeaderNames.CONTENT_TYPE, "application/octet-stream");
-        answer.headers().firstValueAsLong("Content-Length").ifPresent(response::contentLength);
+    private static void relay(DataHandler.Reply answer, ServerResponse response) {
+        response.status(answer.status()).header(HeaderNames.CONTENT_TYPE, "application/octet-stream");
+        if (answer.bytes() >= 0) {
+            response.contentLength(answer.bytes());
+        }
         try (InputStream in = answer.body();
                 OutputStream out = response.outputStream()) {
-            in.transferTo(out);
+            if (BulkRequest.copy(in, out, answer.bytes() < 0 ? Long.MAX_VALUE : answer.bytes()) < answer.bytes()) {
+                throw new EOFException("the service's answer is cut short");
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.calx.app.InProcess;
+import org.calx.support.internal.http.BulkRequest;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -30,6 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ApiServer implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(ApiServer.class.getName());
     private static final int MAX_CALL_BYTES = 1 << 20;
+    private static final int MAX_DISCARDED_BYTES = 16 << 20;
     private static final int ACCEPT_BACKLOG = 1_024;
 
     /** Messages that may wait for one gateway. Beyond that its stream is cut, which its subscribers are told. */
@@ -136,6 +138,10 @@ public final class ApiServer implements AutoCloseable {
                         Objects.requireNonNullElse(exchange.getRequestHeaders().getFirst(DataHandler.TICKET), ""),
                         exchange.getRequestBody());
         try (InputStream body = reply.body()) {
+            // A gateway that is still sending would get a reset in place of the rejection.
+            if (reply.status() >= HttpURLConnection.HTTP_BAD_REQUEST) {
+                BulkRequest.copy(exchange.getRequestBody(), OutputStream.nullOutputStream(), MAX_DISCARDED_BYTES);
+            }
             exchange.sendResponseHeaders(reply.status(), reply.bytes() == 0 ? -1 : reply.bytes());
             body.transferTo(exchange.getResponseBody());
         }

@@ -16,6 +16,7 @@ import org.calx.grid.api.Tasks.OpenSsh;
 import org.calx.grid.api.Tasks.Ticket;
 import org.calx.grid.client.DataLink;
 import org.calx.grid.client.Rpc;
+import org.calx.grid.client.RpcException;
 import org.calx.grid.client.Tunnel;
 
 /**
@@ -117,7 +118,7 @@ public record SshCommands(long leaseId, Path identity, List<String> proxy) {
             tunnel.end("");
         });
         // ssh hangs up on its proxy, which would leave the connection counted until the venue misses it.
-        Thread hangUp = new Thread(() -> tunnel.link().exchange("tunnel/end", tunnel.ticket(), new byte[0]));
+        Thread hangUp = new Thread(() -> hangUp(tunnel));
         Runtime.getRuntime().addShutdownHook(hangUp);
         String reason = tunnel.receive(out);
         try {
@@ -127,6 +128,15 @@ public record SshCommands(long leaseId, Path identity, List<String> proxy) {
         }
         if (!reason.isEmpty()) {
             throw new UserError(ExitCode.FAILED, reason);
+        }
+    }
+
+    private static void hangUp(Tunnel tunnel) {
+        try {
+            tunnel.link().exchange("tunnel/end", tunnel.ticket(), new byte[0]);
+        } catch (RpcException closed) {
+            System.getLogger(SshCommands.class.getName())
+                    .log(System.Logger.Level.DEBUG, "the tunnel has ended already", closed);
         }
     }
 }

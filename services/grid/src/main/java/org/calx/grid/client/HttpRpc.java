@@ -1,16 +1,27 @@
 package org.calx.grid.client;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
+import java.net.URLConnection;
 import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.grid.protocol.Pieces;
 import org.calx.service.method.ApiJson;
 import org.calx.service.method.DataHandler;
 import org.calx.support.Http;
+import org.calx.support.internal.http.BulkRequest;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
@@ -18,11 +29,10 @@ import tools.jackson.databind.JsonNode;
 public final class HttpRpc implements Rpc, DataLink, AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-    private static final Duration DATA_TIMEOUT = Duration.ofMinutes(5);
     private static final long MAX_REPLY_BYTES = 256L << 20;
 
     private final Http http = new Http(TIMEOUT, MAX_REPLY_BYTES);
-    private final Http bulk = new Http(DATA_TIMEOUT, Pieces.MAX_BYTES);
+    private final ExecutorService transfers = Executors.newVirtualThreadPerTaskExecutor();
     private final String url;
     private final String authorization;
 
@@ -60,20 +70,35 @@ public final class HttpRpc implements Rpc, DataLink, AutoCloseable {
 
     @Override
     public Answer exchange(String path, String ticket, byte[] body) {
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(URI.create(url + "/data/grid/" + path)).header(DataHandler.TICKET, ticket);
-
-        if (body != null) {
-            request.PUT(HttpRequest.BodyPublishers.ofByteArray(body));
-        }
+        FutureTask<Answer> transfer = new FutureTask<>(() -> transfer(path, ticket, body));
         try {
-            Http.Reply reply = bulk.send(request);
-            return new Answer(reply.status(), reply.body());
-        } catch (IOException e) {
+            transfers.execute(transfer);
+            return transfer.get(BulkRequest.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException | RejectedExecutionException e) {
             throw noAnswer();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw noAnswer();
+        } finally {
+            transfer.cancel(true);
+        }
+    }
+
+    private Answer transfer(String path, String ticket, byte[] body) throws IOException {
+        URLConnection connection =
+                URI.create(url + "/data/grid/" + path).toURL().openConnection();
+        DataHandler.Reply reply = body == null
+                ? BulkRequest.send(connection, ticket, null, 0)
+                : BulkRequest.send(connection, ticket, new ByteArrayInputStream(body), body.length);
+        try (InputStream in = reply.body()) {
+            // A proxy may leave the length out.
+            byte[] content = reply.bytes() < 0
+                    ? in.readNBytes(Pieces.MAX_BYTES)
+                    : new byte[(int) Math.min(reply.bytes(), Pieces.MAX_BYTES)];
+            if (in.readNBytes(content, 0, reply.bytes() < 0 ? 0 : content.length) < reply.bytes() || in.read() >= 0) {
+                throw new IOException("the answer is cut short, or longer than a piece");
+            }
+            return new Answer(reply.status(), content);
         }
     }
 
@@ -96,6 +121,6 @@ public final class HttpRpc implements Rpc, DataLink, AutoCloseable {
     @Override
     public void close() {
         http.close();
-        bulk.close();
+        transfers.shutdownNow();
     }
 }

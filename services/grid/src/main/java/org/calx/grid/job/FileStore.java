@@ -14,6 +14,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
+import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,6 +33,7 @@ import org.calx.grid.protocol.Pieces;
 import org.calx.grid.protocol.Pieces.Piece;
 import org.calx.grid.state.Digests;
 import org.calx.service.method.DataHandler;
+import org.calx.support.internal.http.BulkRequest;
 
 /** Jobs' folders and outputs, as {@link Pieces} in {@code ACCOUNT/folders} and {@code ACCOUNT/job-N} of a folder. Thread-safe. */
 public final class FileStore implements DataHandler {
@@ -102,14 +104,9 @@ public final class FileStore implements DataHandler {
         Path next = Files.createTempFile(file.getParent(), ".", null);
         try {
             MessageDigest digest = Digests.sha256();
-            long bytes = 0;
+            long bytes;
             try (FileOutputStream out = new FileOutputStream(next.toFile())) {
-                byte[] block = new byte[1 << 16];
-                for (int count = body.read(block); count >= 0 && bytes <= Pieces.MAX_BYTES; count = body.read(block)) {
-                    digest.update(block, 0, count);
-                    out.write(block, 0, count);
-                    bytes += count;
-                }
+                bytes = BulkRequest.copy(body, new DigestOutputStream(out, digest), Pieces.MAX_BYTES + 1);
                 out.getFD().sync();
             }
             if (bytes > Pieces.MAX_BYTES

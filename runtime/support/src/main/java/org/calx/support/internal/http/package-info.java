@@ -1,0 +1,2 @@
+/** HTTP for bulk data. */
+package org.calx.support.internal.http;
