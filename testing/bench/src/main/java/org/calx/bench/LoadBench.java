@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
+import org.calx.bench.load.Joiner;
 import org.calx.bench.load.LargeVenue;
 import org.calx.bench.load.LoadRun;
 import org.calx.bench.load.LoadRun.Phase;
@@ -43,6 +44,12 @@ final class LoadBench implements Callable<Integer> {
 
     @Option(names = "--phases", split = ",", description = "Of ${COMPLETION-CANDIDATES} (default: all).")
     private List<Phase> phases = List.of(Phase.values());
+
+    @Option(
+            names = "--joiners",
+            split = ",",
+            description = "Who starts in JOIN, of ${COMPLETION-CANDIDATES} (default: both at once).")
+    private List<Joiner> joiners = List.of(Joiner.values());
 
     @Option(
             names = "--blocking",
@@ -79,6 +86,7 @@ final class LoadBench implements Callable<Integer> {
                     Duration.ofSeconds(warmupSeconds),
                     Duration.ofSeconds(seconds),
                     chosen,
+                    EnumSet.copyOf(joiners),
                     blocking,
                     nodeJvm,
                     gatewayJvm);
@@ -124,7 +132,8 @@ final class LoadBench implements Callable<Integer> {
                 .put("max", latencies.getMaxValue() / NS_PER_MS)
                 .put("nodeCores", phase.nodeCores())
                 .put("gatewayCores", phase.gatewayCores())
-                .put("clientCores", phase.clientCores()));
+                .put("clientCores", phase.clientCores())
+                .put("joinerCores", phase.joinerCores()));
     }
 
     private void print(LoadRun.Report report, Conditions conditions) {

@@ -57,6 +57,7 @@ final class RecordsBench implements Callable<Integer> {
     private final List<Event> unstored = new ArrayList<>();
     private final CommitSize commitSize = new CommitSize();
     private long recordingNs;
+    private long recordingCpuNs;
 
     @Override
     public Integer call() throws IOException {
@@ -102,7 +103,7 @@ final class RecordsBench implements Callable<Integer> {
                     entered,
                     totalNs / 1e9,
                     recordingNs / 1e9,
-                    ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() / 1e9,
+                    processCpuNs() / 1e9,
                     heapBytes >> 20,
                     file.toFile().length() >> 20,
                     tenth == 1 || tenth == 10 ? timePages(store, day) : "");
@@ -115,10 +116,12 @@ final class RecordsBench implements Callable<Integer> {
                 .put("bench", "records")
                 .put("orders", entered)
                 .put("ordersPerSecond", Math.round(entered * 1e9 / recordingNs))
+                .put("ordersPerCpuSecond", Math.round(entered * 1e9 / Math.max(1, recordingCpuNs)))
                 .put("conditions", Conditions.now().json()));
     }
 
     private void commit(Store store, Recorder recorder) {
+        long startCpuNs = processCpuNs();
         long startNs = System.nanoTime();
         store.transact(transaction -> {
             unstored.forEach(each ->
@@ -128,7 +131,13 @@ final class RecordsBench implements Callable<Integer> {
         });
         commitSize.onCommit(unstored.size(), System.nanoTime() - startNs);
         unstored.clear();
+        recordingCpuNs += processCpuNs() - startCpuNs;
         recordingNs += System.nanoTime() - startNs;
+    }
+
+    /** Of all threads: the store writes on a second one, and the compiler and the collector count too. */
+    static long processCpuNs() {
+        return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos();
     }
 
     /** Pages of random accounts that end at random times, from the query to the JSON text. */

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.calx.lab.abuse.Abuse;
 import org.calx.lab.abuse.HonestCrowd;
 import org.calx.lab.abuse.HonestDays;
+import org.calx.service.CommitSize;
 import org.calx.service.store.Store;
 import org.calx.supervision.audit.AuditLog;
 import org.calx.supervision.audit.Entry;
@@ -35,11 +36,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "supervision",
         mixinStandardHelpOptions = true,
-        description =
-                "Surveillance and the Merkle log on one thread, recall on planted abuse, false alerts, and screening time.")
+        description = "Surveillance and the Merkle log, recall on planted abuse, false alerts, and screening time.")
 final class SupervisionBench implements Callable<Integer> {
     private static final int KEPT_EVENTS = 1_000_000;
-    private static final int STORED_EVENTS = 100_000;
+    private static final int STORED_EVENTS = 1_000_000;
     private static final int PASSES = 8;
     private static final int BATCH = 1_000;
     private static final int LISTED = 20_000;
@@ -93,7 +93,8 @@ final class SupervisionBench implements Callable<Integer> {
             });
             falseAlerts("the demo", honest);
             inMemory(events);
-            stored(events.subList(0, Math.min(STORED_EVENTS, events.size())));
+            stored(events, false);
+            stored(events, true);
             screening();
         }
         return 0;
@@ -122,7 +123,7 @@ final class SupervisionBench implements Callable<Integer> {
         for (int pass = 1; pass <= PASSES; pass++) {
             MerkleTree tree = new MerkleTree(unstored, 0);
             EntryWriter writer = new EntryWriter();
-            Surveillance surveillance = new Surveillance(Threshold.defaults(), List.of(), alert -> {});
+            Surveillance surveillance = newRules();
             List<Entry> entries = new ArrayList<>();
             long hashingNs = 0;
             long startNs = cpuNs();
@@ -137,32 +138,54 @@ final class SupervisionBench implements Callable<Integer> {
                 hashingNs += cpuNs() - hashingFromNs;
                 entries.clear();
             }
-            rate(
+            System.out.println(rate(
                     "all rules and the Merkle tree, without storage, pass %d, %d%% of it hashing"
                             .formatted(pass, 100 * hashingNs / (cpuNs() - startNs)),
                     events.size(),
-                    startNs);
+                    cpuNs() - startNs));
         }
     }
 
-    private static void stored(List<Timed> events) throws IOException {
+    /** Commits as a service does that has a backlog. A short market is repeated, and the log goes on. */
+    private static void stored(List<Timed> events, boolean withRules) throws IOException {
         Path folder = Files.createTempDirectory("calx-bench");
         Path file = folder.resolve("audit.db");
         try (Store store = Store.sqlite(file)) {
             store.migrate("audit", List.of(AuditLog.TABLES));
             AuditLog log = store.transact(AuditLog::new);
-            long startNs = cpuNs();
-            for (int from = 0; from < events.size(); from += BATCH) {
-                List<Timed> batch = events.subList(from, Math.min(events.size(), from + BATCH));
-                store.transact(t -> batch.stream()
-                        .mapToLong(each -> log.append(t, log.size() + 1, each.timeNs, each.event))
-                        .sum());
+            Surveillance[] rules = {null};
+            CommitSize commitSize = new CommitSize();
+            long startNs = System.nanoTime();
+            long startCpuNs = RecordsBench.processCpuNs();
+            while (log.size() < STORED_EVENTS) {
+                long commitNs = System.nanoTime();
+                int count = (int) Math.min(commitSize.events(), STORED_EVENTS - log.size());
+                store.transact(transaction -> {
+                    for (int i = 0; i < count; i++) {
+                        int index = (int) (log.size() % events.size());
+                        Timed each = events.get(index);
+                        log.append(transaction, log.size() + 1, each.timeNs, each.event);
+                        if (withRules) {
+                            rules[0] = (index == 0 ? newRules() : rules[0]).apply(each.timeNs, each.event);
+                        }
+                    }
+                    return null;
+                });
+                commitSize.onCommit(count, System.nanoTime() - commitNs);
             }
-            rate("the audit log into SQLite", events.size(), startNs);
+            System.out.println(rate(
+                            (withRules ? "all rules and " : "") + "the audit log into SQLite",
+                            STORED_EVENTS,
+                            RecordsBench.processCpuNs() - startCpuNs)
+                    .put("eventsPerSecond", Math.round(STORED_EVENTS * 1e9 / (System.nanoTime() - startNs))));
         }
-        System.out.printf("stored: %d bytes an event%n", Files.size(file) / events.size());
+        System.out.printf("stored: %d bytes an event%n", Files.size(file) / STORED_EVENTS);
         Files.delete(file);
         Files.delete(folder);
+    }
+
+    private static Surveillance newRules() {
+        return new Surveillance(Threshold.defaults(), List.of(), alert -> {});
     }
 
     private void screening() {
@@ -207,11 +230,11 @@ final class SupervisionBench implements Callable<Integer> {
         return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
     }
 
-    private static void rate(String what, int events, long startNs) {
-        System.out.println(new JsonLine()
+    private static JsonLine rate(String what, int events, long cpuNs) {
+        return new JsonLine()
                 .put("bench", "supervision")
                 .put("case", what)
                 .put("events", events)
-                .put("eventsPerCpuSecond", Math.round(events * 1e9 / (cpuNs() - startNs))));
+                .put("eventsPerCpuSecond", Math.round(events * 1e9 / cpuNs));
     }
 }

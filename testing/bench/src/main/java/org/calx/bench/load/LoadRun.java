@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -11,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.HdrHistogram.Histogram;
+import org.agrona.CloseHelper;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.event.ExchangeEvent;
@@ -18,6 +20,7 @@ import org.calx.bench.neighbour.Program;
 import org.calx.cluster.ClusterNode;
 import org.calx.model.Currency;
 import org.calx.model.MarketPhase;
+import org.calx.model.SenderRole;
 
 /** One run on a node's folder, which it changes: the phases follow each other while the orders go on. */
 public final class LoadRun {
@@ -40,7 +43,9 @@ public final class LoadRun {
         SETTLEMENT,
         INTEREST,
         /** A state image runs in the event stream, as it does periodically. */
-        IMAGE
+        IMAGE,
+        /** New processes start; it lasts until all are ready. It is last, since the service's key makes the operator need one too. */
+        JOIN
     }
 
     /**
@@ -54,6 +59,7 @@ public final class LoadRun {
             Duration warmup,
             Duration phaseTime,
             Set<Phase> phases,
+            Set<Joiner> joiners,
             boolean blocking,
             List<String> nodeJvm,
             List<String> gatewayJvm) {}
@@ -66,7 +72,8 @@ public final class LoadRun {
             int errors,
             double nodeCores,
             double gatewayCores,
-            double clientCores) {}
+            double clientCores,
+            double joinerCores) {}
 
     /** What a run has found; the heaps are live bytes at its end. */
     public record Report(String firstError, long nodeHeapBytes, long gatewayHeapBytes) {}
@@ -79,9 +86,12 @@ public final class LoadRun {
     /** The futures that are settled, and {@link #INTEREST_JOB} once that is paid. */
     private final Set<Integer> done = new HashSet<>();
 
+    private final int port;
+    private final List<Program> joined = new ArrayList<>();
     private boolean isImageRunning;
 
-    private LoadRun(Settings settings, Program node, Operator operator) {
+    private LoadRun(Settings settings, Program node, int port, Operator operator) {
+        this.port = port;
         this.settings = settings;
         this.node = node;
         this.operator = operator;
@@ -100,7 +110,7 @@ public final class LoadRun {
                 Program gateway = new Program(settings.gatewayJvm, Servers.class, "" + port)) {
             node.line();
             try (Operator operator = new Operator(port, 2)) {
-                Report report = new LoadRun(settings, node, operator).measure(gateway, results);
+                Report report = new LoadRun(settings, node, port, operator).measure(gateway, results);
                 gateway.endInput();
                 return report;
             }
@@ -111,13 +121,10 @@ public final class LoadRun {
 
     private Report measure(Program gateway, Consumer<Measured> results) throws IOException {
         // The gateway begins at a state image and leaves another one queued. Both advance with each command.
-        while (!hasLine(gateway) || isImageRunning) {
-            for (int i = 0; i < IMAGE_COMMANDS_AT_ONCE; i++) {
-                operator.send(client.setMark(LargeVenue.HELD_FUTURES + 1, LargeVenue.MARK_MICROS));
-            }
-            operator.pollFor(STEP_PAUSE);
+        while (!hasLine(gateway)) {
+            advanceImage(STEP_PAUSE);
         }
-        operator.awaitAll();
+        finishImage(Duration.ZERO);
         try (OrderStream orders = new OrderStream(Integer.parseInt(gateway.line()), settings.rate)) {
             operator.pollFor(settings.warmup);
             for (Phase phase : settings.phases) {
@@ -126,10 +133,46 @@ public final class LoadRun {
             orders.stop();
             return new Report(
                     orders.firstError(), Long.parseLong(ask(node, "heap")), Long.parseLong(ask(gateway, "heap")));
+        } finally {
+            joined.forEach(Program::endInput);
+            CloseHelper.closeAll(joined);
+        }
+    }
+
+    private void advanceImage(Duration pause) {
+        for (int i = 0; i < IMAGE_COMMANDS_AT_ONCE; i++) {
+            operator.send(client.heartbeat());
+        }
+        operator.pollFor(pause);
+    }
+
+    private void finishImage(Duration pause) {
+        // A queued image begins with the next command.
+        operator.await(client.heartbeat());
+        while (isImageRunning) {
+            advanceImage(pause);
+        }
+        operator.awaitAll();
+    }
+
+    private void join() throws IOException {
+        operator.await(client.registerSender(Joiner.GATEWAY_SENDER, SenderRole.GATEWAY, 0));
+        operator.await(client.setOperatorKey(
+                Joiner.SERVICE_SENDER, SenderRole.SERVICE, Joiner.serviceKey().publicKey()));
+        for (Joiner joiner : settings.joiners) {
+            List<String> jvm = joiner == Joiner.GATEWAY ? settings.gatewayJvm : settings.nodeJvm;
+            joined.add(new Program(jvm, Joiner.class, "" + port, joiner.name()));
+        }
+        for (Program program : joined) {
+            operator.pollUntil(() -> hasLine(program));
+            program.line();
         }
     }
 
     private Measured measure(Phase phase, OrderStream orders, Program gateway) throws IOException {
+        if (phase == Phase.JOIN) {
+            finishImage(STEP_PAUSE);
+        }
         List<ProcessHandle> processes =
                 List.of(node.process().toHandle(), gateway.process().toHandle(), ProcessHandle.current());
         double[] before = cpuSeconds(processes);
@@ -148,7 +191,12 @@ public final class LoadRun {
                 result.errors(),
                 (after[0] - before[0]) / seconds,
                 (after[1] - before[1]) / seconds,
-                (after[2] - before[2]) / seconds);
+                (after[2] - before[2]) / seconds,
+                joined.stream()
+                                .mapToLong(each -> each.processorTime().toMillis())
+                                .sum()
+                        / 1e3
+                        / seconds);
     }
 
     private static double[] cpuSeconds(List<ProcessHandle> processes) {
@@ -165,6 +213,7 @@ public final class LoadRun {
                 operator.await(client.requestImage());
                 operator.pollFor(settings.phaseTime);
             }
+            case JOIN -> join();
             case MARKS -> mark();
             case SNAPSHOT -> {
                 if (!Boolean.parseBoolean(ask(node, settings.blocking ? "blocking" : "background"))) {

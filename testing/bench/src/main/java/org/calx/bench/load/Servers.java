@@ -53,7 +53,7 @@ public final class Servers {
             }
         } else {
             try (ClientDriver driver = ClientDriver.start(IDLE)) {
-                gateway(endpoint(driver, port));
+                gateway(endpoint(driver, port), LargeVenue.GATEWAY);
             }
         }
     }
@@ -101,13 +101,13 @@ public final class Servers {
                 Boolean.toString("background".equals(line) ? node.takeBackgroundSnapshot() : node.takeSnapshot()));
     }
 
-    private static void gateway(AeronEndpoint endpoint) throws IOException, InterruptedException {
+    static void gateway(AeronEndpoint endpoint, int senderId) throws IOException, InterruptedException {
         MemoryKeyStore keys = new MemoryKeyStore();
         for (int trader = 0; trader < LargeVenue.TRADERS; trader++) {
             keys.put(LargeVenue.key(trader), LargeVenue.key(trader));
         }
         long last = AeronExchangeClient.lastRecordedEvent(endpoint, Duration.ofMinutes(1));
-        try (ExchangeClient client = AeronExchangeClient.connect(endpoint, LargeVenue.GATEWAY, 1, last);
+        try (ExchangeClient client = AeronExchangeClient.connect(endpoint, senderId, 1, last);
                 GatewayServer gateway = GatewayServer.start(GatewayConfig.local(0, keys), client)) {
             while (!gateway.isReady()) {
                 Thread.sleep(10);
