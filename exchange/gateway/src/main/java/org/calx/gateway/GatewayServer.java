@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.calx.api.client.ExchangeClient;
+import org.calx.api.client.internal.ImageRequests;
 import org.calx.app.ops.Metrics;
 import org.calx.gateway.apidoc.ApiRoutes;
 import org.calx.gateway.auth.Authenticator;
@@ -94,7 +95,7 @@ public final class GatewayServer implements AutoCloseable {
         OperatorNotes notes = new OperatorNotes(config.notes());
         hub = new ChannelHub(mirror, notes, System::nanoTime, limits.maxSubscriptions());
         mirror.setListener(this::onChanges);
-        mirror.setImageRequest(() -> requestImage(client, mirror));
+        mirror.setImageRequest(() -> requestImage(new ImageRequests(client), mirror));
         client.addReader(mirror);
         guards = new Guards(client, config.clock().instant().getEpochSecond(), System::nanoTime);
         client.addReader(guards);
@@ -132,12 +133,12 @@ public final class GatewayServer implements AutoCloseable {
     }
 
     /** An image advances only with commands, so the request is repeated until the view is complete. */
-    private void requestImage(ExchangeClient client, VenueMirror mirror) {
+    private void requestImage(ImageRequests requests, VenueMirror mirror) {
         loop.post(() -> {
             if (!mirror.isReady()) {
-                client.requestImage().thenAccept(outcome -> {
+                requests.send(System.nanoTime()).thenAccept(outcome -> {
                     if (outcome.accepted()) {
-                        requestImage(client, mirror);
+                        requestImage(requests, mirror);
                     }
                 });
             }

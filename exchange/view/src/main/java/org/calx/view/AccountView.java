@@ -30,6 +30,8 @@ public final class AccountView {
 
     private static final int MAX_MASS_CANCELS = 256;
     private static final int MAX_MASS_QUOTES = 64;
+    private static final int FUND_PARTS = Currency.count();
+    private static final int REQUIREMENTS = 2 * Currency.count();
 
     public final int accountId;
     public final String name;
@@ -42,10 +44,11 @@ public final class AccountView {
     private ArrayDeque<Transaction> settlements = Lazy.deque();
     private Map<Integer, Transaction> fundings = Collections.emptyMap();
     private Map<Integer, PositionView> positions = Collections.emptyMap();
-    private final long[] balanceMicros = new long[Currency.count()];
-    private final long[] fundPartMicros = new long[Currency.count()];
-    private final long[] requirementMicros = new long[Currency.count()];
-    private final boolean[] hasMoney = new boolean[Currency.count()];
+
+    /** Balances, fund parts and requirements by currency: one array, since a million accounts' objects are what the collector copies. */
+    private final long[] moneyMicros = new long[REQUIREMENTS + Currency.count()];
+
+    private int currencyBits;
     private Map<Currency, MarginCallView> calls = Collections.emptyMap();
     private AccountRisk risk;
     private Map<Integer, Integer> feeTiers = Collections.emptyMap();
@@ -188,12 +191,12 @@ public final class AccountView {
     }
 
     void setBalance(Currency currency, long micros) {
-        balanceMicros[currency.ordinal()] = micros;
-        hasMoney[currency.ordinal()] = true;
+        moneyMicros[currency.ordinal()] = micros;
+        currencyBits |= 1 << currency.ordinal();
     }
 
     void setFundPart(Currency currency, long micros) {
-        fundPartMicros[currency.ordinal()] = micros;
+        moneyMicros[FUND_PARTS + currency.ordinal()] = micros;
     }
 
     void setCall(Currency currency, MarginCallView call) {
@@ -210,8 +213,8 @@ public final class AccountView {
     }
 
     void setRequirement(Currency currency, long micros) {
-        requirementMicros[currency.ordinal()] = micros;
-        hasMoney[currency.ordinal()] = true;
+        moneyMicros[REQUIREMENTS + currency.ordinal()] = micros;
+        currencyBits |= 1 << currency.ordinal();
     }
 
     void noteMassCancel(long eventSequence, long orders) {
@@ -301,22 +304,17 @@ public final class AccountView {
 
     /** Cash in a currency. */
     public long balanceMicros(Currency currency) {
-        return balanceMicros[currency.ordinal()];
+        return moneyMicros[currency.ordinal()];
     }
 
     /** What it has in the default fund in a currency: its own money, but no part of its cash or equity. */
     public long fundPartMicros(Currency currency) {
-        return fundPartMicros[currency.ordinal()];
+        return moneyMicros[FUND_PARTS + currency.ordinal()];
     }
 
     /** Whether the account has ever had cash or a requirement. */
     public boolean hasMoney() {
-        for (boolean any : hasMoney) {
-            if (any) {
-                return true;
-            }
-        }
-        return false;
+        return currencyBits != 0;
     }
 
     /** Cash plus what futures have gained at the marks since the last settlement. */
@@ -341,12 +339,12 @@ public final class AccountView {
 
     /** What must be held in a currency for positions and working orders. */
     public long requirementMicros(Currency currency) {
-        return requirementMicros[currency.ordinal()];
+        return moneyMicros[REQUIREMENTS + currency.ordinal()];
     }
 
     /** Whether the account has ever had cash or a requirement in a currency. */
     public boolean has(Currency currency) {
-        return hasMoney[currency.ordinal()];
+        return (currencyBits & 1 << currency.ordinal()) != 0;
     }
 
     /** What options held are worth less what options owed cost, in a currency. */

@@ -5,11 +5,11 @@ package org.calx.service;
  * few rows it adds there, so larger ones write less. But the service sends no heartbeat meanwhile, so they grow only while they are quick.
  */
 public final class CommitSize {
-    private static final int MIN_EVENTS = 20_000;
-    private static final int MAX_EVENTS = 80_000;
+    static final int MIN_EVENTS = 20_000;
+    static final int MAX_EVENTS = 240_000;
 
     /** Half the default takeover time. */
-    private static final long TARGET_NS = 1_000_000_000;
+    static final long TARGET_NS = 1_000_000_000;
 
     private int events = MIN_EVENTS;
 

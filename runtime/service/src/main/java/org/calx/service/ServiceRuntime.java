@@ -24,6 +24,7 @@ import org.calx.api.client.EncodedCommand;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.ExchangeCommands;
 import org.calx.api.client.SigningKey;
+import org.calx.api.client.internal.ImageRequests;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.model.RejectReason;
@@ -39,6 +40,7 @@ import org.calx.view.VenueMirror;
  */
 public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread, AutoCloseable {
     private static final int MAX_TASKS = 1_024;
+    private static final int BACKLOG_BATCHES = 256;
     private static final int MAX_SHOWN_PROBLEMS = 10;
     private static final long STATUS_TIMEOUT_SECONDS = 2;
 
@@ -48,6 +50,7 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
     private final List<ExchangeClient> participants = new ArrayList<>();
     private final VenueMirror venue;
     private final boolean hasAccounts;
+    private final ImageRequests imageRequests;
     private final Standby standby;
     private final BlockingQueue<Runnable> tasks = new ArrayBlockingQueue<>(MAX_TASKS);
 
@@ -75,6 +78,7 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
         venue = new VenueMirror(detail);
         hasAccounts = detail != Detail.LISTINGS;
         client.addReader(venue);
+        imageRequests = new ImageRequests(client);
         standby = new Standby(client, timing, 0, AeronExchangeClient::epochFromClock);
     }
 
@@ -128,7 +132,7 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
      */
     public int doWork(long monotonicNs) {
         nowNs = monotonicNs;
-        int work = client.poll() + standby.doWork(nowNs);
+        int work = readEvents() + standby.doWork(nowNs);
         if (standby.rejection() != RejectReason.NONE && standby.rejection() != RejectReason.VENUE_NOT_OPEN) {
             throw rejected(standby.rejection());
         }
@@ -153,6 +157,18 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
         return work;
     }
 
+    /** Reads more than the store takes in a commit, or the view and the heartbeats' results would fall behind in a burst. */
+    private int readEvents() {
+        long limit = client.lastEventSequence() + 2L * CommitSize.MAX_EVENTS;
+        int work = 0;
+        int polled;
+        do {
+            polled = client.poll();
+            work += polled;
+        } while (polled >= BACKLOG_BATCHES && client.lastEventSequence() < limit);
+        return work;
+    }
+
     private int serviceWork() {
         try {
             return service.doWork(nowNs);
@@ -170,7 +186,12 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
         if (imageRequest != null && imageRequest.join().reason() == RejectReason.NOT_AUTHORISED) {
             throw rejected(RejectReason.NOT_AUTHORISED);
         }
-        imageRequest = client.requestImage();
+        if (!imageRequests.isDue(nowNs)) {
+            return 0;
+        }
+        imageRequest = imageRequests.send(nowNs);
+        // The loop must not rest while the image waits for the next request.
+        wake.run();
         return 1;
     }
 

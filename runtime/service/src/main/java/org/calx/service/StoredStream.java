@@ -125,6 +125,7 @@ final class StoredStream implements AutoCloseable {
         } while (polled > 0 && Math.max(work, unstored.size()) < commitSize.events());
         if (wholeEvents > 0) {
             storeWholeCommands();
+            work++;
         }
         if (nowNs - retainAtNs >= 0) {
             retainAtNs = nowNs + RETAIN_EVERY_NS;
@@ -149,23 +150,34 @@ final class StoredStream implements AutoCloseable {
     }
 
     private void storeWholeCommands() {
-        List<Event> whole = unstored.subList(0, wholeEvents);
-        long last = whole.getLast().sequence();
         long startNs = System.nanoTime();
-        transact(transaction -> {
-            for (Event each : whole) {
-                service.onEvent(transaction, each.sequence(), each.timestampNs(), each.lastOfCommand(), each.event());
-                if (each.event() instanceof ExchangeEvent.CommandResult result) {
-                    outbox.remove(transaction, result).ifPresent(tag -> service.onResult(transaction, tag, result));
-                }
-            }
+        List<Event> stored = transact(transaction -> {
+            List<Event> delivered = unstored.subList(0, deliver(transaction));
             service.beforeCommit(transaction);
-            return transaction.update("UPDATE calx_cursor SET last_event = ?", last);
+            transaction.update(
+                    "UPDATE calx_cursor SET last_event = ?", delivered.getLast().sequence());
+            return delivered;
         });
-        commitSize.onCommit(whole.size(), System.nanoTime() - startNs);
-        cursor = last;
-        whole.clear();
-        wholeEvents = 0;
+        commitSize.onCommit(stored.size(), System.nanoTime() - startNs);
+        cursor = stored.getLast().sequence();
+        wholeEvents -= stored.size();
+        stored.clear();
+    }
+
+    /** Ends early if these events cost more than those that set the commit's size. @return how many the service has taken */
+    private int deliver(Transaction transaction) {
+        long deadlineNs = System.nanoTime() + CommitSize.TARGET_NS;
+        for (int count = 1; count <= wholeEvents; count++) {
+            Event each = unstored.get(count - 1);
+            service.onEvent(transaction, each.sequence(), each.timestampNs(), each.lastOfCommand(), each.event());
+            if (each.event() instanceof ExchangeEvent.CommandResult result) {
+                outbox.remove(transaction, result).ifPresent(tag -> service.onResult(transaction, tag, result));
+            }
+            if (count >= CommitSize.MIN_EVENTS && each.lastOfCommand() && System.nanoTime() - deadlineNs > 0) {
+                return count;
+            }
+        }
+        return wholeEvents;
     }
 
     <T> T transact(Function<Transaction, T> work) {

@@ -11,8 +11,8 @@ class CommitSizeTest {
         size.onCommit(20_000, 400_000_000);
         assertThat(size.events()).isEqualTo(50_000);
         size.onCommit(50_000, 1);
-        assertThat(size.events()).isEqualTo(80_000);
-        size.onCommit(80_000, 10_000_000_000L);
+        assertThat(size.events()).isEqualTo(240_000);
+        size.onCommit(240_000, 30_000_000_000L);
         assertThat(size.events()).isEqualTo(20_000);
         size.onCommit(3, 1);
         assertThat(size.events()).isEqualTo(20_000);

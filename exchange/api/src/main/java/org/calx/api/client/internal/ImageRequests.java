@@ -1,0 +1,63 @@
+package org.calx.api.client.internal;
+
+import java.util.concurrent.CompletableFuture;
+import org.calx.api.client.CommandOutcome;
+import org.calx.api.client.ExchangeClient;
+
+/**
+ * Paces the requests of a reader that waits for a state image. An image advances by one slice with each command of any sender, so a quiet
+ * venue needs many requests at once, and a busy one almost none. Used by the thread that polls the client.
+ */
+public final class ImageRequests {
+    /** 150,000 events a second: a million accounts in 25 seconds, which leaves every other reader time for its own work. */
+    private static final long NS_PER_EVENT = 6_667;
+
+    private static final int EVENTS_PER_REQUEST = 64;
+
+    /** Other commands queue behind these, and a node takes 0.7 ms to verify a signed one. */
+    private static final int MAX_REQUESTS_AT_ONCE = 24;
+
+    private static final long MAX_LAG_EVENTS = (long) MAX_REQUESTS_AT_ONCE * EVENTS_PER_REQUEST;
+
+    /** An image that begins gets full slices only from the next request on. */
+    private static final long MAX_EVENTS_BETWEEN_REQUESTS = 16_384;
+
+    /** These go one by one without a pause. They complete a small image, where a surplus request would start another. */
+    private static final int UNPACED_REQUESTS = 64;
+
+    private final ExchangeClient client;
+    private long requests;
+    private long sentNs;
+    private long sentSequence;
+    private long dueSequence;
+
+    /** Sends nothing yet. */
+    public ImageRequests(ExchangeClient client) {
+        this.client = client;
+    }
+
+    /** Whether the other senders' commands are too few to keep the pace. @param nowNs a monotonic clock */
+    public boolean isDue(long nowNs) {
+        return requests < UNPACED_REQUESTS
+                || lagEvents(nowNs) > 0
+                || client.lastEventSequence() - sentSequence > MAX_EVENTS_BETWEEN_REQUESTS;
+    }
+
+    /** Sends the requests that the pace needs, and at least one. @return the outcome of the last, to await before the next call */
+    public CompletableFuture<CommandOutcome> send(long nowNs) {
+        long lag = requests < UNPACED_REQUESTS ? 0 : lagEvents(nowNs);
+        dueSequence = client.lastEventSequence() + lag;
+        sentNs = nowNs;
+        sentSequence = client.lastEventSequence();
+        for (long left = lag / EVENTS_PER_REQUEST; left > 1; left--) {
+            client.requestImage();
+        }
+        requests++;
+        return client.requestImage();
+    }
+
+    private long lagEvents(long nowNs) {
+        long due = dueSequence + (nowNs - sentNs) / NS_PER_EVENT;
+        return Math.max(-MAX_LAG_EVENTS, Math.min(MAX_LAG_EVENTS, due - client.lastEventSequence()));
+    }
+}

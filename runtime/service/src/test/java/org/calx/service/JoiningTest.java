@@ -1,0 +1,61 @@
+package org.calx.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import org.calx.api.client.ExchangeClient;
+import org.calx.api.client.SequencedClient;
+import org.calx.api.client.internal.ImageRequests;
+import org.calx.model.SenderRole;
+import org.calx.model.VenueLimits;
+import org.calx.testkit.venue.ClockedVenue;
+import org.calx.view.Detail;
+import org.calx.view.VenueMirror;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An image of 16,000 accounts takes 250 commands. A round trip takes 10 ms of virtual time. */
+class JoiningTest {
+    private static final int SENDER = 9;
+    private static final int ACCOUNTS = 16_000;
+    private static final long ROUND_TRIP_NS = 10_000_000;
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void requestsMakeUpOnlyForTheCommandsThatOthersDoNotSend(boolean isBusy) {
+        ClockedVenue venue = new ClockedVenue(
+                Instant.parse("2027-01-15T12:00:00Z"),
+                LocalDate.of(2027, 1, 15),
+                new VenueLimits(ACCOUNTS, 64, 1 << 16, 4_096, 10_000, 1 << 16, 1_024));
+        venue.done(venue.operator.registerSender(SENDER, SenderRole.SERVICE, 0));
+        for (int id = 1; id <= ACCOUNTS; id++) {
+            venue.done(venue.operator.openAccount(id, "account"));
+        }
+        ExchangeClient client =
+                new SequencedClient(SENDER, 1, venue.exchange, venue.exchange.feed(venue.operator.lastEventSequence()));
+        VenueMirror mirror = new VenueMirror(Detail.ACCOUNTS);
+        client.addReader(mirror);
+        ImageRequests requests = new ImageRequests(client);
+
+        for (int trip = 0; !mirror.isReady(); trip++) {
+            assertThat(trip).as("round trips").isLessThan(100);
+            if (requests.isDue(trip * ROUND_TRIP_NS)) {
+                requests.send(trip * ROUND_TRIP_NS);
+            }
+            for (int other = 0; isBusy && trip >= 63 && other < 30; other++) {
+                venue.done(venue.operator.heartbeat());
+            }
+            while (client.poll() > 0) {
+                Thread.onSpinWait();
+            }
+        }
+
+        assertThat(mirror.accounts().all()).hasSize(ACCOUNTS);
+        if (isBusy) {
+            assertThat(client.nextSequence())
+                    .as("no request after the first 64")
+                    .isEqualTo(65);
+        }
+    }
+}
