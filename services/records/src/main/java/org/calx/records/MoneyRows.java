@@ -2,7 +2,6 @@ package org.calx.records;
 
 import java.util.Locale;
 import org.calx.api.event.ExchangeEvent;
-import org.calx.gateway.json.Json;
 import org.calx.gateway.shape.PaymentShape;
 import org.calx.gateway.shape.Prices;
 import org.calx.gateway.shape.TransactionShape;
@@ -15,7 +14,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Records journal entries, what they meant to each account, settlements and payments. */
 final class MoneyRows {
-    private static final String JOURNAL = Tables.JOURNAL.insert();
+    private static final String JOURNAL =
+            "INSERT INTO journal (event_sequence, timestamp_ms, journal_id, kind, debit_account_id,"
+                    + " credit_account_id, currency, amount_micros) VALUES (?, ?, ?, ?, ?, ?, ?, ?)";
     private static final String TRANSACTION = Tables.TRANSACTIONS.insert();
     private static final String VENUE_TIME =
             "UPDATE transactions SET venue_ms = ? WHERE event_sequence = ? AND account_id = ?";
@@ -69,19 +70,14 @@ final class MoneyRows {
     static void add(Batch batch, ExchangeEvent.Posted entry, long sequence, long timestampNs) {
         batch.add(
                 JOURNAL,
-                Tables.JOURNAL.split(Json.object()
-                        .put("event_sequence", sequence)
-                        .put("timestamp", Prices.ms(timestampNs))
-                        .put("journal_id", entry.journalId())
-                        .put(
-                                "kind",
-                                entry.kind() == null
-                                        ? "unknown"
-                                        : entry.kind().name().toLowerCase(Locale.ROOT))
-                        .put("debit_account_id", entry.debitAccountId())
-                        .put("credit_account_id", entry.creditAccountId())
-                        .put("currency", entry.currency().name())
-                        .put("amount", Json.micros(entry.amountMicros()))));
+                sequence,
+                Prices.ms(timestampNs),
+                entry.journalId(),
+                entry.kind() == null ? "unknown" : entry.kind().name().toLowerCase(Locale.ROOT),
+                entry.debitAccountId(),
+                entry.creditAccountId(),
+                entry.currency().name(),
+                entry.amountMicros());
     }
 
     private static void addSettlement(Batch batch, ObjectNode json, int account, long sequence) {

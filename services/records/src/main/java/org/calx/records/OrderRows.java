@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.SequencedSet;
 import org.calx.gateway.json.Json;
 import org.calx.gateway.shape.OrderShape;
 import org.calx.model.Decimals;
@@ -38,7 +38,7 @@ final class OrderRows {
             "is_secondary_oto",
             "primary_order_id");
 
-    private final Set<OrderView> changed = new LinkedHashSet<>();
+    private final SequencedSet<OrderView> changed = new LinkedHashSet<>();
     private final Map<Long, Long> missingValueMicros = new HashMap<>();
     private final Map<Long, ObjectNode> missingFields = new HashMap<>();
 
@@ -90,9 +90,15 @@ final class OrderRows {
         }
     }
 
-    void flush(Batch batch) {
+    int waiting() {
+        return changed.size();
+    }
+
+    /** Adds the rows of all but the newest changed orders. The batch must be written before the next call. */
+    void flush(Batch batch, int keptOrders) {
         long stored = lastStored;
-        for (OrderView order : changed) {
+        while (changed.size() > keptOrders) {
+            OrderView order = changed.removeFirst();
             boolean closed = order.state() == OrderState.FILLED || order.state() == OrderState.CANCELLED;
             long valueMicros = valueMicros(order) + missingValueMicros.getOrDefault(order.orderId, 0L);
             ObjectNode json = OrderShape.order(order)
@@ -111,7 +117,6 @@ final class OrderRows {
                 missingFields.remove(order.orderId);
             }
         }
-        changed.clear();
     }
 
     /** A stored order as the API shows it. */

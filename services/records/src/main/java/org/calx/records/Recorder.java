@@ -35,6 +35,11 @@ public final class Recorder {
     private static final String FIXING = Tables.FIXINGS.upsert("index_name, fixing_date")
             + " WHERE fixings.status <> excluded.status OR fixings.price_micros <> excluded.price_micros";
 
+    /** A long transaction writes as it goes, but keeps its newest orders back: most end soon, and are then written once. */
+    private static final int KEPT_ORDERS = 4_096;
+
+    private final int keptOrders;
+
     private final VenueMirror venue = new VenueMirror(Detail.ORDERS);
     private final Batch batch = new Batch();
     private final Minutes minutes = new Minutes();
@@ -55,6 +60,11 @@ public final class Recorder {
 
     /** @param cursor the last event stored */
     public Recorder(Transaction transaction, long cursor) {
+        this(transaction, cursor, KEPT_ORDERS);
+    }
+
+    Recorder(Transaction transaction, long cursor, int keptOrders) {
+        this.keptOrders = keptOrders;
         transaction.update("UPDATE coverage SET replay_after = ? WHERE replay_after IS NULL", cursor);
         replayAfter = transaction.number("SELECT replay_after FROM coverage");
         hasBegun = transaction.number("SELECT COUNT(known_after) FROM coverage") > 0;
@@ -97,11 +107,15 @@ public final class Recorder {
             note(sequence, timestampNs, event);
         }
         replay(sequence, timestampNs, lastOfCommand, event);
+        if (lastOfCommand && batch.size() + orders.waiting() >= 2 * keptOrders) {
+            orders.flush(batch, keptOrders);
+            batch.flushInBackground(current);
+        }
     }
 
     /** Writes the rows that wait. */
     public void flush(Transaction current) {
-        orders.flush(batch);
+        orders.flush(batch, 0);
         trades.flush(batch);
         batch.flush(current);
     }

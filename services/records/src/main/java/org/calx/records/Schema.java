@@ -15,7 +15,7 @@ public final class Schema {
             kind TEXT NOT NULL, settlement_currency TEXT NOT NULL, state TEXT NOT NULL, created_ms BIGINT NOT NULL, extra TEXT);
         CREATE INDEX instruments_by_listing ON instruments (event_sequence, instrument_name);
         CREATE TABLE orders (
-            order_id BIGINT PRIMARY KEY, event_sequence BIGINT NOT NULL, account_id BIGINT NOT NULL, closed BIGINT NOT NULL,
+            order_id BIGINT PRIMARY KEY /* clustered */, event_sequence BIGINT NOT NULL, account_id BIGINT NOT NULL, closed BIGINT NOT NULL,
             instrument_name TEXT NOT NULL, direction TEXT NOT NULL, order_type TEXT NOT NULL, order_state TEXT NOT NULL,
             time_in_force TEXT NOT NULL, price_micros BIGINT NOT NULL, amount BIGINT NOT NULL, filled_amount BIGINT NOT NULL,
             filled_value_micros BIGINT NOT NULL, label TEXT, client_order_id TEXT, cancel_reason TEXT,
@@ -24,11 +24,11 @@ public final class Schema {
         CREATE INDEX orders_by_account ON orders (account_id, event_sequence, order_id) WHERE closed = 1;
         CREATE INDEX orders_filled ON orders (account_id, event_sequence, order_id) WHERE closed = 1 AND filled_amount > 0;
         CREATE TABLE rejects (
-            event_sequence BIGINT PRIMARY KEY, timestamp_ms BIGINT NOT NULL, sender_id BIGINT NOT NULL, reason TEXT NOT NULL,
+            event_sequence BIGINT PRIMARY KEY /* clustered */, timestamp_ms BIGINT NOT NULL, sender_id BIGINT NOT NULL, reason TEXT NOT NULL,
             account_id BIGINT, instrument_name TEXT, direction TEXT, extra TEXT);
         CREATE INDEX rejects_by_account ON rejects (account_id, event_sequence);
         CREATE TABLE trades (
-            trade_id BIGINT PRIMARY KEY, event_sequence BIGINT NOT NULL, timestamp_ms BIGINT NOT NULL, instrument_name TEXT NOT NULL,
+            trade_id BIGINT PRIMARY KEY /* clustered */, event_sequence BIGINT NOT NULL, timestamp_ms BIGINT NOT NULL, instrument_name TEXT NOT NULL,
             trade_seq BIGINT NOT NULL, direction TEXT NOT NULL, price_micros BIGINT NOT NULL, amount BIGINT NOT NULL,
             tick_direction BIGINT NOT NULL, mark_price_micros BIGINT NOT NULL, index_price_micros BIGINT NOT NULL,
             combo_trade_id BIGINT, buyer_account_id BIGINT NOT NULL, seller_account_id BIGINT NOT NULL, busted BIGINT NOT NULL,
@@ -58,7 +58,7 @@ public final class Schema {
             PRIMARY KEY (event_sequence, account_id));
         CREATE INDEX transactions_by_account ON transactions (account_id, event_sequence);
         CREATE TABLE journal (
-            event_sequence BIGINT PRIMARY KEY, timestamp_ms BIGINT NOT NULL, journal_id BIGINT NOT NULL, kind TEXT NOT NULL,
+            event_sequence BIGINT PRIMARY KEY /* clustered */, timestamp_ms BIGINT NOT NULL, journal_id BIGINT NOT NULL, kind TEXT NOT NULL,
             debit_account_id BIGINT NOT NULL, credit_account_id BIGINT NOT NULL, currency TEXT NOT NULL,
             amount_micros BIGINT NOT NULL, extra TEXT);
         CREATE TABLE settlements (

@@ -3,6 +3,7 @@ package org.calx.records;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -19,17 +20,31 @@ import tools.jackson.databind.node.ObjectNode;
  * @param key the columns that order its rows, oldest first
  * @param usual fields with the value that they mostly have; stored rows depend on them, so they never change
  * @param repeats fields that mostly repeat another, by name; they never change either
+ * @param roles the same by field
  */
-record Table(String name, List<String> key, List<Column> columns, ObjectNode usual, Map<String, String> repeats) {
+record Table(
+        String name,
+        List<String> key,
+        List<Column> columns,
+        ObjectNode usual,
+        Map<String, String> repeats,
+        Map<String, Role> roles) {
+    private static final int NO_COLUMN = -1;
+    private static final Role EXTRA = new Role(NO_COLUMN, null, null);
+
+    /** How a field is stored: in the column with this index, or not at all if it has the usual value or that of the repeated field. */
+    record Role(int column, JsonNode usual, String repeated) {}
 
     /** @param usual as JSON with single quotes */
     static Table of(String name, String key, String usual, Map<String, String> repeats, Column... columns) {
-        return new Table(
-                name,
-                List.of(key.split(", ")),
-                List.of(columns),
-                (ObjectNode) Json.parse(usual.replace('\'', '"')),
-                repeats);
+        ObjectNode usualValues = (ObjectNode) Json.parse(usual.replace('\'', '"'));
+        Map<String, Role> roles = new HashMap<>();
+        usualValues.forEachEntry((field, value) -> roles.put(field.intern(), new Role(NO_COLUMN, value, null)));
+        repeats.forEach((field, source) -> roles.put(field, new Role(NO_COLUMN, null, source)));
+        for (int i = 0; i < columns.length; i++) {
+            roles.put(columns[i].field(), new Role(i, null, null));
+        }
+        return new Table(name, List.of(key.split(", ")), List.of(columns), usualValues, repeats, roles);
     }
 
     /** The names of the cells of {@link #split}, in their order. */
@@ -52,24 +67,20 @@ record Table(String name, List<String> key, List<Column> columns, ObjectNode usu
                         .collect(Collectors.joining(", "));
     }
 
-    /** The cells of a row. Takes the JSON apart in doing so. */
+    /** The cells of a row. */
     Object[] split(ObjectNode json) {
-        repeats.forEach((field, source) -> {
-            JsonNode value = json.get(field);
-            if (value != null && value.equals(json.get(source))) {
-                json.remove(field);
-            }
-        });
         Object[] cells = new Object[columns.size() + 1];
-        for (int i = 0; i < columns.size(); i++) {
-            cells[i] = columns.get(i).cell(json.remove(columns.get(i).field()));
-        }
-        for (Map.Entry<String, JsonNode> field : usual.properties()) {
-            if (field.getValue().equals(json.get(field.getKey()))) {
-                json.remove(field.getKey());
+        ObjectNode extra = null;
+        for (Map.Entry<String, JsonNode> field : json.properties()) {
+            Role role = roles.getOrDefault(field.getKey(), EXTRA);
+            JsonNode value = field.getValue();
+            if (role.column != NO_COLUMN) {
+                cells[role.column] = columns.get(role.column).cell(value);
+            } else if (!value.equals(role.repeated == null ? role.usual : json.get(role.repeated))) {
+                extra = (extra == null ? Json.object() : extra).set(field.getKey(), value);
             }
         }
-        cells[columns.size()] = json.isEmpty() ? null : Json.write(json);
+        cells[columns.size()] = extra == null ? null : Json.write(extra);
         return cells;
     }
 

@@ -27,7 +27,7 @@ final class Readers implements AutoCloseable {
     private final String begin;
     private final StoreKey key;
     private final Semaphore free = new Semaphore(MAX_CONNECTIONS, true);
-    private final Queue<Connection> idle = new ConcurrentLinkedQueue<>();
+    private final Queue<StatementCache> idle = new ConcurrentLinkedQueue<>();
     private volatile boolean closed;
 
     Readers(Connector connector, String begin, StoreKey key) {
@@ -45,18 +45,18 @@ final class Readers implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new StoreException("interrupted while waiting for a reader", null);
         }
-        Connection connection = idle.poll();
+        StatementCache reader = idle.poll();
         try {
-            connection = connection == null ? connector.connect() : connection;
-            T result = read(new Transaction(connection, key), timeout, work);
-            idle.add(connection);
-            connection = null;
+            reader = reader == null ? new StatementCache(connector.connect()) : reader;
+            T result = read(new Transaction(reader, key), timeout, work);
+            idle.add(reader);
+            reader = null;
             return result;
         } catch (SQLException e) {
             throw new StoreException("no reader can be opened: " + e.getSQLState(), e);
         } finally {
             // After a failure the connection may be broken, so it is not used again.
-            CloseHelper.quietClose(connection);
+            CloseHelper.quietClose(reader);
             free.release();
             if (closed) {
                 close();
@@ -103,7 +103,7 @@ final class Readers implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        for (Connection each = idle.poll(); each != null; each = idle.poll()) {
+        for (StatementCache each = idle.poll(); each != null; each = idle.poll()) {
             CloseHelper.quietClose(each);
         }
     }

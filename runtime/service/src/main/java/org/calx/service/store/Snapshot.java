@@ -30,7 +30,7 @@ public final class Snapshot implements AutoCloseable {
             // Otherwise the driver reads a whole table into memory.
             connection.setAutoCommit(false);
         }
-        reading = new Transaction(connection, key);
+        reading = new Transaction(new StatementCache(connection), key);
         reading.script(begin);
         // Both engines choose the state at the first read.
         Tables.all(reading);

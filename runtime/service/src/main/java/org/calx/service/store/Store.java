@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -35,10 +34,14 @@ public final class Store implements AutoCloseable {
     private static final int SHORT_CHECKPOINT_PAGES = 100;
     private static final int BULK_CHECKPOINT_PAGES = 50_000;
     private static final int BULK_ROWS = 2_000;
+    private static final int OPEN_READWRITE = 0x2;
+    private static final int OPEN_CREATE = 0x4;
+    private static final int OPEN_URI = 0x40;
+    private static final int OPEN_NOMUTEX = 0x8000;
     private static final String SQLITE_BEGIN = "BEGIN IMMEDIATE";
     private static final List<String> SQLITE_ENDINGS = List.of("", "-wal", "-shm");
 
-    private final Connection connection;
+    private final StatementCache statements;
     private final String name;
     private final String begin;
     private final Readers readers;
@@ -52,7 +55,7 @@ public final class Store implements AutoCloseable {
             throws SQLException {
         this.file = file;
         storeKey = new StoreKey(file);
-        connection = connector.connect();
+        statements = new StatementCache(connector.connect());
         readers = new Readers(connector, beginReading, storeKey);
         this.name = name;
         this.begin = begin;
@@ -97,6 +100,8 @@ public final class Store implements AutoCloseable {
         settings.setProperty("foreign_keys", "true");
         // Otherwise the driver runs a query after each insert.
         settings.setProperty("jdbc.get_generated_keys", "false");
+        // The driver locks each connection already.
+        settings.setProperty("open_mode", Integer.toString(OPEN_READWRITE | OPEN_CREATE | OPEN_URI | OPEN_NOMUTEX));
         // Erased rows must not linger in free pages.
         settings.setProperty("secure_delete", "true");
         String name = "the store " + file;
@@ -157,6 +162,9 @@ public final class Store implements AutoCloseable {
     /**
      * Applies the migrations that the store does not have yet, all or none.
      *
+     * <p>The block comment {@code clustered}, after {@code BIGINT PRIMARY KEY} or after a table's closing parenthesis, makes SQLite keep the rows
+     * in the primary key's tree. It is no edit of the migration, and tables that exist keep their layout.
+     *
      * @param part whose tables they create; each part counts its own migrations
      * @param migrations SQL scripts, oldest first; a release only appends to the list
      * @throws UserError if the store was written by a newer release, or an applied migration has been edited
@@ -176,11 +184,12 @@ public final class Store implements AutoCloseable {
                                 .formatted(name, applied.size(), part, migrations.size()));
             }
             for (int i = 0; i < migrations.size(); i++) {
-                long checksum = checksum(migrations.get(i));
+                long checksum = checksum(migrations.get(i).replace(SqliteDialect.CLUSTERED, ""));
                 if (i >= applied.size()) {
                     // Triggers would be in a migration's way, and a copy needs the new tables whole.
                     ChangeLog.remove(transaction);
-                    transaction.script(migrations.get(i));
+                    transaction.script(
+                            file.isPresent() ? SqliteDialect.migration(migrations.get(i)) : migrations.get(i));
                     transaction.update("INSERT INTO calx_migration VALUES (?, ?, ?)", part, i + 1, checksum);
                 } else if (applied.get(i) != checksum) {
                     throw new UserError(
@@ -213,7 +222,7 @@ public final class Store implements AutoCloseable {
     /** Writes the tables to new pages, so that the files keep nothing of rows that older releases have overwritten. */
     void rewrite() {
         if (begin.equals(SQLITE_BEGIN)) {
-            new Transaction(connection, storeKey).script("VACUUM");
+            new Transaction(statements, storeKey).script("VACUUM");
         }
         purge();
     }
@@ -225,7 +234,7 @@ public final class Store implements AutoCloseable {
      */
     public void purge() {
         // Neither engine does this inside a transaction.
-        Transaction outside = new Transaction(connection, storeKey);
+        Transaction outside = new Transaction(statements, storeKey);
         if (begin.equals(SQLITE_BEGIN)) {
             if (outside.number("PRAGMA wal_checkpoint(TRUNCATE)") != 0) {
                 throw new StoreException("a reader holds the write-ahead log", null);
@@ -245,12 +254,13 @@ public final class Store implements AutoCloseable {
         if (inTransaction) {
             throw new IllegalStateException("a transaction is open already; use that one");
         }
-        Transaction transaction = new Transaction(connection, storeKey);
+        Transaction transaction = new Transaction(statements, storeKey);
         T result;
         inTransaction = true;
         try {
             transaction.script(begin);
             result = work.apply(transaction);
+            transaction.runDeferred();
             adaptCheckpoints(transaction);
             transaction.commit();
         } finally {
@@ -266,7 +276,7 @@ public final class Store implements AutoCloseable {
         int pages = transaction.batchedRows() >= BULK_ROWS ? BULK_CHECKPOINT_PAGES : usualCheckpointPages;
         if (begin.equals(SQLITE_BEGIN) && pages != checkpointPages) {
             checkpointPages = pages;
-            transaction.number("PRAGMA wal_autocheckpoint = " + pages);
+            transaction.script("PRAGMA wal_autocheckpoint = " + pages);
         }
     }
 
@@ -304,6 +314,6 @@ public final class Store implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(readers, connection);
+        CloseHelper.quietCloseAll(readers, statements);
     }
 }

@@ -8,10 +8,16 @@ import java.sql.SQLTimeoutException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import org.agrona.CloseHelper;
 
 /**
@@ -27,20 +33,32 @@ public final class Transaction {
         T read(ResultSet row) throws SQLException;
     }
 
-    private static final int MAX_KEPT_UPDATES = 64;
+    @FunctionalInterface
+    private interface Execution<T> {
+        T run(PreparedStatement statement) throws SQLException;
+    }
+
+    private static final int ROWS_PER_INSERT = 32;
+    private static final int MAX_DEFERRED_ROWS = 4_096;
+    private static final Executor WRITERS = Executors.newCachedThreadPool(
+            Thread.ofPlatform().name("calx-store-writer").daemon().factory());
 
     private final Connection connection;
     private final StoreKey key;
     private final List<Runnable> afterCommit = new ArrayList<>();
-    private final Map<String, PreparedStatement> updates = new HashMap<>();
+    private final StatementCache statements;
+    private Map<String, List<Object[]>> deferred = new LinkedHashMap<>();
+    private int deferredRows;
+    private CompletableFuture<Void> writer;
     private StoreException failure;
     private long batchedRows;
     private volatile boolean ended;
     private volatile boolean cancelled;
     private volatile Statement running;
 
-    Transaction(Connection connection, StoreKey key) {
-        this.connection = connection;
+    Transaction(StatementCache statements, StoreKey key) {
+        this.statements = statements;
+        connection = statements.connection();
         this.key = key;
     }
 
@@ -51,41 +69,110 @@ public final class Transaction {
 
     /** Runs a statement that returns no rows. @return the number of rows changed */
     public int update(String sql, Object... arguments) {
+        runDeferred();
+        return execute(sql, statement -> bind(statement, 0, arguments).executeUpdate());
+    }
+
+    /**
+     * Queues an update, to be run in a {@link #batch} before the next statement that is not deferred, or before the commit. A failure is thrown
+     * there. Calls with the same SQL keep their order; those with different SQL must not depend on each other.
+     */
+    public void defer(String sql, Object... arguments) {
+        requireOpen();
+        deferred.computeIfAbsent(sql, _ -> new ArrayList<>()).add(arguments);
+        if (++deferredRows == MAX_DEFERRED_ROWS) {
+            startWriter(takeDeferred());
+        }
+    }
+
+    /**
+     * Runs a {@link #batch} for each statement in turn on another thread, while the caller prepares more rows. The next statement or the commit
+     * waits for it, and throws its failure. The caller must not change the rows any more.
+     */
+    public void batchInBackground(SequencedMap<String, List<Object[]>> rowsBySql) {
+        requireOpen();
+        runDeferred();
+        rowsBySql.values().forEach(rows -> batchedRows += rows.size());
+        startWriter(rowsBySql);
+    }
+
+    void runDeferred() {
+        awaitWriter();
+        if (deferredRows > 0) {
+            takeDeferred().forEach(this::runBatch);
+        }
+    }
+
+    private Map<String, List<Object[]>> takeDeferred() {
+        Map<String, List<Object[]>> taken = deferred;
+        deferred = new LinkedHashMap<>();
+        deferredRows = 0;
+        return taken;
+    }
+
+    private void startWriter(Map<String, List<Object[]>> rowsBySql) {
+        awaitWriter();
+        writer = CompletableFuture.runAsync(() -> rowsBySql.forEach(this::runBatch), WRITERS);
+    }
+
+    /** The connection and its statements are the writer's until this returns. A failed writer fails every later call too. */
+    private void awaitWriter() {
         try {
-            return bind(prepareOnce(sql), arguments).executeUpdate();
-        } catch (SQLException e) {
-            throw failed(sql, e);
+            if (writer != null) {
+                writer.join();
+            }
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }
     }
 
     /** Runs one statement once for each list of arguments, much faster than one by one. */
     public void batch(String sql, Collection<Object[]> rows) {
-        if (rows.isEmpty()) {
-            return;
-        }
-        try (PreparedStatement statement = prepare(sql)) {
-            for (Object[] arguments : rows) {
-                bind(statement, arguments).addBatch();
+        runDeferred();
+        runBatch(sql, rows);
+        batchedRows += rows.size();
+    }
+
+    private void runBatch(String sql, Collection<Object[]> rows) {
+        if (isSqlite()) {
+            Iterator<Object[]> left = rows.iterator();
+            String multiRow = rows.size() < ROWS_PER_INSERT ? null : SqliteDialect.multiRowInsert(sql, ROWS_PER_INSERT);
+            for (int inserts = multiRow == null ? 0 : rows.size() / ROWS_PER_INSERT; inserts > 0; inserts--) {
+                execute(multiRow, statement -> insert(statement, left));
             }
-            statement.executeBatch();
-            batchedRows += rows.size();
-        } catch (SQLException e) {
-            throw failed(sql, e);
+            left.forEachRemaining(arguments ->
+                    execute(sql, statement -> bind(statement, 0, arguments).executeUpdate()));
+        } else if (!rows.isEmpty()) {
+            execute(sql, statement -> {
+                for (Object[] arguments : rows) {
+                    bind(statement, 0, arguments).addBatch();
+                }
+                return statement.executeBatch();
+            });
         }
+    }
+
+    private static int insert(PreparedStatement statement, Iterator<Object[]> rows) throws SQLException {
+        for (int i = 0; i < ROWS_PER_INSERT; i++) {
+            Object[] arguments = rows.next();
+            bind(statement, i * arguments.length, arguments);
+        }
+        return statement.executeUpdate();
     }
 
     /** All rows of a query. */
     public <T> List<T> query(String sql, RowReader<T> reader, Object... arguments) {
-        try (PreparedStatement statement = prepare(sql);
-                ResultSet row = bind(statement, arguments).executeQuery()) {
-            List<T> rows = new ArrayList<>();
-            while (row.next()) {
-                rows.add(reader.read(row));
+        runDeferred();
+        return execute(sql, statement -> {
+            try (ResultSet row = bind(statement, 0, arguments).executeQuery()) {
+                List<T> rows = new ArrayList<>();
+                while (row.next()) {
+                    rows.add(reader.read(row));
+                    awaitWriter();
+                }
+                return rows;
             }
-            return rows;
-        } catch (SQLException e) {
-            throw failed(sql, e);
-        }
+        });
     }
 
     /** The first row of a query, if it has one. */
@@ -129,7 +216,7 @@ public final class Transaction {
         if (failure != null) {
             throw failure;
         }
-        closeUpdates();
+
         script("COMMIT");
         ended = true;
     }
@@ -138,7 +225,11 @@ public final class Transaction {
     void end() {
         if (!ended) {
             ended = true;
-            closeUpdates();
+            if (writer != null) {
+                // After the rollback, each of its statements would commit by itself.
+                writer.exceptionally(_ -> null).join();
+            }
+
             try {
                 script("ROLLBACK");
             } catch (StoreException lost) {
@@ -164,42 +255,37 @@ public final class Transaction {
         afterCommit.forEach(Runnable::run);
     }
 
-    /** A service repeats a few updates for thousands of events, and preparing one costs more than running it. */
-    private PreparedStatement prepareOnce(String sql) throws SQLException {
-        PreparedStatement statement = ended || cancelled ? null : updates.get(sql);
-        if (statement == null) {
-            if (updates.size() == MAX_KEPT_UPDATES) {
-                closeUpdates();
+    private <T> T execute(String sql, Execution<T> execution) {
+        requireOpen();
+        PreparedStatement statement = null;
+        try {
+            if (cancelled) {
+                throw new SQLTimeoutException("the time for reading is up");
             }
-            statement = prepare(sql);
-            updates.put(sql, statement);
-        } else {
-            statement.clearParameters();
+            statement = statements.acquire(sql);
             running = statement;
+            T result = execution.run(statement);
+            statements.release(sql, statement);
+            statement = null;
+            return result;
+        } catch (SQLException e) {
+            throw failed(sql, e);
+        } finally {
+            // A statement that has failed may be unusable.
+            CloseHelper.quietClose(statement);
         }
-        return statement;
     }
 
-    private void closeUpdates() {
-        CloseHelper.quietCloseAll(updates.values());
-        updates.clear();
-    }
-
-    private PreparedStatement prepare(String sql) throws SQLException {
+    private void requireOpen() {
         if (ended) {
             throw new IllegalStateException("the transaction has ended");
         }
-        if (cancelled) {
-            throw new SQLTimeoutException("the time for reading is up");
-        }
-        PreparedStatement statement = connection.prepareStatement(sql);
-        running = statement;
-        return statement;
     }
 
-    private static PreparedStatement bind(PreparedStatement statement, Object... arguments) throws SQLException {
+    private static PreparedStatement bind(PreparedStatement statement, int offset, Object... arguments)
+            throws SQLException {
         for (int i = 0; i < arguments.length; i++) {
-            statement.setObject(i + 1, arguments[i]);
+            statement.setObject(offset + i + 1, arguments[i]);
         }
         return statement;
     }

@@ -189,6 +189,77 @@ class StoreTest {
                 .hasMessageContaining("prices.csv cannot be opened");
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void deferredRowsAreSeenByTheNextQueryAndCommitted(Engine engine) {
+        try (Store store = notes(engine)) {
+            store.transact(t -> {
+                deferNotes(t, 1, 5_000);
+                assertThat(t.number("SELECT SUM(id) FROM note WHERE body = 'note ' || id"))
+                        .isEqualTo(5_000 * 5_001 / 2);
+                return deferNotes(t, 5_001, 5_070);
+            });
+            assertThat(count(store)).isEqualTo(5_070);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void noDeferredRowOutlivesAFailure(Engine engine) {
+        try (Store store = notes(engine)) {
+            assertThatThrownBy(() -> store.transact(t -> deferNotes(deferNotes(t, 1, 50), 50, 4_200)))
+                    .isInstanceOf(StoreException.class);
+            assertThatThrownBy(() -> store.transact(t -> {
+                        deferNotes(t, 1, 4_200);
+                        throw new ArithmeticException();
+                    }))
+                    .isInstanceOf(ArithmeticException.class);
+
+            store.transact(t -> deferNotes(t, 1, 40));
+            assertThat(count(store)).isEqualTo(40);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aRepeatedQueryMayNestAndSeesNewColumns(Engine engine) {
+        String all = "SELECT * FROM note";
+        try (Store store = notes(engine)) {
+            List<Integer> sizes = store.transact(t -> deferNotes(t, 1, 2)
+                    .query(all, _ -> t.query(all, row -> row.getLong(1)).size()));
+            assertThat(sizes).containsExactly(2, 2);
+
+            store.migrate("notes", List.of(NOTES, MORE));
+            List<Boolean> done = store.transact(t -> t.query(all, row -> row.getBoolean("done")));
+            assertThat(done).containsExactly(false, false);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void clusteringIsNoEditOfAMigration(Engine engine) {
+        try (Store store = notes(engine)) {
+            store.transact(t -> deferNotes(t, 1, 3));
+            store.migrate("notes", List.of(NOTES.replace("KEY", "KEY /* clustered */"), """
+        CREATE TABLE one (id BIGINT PRIMARY KEY /* clustered */);
+        CREATE TABLE two (a TEXT, b BIGINT, PRIMARY KEY (a, b)) /* clustered */"""));
+            store.transact(t -> t.update("INSERT INTO one VALUES (?)", Long.MAX_VALUE));
+            assertThat(count(store)).isEqualTo(3);
+            if (engine == Engine.SQLITE) {
+                List<String> indexed = store.transact(t ->
+                        t.query("SELECT tbl_name FROM sqlite_master WHERE type = 'index'", row -> row.getString(1)));
+                assertThat(indexed).contains("note").doesNotContain("one", "two");
+            }
+        }
+    }
+
+    private static Transaction deferNotes(Transaction transaction, int firstId, int lastId) {
+        for (int id = firstId; id <= lastId; id++) {
+            transaction.defer("INSERT INTO note VALUES (?, ?)", id, "note " + id);
+        }
+        return transaction;
+    }
+
     private Store open(String text, String service) throws IOException {
         Path file = Files.writeString(folder.resolve("service.conf"), text);
         return Store.open(ConfigFile.readWithAnyKeys(file), "store", service);

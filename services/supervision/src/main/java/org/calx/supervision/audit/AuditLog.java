@@ -16,9 +16,9 @@ import org.calx.service.store.Transaction;
 public final class AuditLog {
     /** Its tables. */
     public static final String TABLES = """
-        CREATE TABLE audit_entry (leaf BIGINT PRIMARY KEY, kind TEXT NOT NULL, body BYTEA NOT NULL, hash BYTEA NOT NULL);
-        CREATE TABLE audit_key (kind TEXT NOT NULL, id BIGINT NOT NULL, leaf BIGINT NOT NULL, PRIMARY KEY (kind, id, leaf));
-        CREATE TABLE audit_node (level INTEGER NOT NULL, place BIGINT NOT NULL, hash BYTEA NOT NULL, PRIMARY KEY (level, place));
+        CREATE TABLE audit_entry (leaf BIGINT PRIMARY KEY /* clustered */, kind TEXT NOT NULL, body BYTEA NOT NULL, hash BYTEA NOT NULL);
+        CREATE TABLE audit_key (kind TEXT NOT NULL, id BIGINT NOT NULL, leaf BIGINT NOT NULL, PRIMARY KEY (kind, id, leaf)) /* clustered */;
+        CREATE TABLE audit_node (level INTEGER NOT NULL, place BIGINT NOT NULL, hash BYTEA NOT NULL, PRIMARY KEY (level, place)) /* clustered */;
         CREATE TABLE audit_checkpoint (size BIGINT PRIMARY KEY, note TEXT NOT NULL);
         CREATE TABLE audit_erased (account INTEGER PRIMARY KEY);
         """;
@@ -113,7 +113,7 @@ public final class AuditLog {
             }
         }
         byte[] hash = entry.leafHash();
-        transaction.update(
+        transaction.defer(
                 "INSERT INTO audit_entry VALUES (?, ?, ?, ?)",
                 leaf,
                 event.getClass().getSimpleName(),
@@ -155,7 +155,7 @@ public final class AuditLog {
     }
 
     private static void index(Transaction transaction, Key key, long id, long leaf) {
-        transaction.update("INSERT INTO audit_key VALUES (?, ?, ?) ON CONFLICT DO NOTHING", key.name(), id, leaf);
+        transaction.defer("INSERT INTO audit_key VALUES (?, ?, ?) ON CONFLICT DO NOTHING", key.name(), id, leaf);
     }
 
     /** The checkpoint over all entries, which is signed now unless there is one. */
@@ -264,7 +264,7 @@ public final class AuditLog {
 
             @Override
             public void put(int level, long index, byte[] hash) {
-                transaction.update("INSERT INTO audit_node VALUES (?, ?, ?)", level, index, hash);
+                transaction.defer("INSERT INTO audit_node VALUES (?, ?, ?)", level, index, hash);
             }
         };
     }

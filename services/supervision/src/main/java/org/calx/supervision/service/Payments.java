@@ -148,7 +148,7 @@ final class Payments {
         Book book = desk.journal().surveillance(transaction).market().book(instrumentId);
         for (int account : book == null ? new int[0] : accounts) {
             // Capped, so that a day's sum cannot overflow.
-            transaction.update(
+            transaction.defer(
                     "INSERT INTO account_act VALUES (?, 'TRADING', ?, ?, ?, ?, '') ON CONFLICT (account, kind, currency, id)"
                             + " DO UPDATE SET micros = account_act.micros + excluded.micros, time_ns = excluded.time_ns WHERE account_act.micros < 1000000000000000000",
                     account,
