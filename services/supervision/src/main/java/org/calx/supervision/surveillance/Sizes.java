@@ -3,13 +3,16 @@ package org.calx.supervision.surveillance;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.calx.api.event.ExchangeEvent.OrderAccepted;
 import org.calx.api.event.ExchangeEvent.OrderRejected;
 import org.calx.api.event.ExchangeEvent.PositionChanged;
 import org.calx.api.event.ExchangeEvent.ProductParametersSet;
+import org.calx.model.OrderType;
 import org.calx.model.Side;
 import org.calx.supervision.market.Book;
 import org.calx.supervision.market.Conduct;
 import org.calx.supervision.market.Facts;
+import org.calx.supervision.market.Fill;
 import org.calx.supervision.market.Order;
 
 /** Large positions, pooled by control group, and fat fingers. */
@@ -22,16 +25,28 @@ final class Sizes implements Conduct {
     /** Orders and their lots, by group and product. */
     private final Map<Long, long[]> usual = new HashMap<>();
 
+    /** The last market order. Its price is the exchange's protection limit, so it is judged by its fills. */
+    private long marketOrderId;
+
     Sizes(Watch watch) {
         this.watch = watch;
     }
 
     @Override
     public void entered(Order order) {
-        check(order.groupId, order.book, order.side, order.priceTicks, order.quantityLots, order.id);
+        long priceTicks = order.id == marketOrderId ? 0 : order.priceTicks;
+        check(order.groupId, order.book, order.side, priceTicks, order.quantityLots, order.id);
     }
 
-    private void check(int groupId, Book book, Side side, long priceTicks, long lots, long orderId) {
+    @Override
+    public void traded(Fill buy, Fill sell, boolean onBook) {
+        Fill taker = buy.aggressor() ? buy : sell;
+        if (taker.order() != null && taker.orderId() == marketOrderId) {
+            checkPrice(taker.groupId(), taker.book(), taker.side(), taker.priceTicks(), marketOrderId);
+        }
+    }
+
+    private void checkPrice(int groupId, Book book, Side side, long priceTicks, long orderId) {
         double through = (priceTicks - book.markTicks()) * side.sign();
         if (book.isOutright()
                 && priceTicks != 0
@@ -44,6 +59,10 @@ final class Sizes implements Conduct {
                     "An order was priced %.0f ticks through the mark.",
                     through);
         }
+    }
+
+    private void check(int groupId, Book book, Side side, long priceTicks, long lots, long orderId) {
+        checkPrice(groupId, book, side, priceTicks, orderId);
         long[] own = usual.computeIfAbsent(Watch.key(groupId, book.product.productId()), key -> new long[2]);
         if (own[0] >= MIN_HISTORY_ORDERS
                 && lots >= MIN_LOTS
@@ -64,12 +83,14 @@ final class Sizes implements Conduct {
 
     @Override
     public void saw(Record event) {
-        if (event instanceof OrderRejected e && watch.market.book(e.instrumentId()) != null) {
+        if (event instanceof OrderAccepted e && e.type() == OrderType.MARKET) {
+            marketOrderId = e.orderId();
+        } else if (event instanceof OrderRejected e && watch.market.book(e.instrumentId()) != null) {
             check(
                     watch.market.group(e.accountId()),
                     watch.market.book(e.instrumentId()),
                     e.side(),
-                    e.priceTicks(),
+                    e.type() == OrderType.MARKET ? 0 : e.priceTicks(),
                     e.quantityLots(),
                     0);
         } else if (event instanceof PositionChanged e && watch.market.book(e.instrumentId()) != null) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.calx.api.event.ExchangeEvent.InstrumentListed;
+import org.calx.api.event.ExchangeEvent.MarkSet;
 import org.calx.api.event.ExchangeEvent.MarketPhaseChanged;
 import org.calx.api.event.ExchangeEvent.OrderAccepted;
 import org.calx.api.event.ExchangeEvent.OrderCancelled;
@@ -100,6 +101,19 @@ class SmallPatternsTest {
             layers.forEach(this::cancel);
         }
         assertThat(String.join(" ", rules())).isEqualTo(rule);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LIMIT, 248, true", "MARKET, 248, false", "MARKET, 220, true"})
+    void aMarketOrderIsAFatFingerOnlyByItsFills(OrderType type, long fillTicks, boolean isAlert) {
+        apply(new MarkSet(1, 2_500_000));
+        apply(new OrderAccepted(++lastId, TRADER, 1, Side.SELL, type, TimeInForce.DAY, false, 218, 1, 0, 0, 0, 0));
+        apply(new Trade(1, 1, fillTicks, 1, Side.SELL, lastId, TRADER, 0, 0, 0, OTHER, 0, 0));
+
+        assertThat(alerts)
+                .filteredOn(alert -> alert.groupId() == TRADER)
+                .extracting(Alert::rule)
+                .isEqualTo(isAlert ? List.of("fat_finger") : List.of());
     }
 
     @Test
