@@ -25,8 +25,7 @@ final class SqliteDialect {
         if (!insert.matches()) {
             return null;
         }
-        // Without OR FAIL, SQLite copies each page to undo this statement alone. A failure undoes the whole transaction
-        // anyway.
+        // Without OR FAIL, SQLite copies pages to undo this statement alone; we undo the whole transaction.
         return "INSERT OR FAIL " + insert.group(1) + insert.group(2) + (", " + insert.group(2)).repeat(rows - 1)
                 + insert.group(3);
     }

@@ -38,7 +38,9 @@ public final class ImageRequests {
 
     /** Whether the other senders' commands are too few to keep the pace. @param nowNs a monotonic clock */
     public boolean isDue(long nowNs) {
-        return requests < UNPACED_REQUESTS
+        // A virtual clock may stand still while a service starts.
+        return nowNs == sentNs
+                || requests < UNPACED_REQUESTS
                 || lagEvents(nowNs) > 0
                 || client.lastEventSequence() - sentSequence > MAX_EVENTS_BETWEEN_REQUESTS;
     }
