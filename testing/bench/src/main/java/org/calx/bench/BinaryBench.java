@@ -58,8 +58,7 @@ final class BinaryBench implements Callable<Integer> {
                         "one connection from another process; every second order trades; round trip open loop, from the intended send time; throughput with up to 2,048 unanswered (Parity 256); one node, without fsync, in the gateway's process; Parity has no log, replication or margin");
         JsonLine line = new JsonLine().put("bench", "binary");
         for (String name : servers) {
-            try (Program server =
-                    new Program(List.of("-Xmx1g", "-Xmn256m", "-XX:+UseSerialGC"), Servers.class, name, idle.name())) {
+            try (Program server = Servers.start(name, idle)) {
                 int port = Integer.parseInt(server.line());
                 try (Rig client = "parity".equals(name) ? new ParityClient(port) : new SdkClient(port)) {
                     client.start();
@@ -72,9 +71,11 @@ final class BinaryBench implements Callable<Integer> {
         return 0;
     }
 
-    private JsonLine measure(Program server, Rig client, int warmup) throws IOException {
+    private JsonLine measure(Program server, Rig client, int warmup) throws IOException, InterruptedException {
         OpenLoop loop = new OpenLoop(client);
-        loop.saturate(warmup);
+        loop.saturate(1);
+        loop.run(rate, 1);
+        loop.warmUp(warmup);
         Map<String, Long> before = cpuTimes(server);
         long startNs = System.nanoTime();
         long orders = loop.saturate(seconds);
@@ -86,7 +87,7 @@ final class BinaryBench implements Callable<Integer> {
                 cpu.put(thread, eachNs);
             }
         });
-        loop.run(rate, Math.min(warmup, 2));
+        loop.run(rate, 1);
         Histogram latencies = loop.run(rate, seconds);
         return new JsonLine()
                 .put("ordersPerSecond", perSecond)

@@ -80,8 +80,10 @@ final class GatewayBench implements Callable<Integer> {
                         .put(
                                 "load",
                                 load.isOfOrders()
-                                        ? Orders.AT_ONCE + " orders without an answer on each connection; exchange with"
-                                                + " gateway, echo and client a process each, -Xmx768m, on one machine"
+                                        ? Orders.AT_ONCE
+                                                + " orders without an answer on each connection; through the log of"
+                                                + " one node, without fsync, in the gateway's process; the echo has no log;"
+                                                + " echo and client a process each, on one machine"
                                         : "5,000 subscribers of one book that changes 10 times a second, from the"
                                                 + " exchange's time stamp in ms to the client; subscribers and"
                                                 + " exchange with gateway a process each, -Xmx768m, on one machine"));

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import org.calx.bench.binary.Servers;
 import org.calx.bench.neighbour.Broadcast;
 import org.calx.bench.neighbour.Echo;
 import org.calx.bench.neighbour.Load;
@@ -12,6 +13,7 @@ import org.calx.bench.neighbour.Orders;
 import org.calx.bench.neighbour.Program;
 import org.calx.bench.neighbour.Subscribers;
 import org.calx.bench.neighbour.Venue;
+import org.calx.cluster.IdleMode;
 
 /** Measures one {@link Load}. */
 final class GatewayLoad {
@@ -54,6 +56,7 @@ final class GatewayLoad {
                 }
                 line.put("heapKiBAConnection", heapEach / KIB);
             }
+            venue.endInput();
         }
         if (load == Load.SUBSCRIBERS) {
             line.put("bare", bareBroadcast());
@@ -109,19 +112,26 @@ final class GatewayLoad {
 
     /** The gateway and the echo by turns, both warmed up. */
     private void orders(int connections, JsonLine line) throws IOException, InterruptedException {
-        try (Program venue = new Program(Venue.class, "1");
-                Program echo = new Program(Echo.class)) {
+        try (Program venue = Servers.start("json", IdleMode.BACKOFF);
+                Program echo = new Program(Servers.JVM_OPTIONS, Echo.class)) {
             int gatewayPort = Integer.parseInt(venue.line());
             int echoPort = Integer.parseInt(echo.line());
-            Orders.perSecond(gatewayPort, connections, warmupSeconds / 2.0);
-            Orders.perSecond(echoPort, connections, warmupSeconds / 2.0);
+            // The end of a connection discards some compiled code, so the warm-up has several too.
+            for (int turn = 0; turn < TURNS; turn++) {
+                Orders.warmUp(gatewayPort, (double) warmupSeconds / TURNS);
+                Orders.perSecond(echoPort, connections, warmupSeconds / 4.0 / TURNS);
+            }
             double orders = 0;
             double echoes = 0;
             for (int turn = 0; turn < TURNS; turn++) {
                 orders += Orders.perSecond(gatewayPort, connections, seconds / 2.0 / TURNS) / TURNS;
                 echoes += Orders.perSecond(echoPort, connections, seconds / 2.0 / TURNS) / TURNS;
             }
-            line.put("ordersASecond", orders).put("echoesASecond", echoes).put("ratio", echoes / orders);
+            line.put("ordersASecond", orders)
+                    .put("echoesASecond", echoes)
+                    .put("ratio", echoes / orders)
+                    .put("shareOfEcho", orders / echoes);
+            venue.endInput();
         } catch (ExecutionException e) {
             line.put("failed", String.valueOf(e.getCause()));
         }

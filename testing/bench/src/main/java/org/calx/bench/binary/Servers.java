@@ -7,10 +7,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.agrona.IoUtil;
 import org.calx.api.client.AeronExchangeClient;
 import org.calx.api.client.ExchangeClient;
+import org.calx.bench.neighbour.Program;
+import org.calx.bench.neighbour.Venue;
 import org.calx.bench.roundtrip.OrderFlow;
 import org.calx.cluster.ClusterNode;
 import org.calx.cluster.ClusterNodeConfig;
@@ -27,21 +30,30 @@ import org.calx.model.SenderRole;
 
 /** One server as a process. It prints its port, answers each line of its input with its threads' CPU times, and ends with its input. */
 public final class Servers {
-    static final String KEY = "bench";
+    /** The heap and the collector of each server that takes orders. */
+    public static final List<String> JVM_OPTIONS = List.of("-Xmx1g", "-Xmn256m", "-XX:+UseSerialGC");
+
+    static final String KEY = Venue.KEY;
 
     private static final int GATEWAY = 2;
     private static final int ACCOUNT = 1;
 
     private Servers() {}
 
-    /** @param arguments {@code calx}, {@code echo} or {@code parity}, and the node's idle mode */
+    /** Starts one. @param name as for {@link #main} */
+    public static Program start(String name, IdleMode idle) throws IOException {
+        return new Program(JVM_OPTIONS, Servers.class, name, idle.name());
+    }
+
+    /** @param arguments {@code calx} (its binary port), {@code json} (its HTTP port), {@code echo} or {@code parity}, and the node's idle mode */
     public static void main(String[] arguments) throws IOException {
         Path folder = Files.createTempDirectory("calx-bench-binary");
         ClusterNodeConfig node = ClusterNodeConfig.single(folder).withIdle(IdleMode.valueOf(arguments[1]));
         try {
             System.out.println(
                     switch (arguments[0]) {
-                        case "calx" -> calx(node);
+                        case "calx" -> calx(node, true);
+                        case "json" -> calx(node, false);
                         case "echo" -> LogEcho.start(node);
                         default -> Parity.serve();
                     });
@@ -63,7 +75,7 @@ public final class Servers {
                 .collect(Collectors.joining(" "));
     }
 
-    private static int calx(ClusterNodeConfig config) {
+    private static int calx(ClusterNodeConfig config, boolean isBinary) {
         ClusterNode node = ClusterNode.start(config);
         try (ExchangeClient operator = AeronExchangeClient.connect(node.endpoint(), OrderFlow.OPERATOR, 1, 0)) {
             new OrderFlow(operator);
@@ -80,11 +92,11 @@ public final class Servers {
         GatewayConfig gateway = GatewayConfig.local(0, new MemoryKeyStore().put(KEY, KEY));
         Rate any = new Rate(1_000_000, 10_000_000);
         BinaryServer binary = BinaryServer.open(BinarySettings.local(0));
-        GatewayServer.start(
+        GatewayServer server = GatewayServer.start(
                 gateway.withLimits(gateway.limits().withRates(any, any, any)),
                 AeronExchangeClient.connect(node.endpoint(), GATEWAY, 1, 0),
                 AeronExchangeClient.lastRecordedEvent(node.endpoint(), Duration.ofMinutes(1)),
                 binary);
-        return binary.address().port();
+        return isBinary ? binary.address().port() : server.port();
     }
 }

@@ -8,12 +8,15 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /** Sends orders as fast as they are answered, {@value #AT_ONCE} at a time on each connection. */
 public final class Orders {
     /** Orders of a connection that have no answer yet. */
     public static final int AT_ONCE = 64;
 
+    private static final int BURST = 512;
+    private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(30);
     private static final byte[] ORDER = Wire.frame(
             1,
             "private/buy",
@@ -32,7 +35,7 @@ public final class Orders {
         try (ExecutorService threads = Executors.newFixedThreadPool(connections)) {
             List<Future<Double>> rates = new ArrayList<>();
             for (int i = 0; i < connections; i++) {
-                rates.add(threads.submit(() -> perSecond(port, seconds)));
+                rates.add(threads.submit(() -> send(port, seconds, 0)));
             }
             double sum = 0;
             for (Future<Double> rate : rates) {
@@ -42,7 +45,12 @@ public final class Orders {
         }
     }
 
-    private static double perSecond(int port, double seconds) throws IOException {
+    /** Sends bursts with rests between them, which leave CPU time to the server's JIT compiler. */
+    public static void warmUp(int port, double seconds) throws IOException {
+        send(port, seconds, REST_NS);
+    }
+
+    private static double send(int port, double seconds, long restNs) throws IOException {
         try (Wire wire = new Wire(port)) {
             wire.send(SIGN_IN);
             String signIn = wire.read();
@@ -61,6 +69,9 @@ public final class Orders {
                     throw new IOException("refused: " + answer);
                 }
                 answers++;
+                if (answers % BURST == 0) {
+                    LockSupport.parkNanos(restNs);
+                }
                 wire.send(ORDER);
             }
             return answers * (double) TimeUnit.SECONDS.toNanos(1) / (System.nanoTime() - startNs);

@@ -24,7 +24,7 @@ import org.calx.model.SenderRole;
 /** An exchange with a thousand trades behind it and a gateway in front. */
 public final class Venue {
     /** The trader's key, and its secret. */
-    static final String KEY = "trader";
+    public static final String KEY = "trader";
 
     private static final int GATEWAY = 2;
     private static final int ORDERS = 4_000;

@@ -8,6 +8,8 @@ import org.HdrHistogram.Histogram;
 public final class OpenLoop {
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(30);
     private static final int DIGITS = 3;
+    private static final long BURST_NS = 100_000;
+    private static final long REST_MS = 40;
 
     private final Rig rig;
     private long sent;
@@ -18,10 +20,23 @@ public final class OpenLoop {
         this.rig = rig;
     }
 
+    /** Sends bursts with rests between them. On saturated cores the JIT compiler would need minutes. */
+    public void warmUp(int seconds) throws InterruptedException {
+        long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+        while (System.nanoTime() - endNs < 0) {
+            saturateNs(BURST_NS);
+            Thread.sleep(REST_MS);
+        }
+    }
+
     /** Sends as fast as the rig takes for some seconds, and waits for the last message. @return messages */
     public long saturate(int seconds) {
+        return saturateNs(TimeUnit.SECONDS.toNanos(seconds));
+    }
+
+    private long saturateNs(long durationNs) {
         long first = sent;
-        long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+        long endNs = System.nanoTime() + durationNs;
         LongConsumer count = _ -> returned++;
         for (long lateNs = -1; lateNs < 0 || returned < sent; lateNs = System.nanoTime() - endNs) {
             while (lateNs < 0 && rig.send(sent)) {
