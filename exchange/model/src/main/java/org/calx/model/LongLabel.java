@@ -17,7 +17,9 @@ public final class LongLabel {
 
     /** Whether the text can be a label. */
     public static boolean fits(String text) {
-        return text.length() <= MAX_LENGTH && text.chars().allMatch(character -> character >= ' ' && character <= '~');
+        return text.isEmpty()
+                || text.length() <= MAX_LENGTH
+                        && text.chars().allMatch(character -> character >= ' ' && character <= '~');
     }
 
     /** Whether the label is longer than a {@link ShortText}. */
@@ -32,6 +34,9 @@ public final class LongLabel {
 
     /** Eight characters of the rest, zero behind its end; {@code index} from 0 to {@value #REST_LONGS} - 1. */
     public static long rest(String label, int index) {
+        if (!isLong(label)) {
+            return 0;
+        }
         int from = Math.min(label.length(), ShortText.MAX_LENGTH + index * CHARACTERS_OF_LONG);
         return ShortText.high(label.substring(from, Math.min(label.length(), from + CHARACTERS_OF_LONG)));
     }

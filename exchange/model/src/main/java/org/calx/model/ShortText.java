@@ -36,6 +36,9 @@ public final class ShortText {
 
     /** The text that was packed; empty for two zeros. */
     public static String text(long high, long low) {
+        if (high == 0 && low == 0) {
+            return "";
+        }
         StringBuilder text = new StringBuilder(MAX_LENGTH);
         append(text, high);
         append(text, low);

@@ -72,6 +72,9 @@ public final class BookView {
 
     /** Ends a command: what it changed, best prices first; empty if nothing. */
     List<LevelChange> endCommand(long sequence, long timestampNs) {
+        if (bidsBefore.isEmpty() && asksBefore.isEmpty()) {
+            return List.of();
+        }
         List<LevelChange> changes = new ArrayList<>(bidsBefore.size() + asksBefore.size());
         collect(Side.BUY, bidsBefore, changes);
         collect(Side.SELL, asksBefore, changes);

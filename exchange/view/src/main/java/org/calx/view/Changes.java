@@ -50,7 +50,7 @@ public final class Changes {
     }
 
     void clear() {
-        instruments.clear();
+        drain(instruments);
         arrays.clear();
         corrected.clear();
         products.clear();
@@ -60,7 +60,7 @@ public final class Changes {
         userTrades.clear();
         transactions.clear();
         quoteRequests.clear();
-        orders.clear();
+        drain(orders);
         // Clearing takes as long as the table was ever large, so one expiry would slow down every later command.
         if (accounts.size() > MAX_REUSED_ACCOUNTS) {
             accounts = new LinkedHashSet<>();
@@ -72,6 +72,13 @@ public final class Changes {
         fixings.clear();
         venue = false;
         valued.clear();
+    }
+
+    /** Takes time by the set's size, where {@code clear} takes it by the largest that a mass cancel ever gave it. */
+    private static void drain(Set<?> set) {
+        if (!set.isEmpty()) {
+            set.removeIf(unused -> true);
+        }
     }
 
     /** Instruments of which anything changed. */

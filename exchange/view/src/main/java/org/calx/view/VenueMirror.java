@@ -137,7 +137,8 @@ public final class VenueMirror implements EventReader {
      * its later rows make up for them.
      */
     private void apply(long sequence, long timestampNs, ExchangeEvent event) {
-        if (event instanceof ExchangeEvent.CommandResult) {
+        // Each order has these two, and every part would be asked in vain.
+        if (event instanceof ExchangeEvent.CommandResult || event instanceof ExchangeEvent.OrderAttributed) {
             return;
         }
         try {
