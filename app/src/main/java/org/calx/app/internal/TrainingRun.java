@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -97,12 +98,29 @@ public final class TrainingRun {
         operate("deposit", "--account", account, "--amount", "1000000");
         String credentials = key.path("client_id").asString() + ":"
                 + key.path("client_secret").asString();
+        try (TrainingSocket socket =
+                new TrainingSocket(URI.create("ws://" + URI.create(api).getAuthority() + "/ws/api/v2"))) {
+            socket.call(
+                    "public/auth",
+                    Map.of(
+                            "grant_type",
+                            "client_credentials",
+                            "client_id",
+                            key.path("client_id"),
+                            "client_secret",
+                            key.path("client_secret")));
+            sendOrders(api, credentials, socket);
+        }
+    }
+
+    private static void sendOrders(String api, String credentials, TrainingSocket socket) throws IOException {
         for (int order = 0; order < ORDERS; order++) {
             String symbol = get(api + "public/get_instruments?currency=H100&kind=future", credentials)
                     .at("/result/1/instrument_name")
                     .asString("");
             for (String method : List.of("private/buy", "private/sell")) {
                 get(api + method + "?amount=1&price=2.50&instrument_name=" + symbol, credentials);
+                socket.call(method, Map.of("amount", 1, "price", "2.50", "instrument_name", symbol));
             }
         }
     }

@@ -80,7 +80,11 @@ public final class FixAcceptor implements GatewayExtension {
             throw new UserError(ExitCode.CONFLICT, "fix: " + problem, e);
         }
         // They take a second of CPU time, which the start of a venue needs. An earlier logon loads its own.
-        CompletableFuture.delayedExecutor(DICTIONARIES_AFTER_SECONDS, TimeUnit.SECONDS, Thread::startVirtualThread)
+        // A virtual thread would keep its carrier from the WebSockets for that second.
+        CompletableFuture.delayedExecutor(
+                        DICTIONARIES_AFTER_SECONDS,
+                        TimeUnit.SECONDS,
+                        Thread.ofPlatform().daemon().name("fix-dictionaries")::start)
                 .execute(() -> Arrays.stream(FixVersion.values()).forEach(FixVersion::transport));
         return acceptor;
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -31,9 +32,13 @@ final class CommandWindow {
     private final CommandEncoder encoder = new CommandEncoder(0, 0);
     private final long resendAfterNs;
 
+    private final AtomicInteger span = new AtomicInteger();
     private long oldest = 1;
     private long next = 1;
     private long nextToSend = 1;
+
+    /** No command is overdue before this, which spares most polls a pass over all of them. */
+    private long checkAtNs;
 
     CommandWindow(long resendAfterNs) {
         this.resendAfterNs = resendAfterNs;
@@ -55,6 +60,7 @@ final class CommandWindow {
         Unanswered command = new Unanswered(bytes, new CompletableFuture<>());
         commands[(int) next & MASK] = command;
         next++;
+        publishSpan();
         return command.future;
     }
 
@@ -83,6 +89,7 @@ final class CommandWindow {
             commands[slot] = command;
             next++;
         }
+        publishSpan();
     }
 
     /** Offers what has not been offered yet, in order, until the log does not take more. */
@@ -111,10 +118,19 @@ final class CommandWindow {
 
     /** Offers again, in order, what has been without an answer for long; each time a command waits twice as long. */
     int sendOverdue(CommandLog log, long nowNs) {
+        if (nowNs - checkAtNs < 0) {
+            return 0;
+        }
+        checkAtNs = nowNs + resendAfterNs;
         int sent = 0;
         for (long sequence = oldest; sequence < nextToSend; sequence++) {
             Unanswered command = commands[(int) sequence & MASK];
-            if (command != null && nowNs - command.sentNs >= resendAfterNs << command.doublings) {
+            if (command == null) {
+                continue;
+            }
+            long dueNs = command.sentNs + (resendAfterNs << command.doublings);
+            checkBy(dueNs);
+            if (nowNs - dueNs >= 0) {
                 if (!offer(log, command, nowNs)) {
                     break;
                 }
@@ -123,6 +139,10 @@ final class CommandWindow {
             }
         }
         return sent;
+    }
+
+    private void checkBy(long dueNs) {
+        checkAtNs = dueNs - checkAtNs < 0 ? dueNs : checkAtNs;
     }
 
     /** Takes out an answered command. @return its future, or null if it is not waiting */
@@ -136,6 +156,7 @@ final class CommandWindow {
             oldest++;
         }
         nextToSend = Math.max(nextToSend, oldest);
+        publishSpan();
         return future;
     }
 
@@ -150,6 +171,15 @@ final class CommandWindow {
         next = sequence;
         nextToSend = sequence;
         return dropped;
+    }
+
+    /** The numbers from the oldest unanswered command to the newest. Any thread may ask, without a lock. */
+    int span() {
+        return span.get();
+    }
+
+    private void publishSpan() {
+        span.setRelease((int) (next - oldest));
     }
 
     /** Whether nothing waits. */
@@ -180,6 +210,7 @@ final class CommandWindow {
             return false;
         }
         command.sentNs = nowNs;
+        checkBy(nowNs + resendAfterNs);
         return true;
     }
 

@@ -3,9 +3,9 @@ package org.calx.api.client;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongToIntFunction;
+import org.agrona.collections.ArrayUtil;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -35,9 +35,10 @@ public final class SequencedClient extends CommandSender {
     private final CommandWindow window;
     private final CommandSignature signature;
     private final ForwardedCommands forwarded;
-    private final List<EventReader> readers = new CopyOnWriteArrayList<>();
+
     private final EventReader reader = this::onEvent;
 
+    private volatile EventReader[] readers = {};
     private volatile long lastEventSequence;
     private volatile boolean replaced;
     private int epoch;
@@ -128,7 +129,9 @@ public final class SequencedClient extends CommandSender {
 
     @Override
     public void addReader(EventReader added) {
-        readers.add(added);
+        synchronized (window) {
+            readers = ArrayUtil.add(readers, added);
+        }
     }
 
     @Override
@@ -214,9 +217,7 @@ public final class SequencedClient extends CommandSender {
 
     @Override
     public int unanswered() {
-        synchronized (window) {
-            return (int) (window.next() - window.oldest());
-        }
+        return window.span();
     }
 
     /** Closes the log and the feed; what waits for an answer completes with {@link IllegalStateException}. */

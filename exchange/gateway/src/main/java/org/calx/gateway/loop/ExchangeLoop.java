@@ -45,6 +45,9 @@ public final class ExchangeLoop implements AutoCloseable {
     /** After so long without a round the loop hangs. */
     private static final long HANGS_AFTER_NS = 10_000_000_000L;
 
+    private static final int BEHIND_COMMANDS = 64;
+    private static final int COLD_COMMANDS = 100_000;
+
     private final ExchangeClient client;
     private final BlockingQueue<Runnable> tasks = new ArrayBlockingQueue<>(MAX_TASKS);
     private final Queue<Runnable> notes = new ConcurrentLinkedQueue<>();
@@ -126,7 +129,13 @@ public final class ExchangeLoop implements AutoCloseable {
         return running && System.nanoTime() - roundNs < HANGS_AFTER_NS;
     }
 
+    /** Code that is not compiled yet needs the CPU time of the services in this process, which can catch up later. */
+    private boolean isColdAndBehind() {
+        return client.unanswered() > BEHIND_COMMANDS && client.nextSequence() < COLD_COMMANDS;
+    }
+
     private void run() {
+        Wakeups.preferThisThread(this::isColdAndBehind);
         long taskNs = System.nanoTime();
         long workNs = taskNs;
         try {
@@ -148,7 +157,8 @@ public final class ExchangeLoop implements AutoCloseable {
                 } else if (roundNs - workNs > QUIET_AFTER_NS) {
                     LockSupport.parkNanos(QUIET_IDLE_NS);
                 } else {
-                    LockSupport.parkNanos(roundNs - taskNs < EXPECTS_RESULT_NS ? NAP_NS : IDLE_NS);
+                    boolean expectsResult = roundNs - taskNs < EXPECTS_RESULT_NS || client.unanswered() > 0;
+                    LockSupport.parkNanos(expectsResult ? NAP_NS : IDLE_NS);
                 }
             }
         } catch (RuntimeException | Error e) {

@@ -3,6 +3,7 @@ package org.calx.api.client.internal;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.agrona.collections.ArrayUtil;
 import org.agrona.concurrent.IdleStrategy;
 
@@ -19,6 +20,10 @@ public final class Wakeups {
 
     private static final long AWAKE_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long PEER_WAIT_NS = TimeUnit.MICROSECONDS.toNanos(200);
+    private static final int GIVE_WAY_STEP_MS = 20;
+    private static final int MAX_GIVE_WAY_STEPS = 10;
+    private static final long MIN_TURN_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final ThreadLocal<BooleanSupplier> URGENCY = new ThreadLocal<>();
     private static final int SLEEP_FACTOR = 2;
     private static final ThreadLocal<Wakeups> OF_READER = new ThreadLocal<>();
 
@@ -51,6 +56,15 @@ public final class Wakeups {
     public static boolean wakesThisThread() {
         Wakeups wakeups = OF_READER.get();
         return wakeups != null && !wakeups.isAwake();
+    }
+
+    /**
+     * Makes the other readers give way to the calling thread, for up to 200 ms at a time. Call it before the first poll.
+     *
+     * @param isUrgent whether they should now; any thread asks
+     */
+    public static void preferThisThread(BooleanSupplier isUrgent) {
+        URGENCY.set(isUrgent);
     }
 
     /** Makes all threads poll for the next 50 ms. */
@@ -125,6 +139,16 @@ public final class Wakeups {
         }
     }
 
+    private boolean hasUrgentReader() {
+        for (Reader reader : readers) {
+            BooleanSupplier isUrgent = reader.isUrgent;
+            if (isUrgent != null && isUrgent.getAsBoolean()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private boolean isAwake() {
         return System.nanoTime() - awakeUntilNs < 0;
     }
@@ -132,15 +156,32 @@ public final class Wakeups {
     /** A feed, which wakes the thread that polled it last. */
     public final class Reader implements AutoCloseable {
         private volatile Thread thread;
+        private volatile BooleanSupplier isUrgent;
+        private long turnNs = System.nanoTime() - MIN_TURN_NS;
 
         private Reader() {}
 
-        /** The calling thread is polling the feed. */
+        /** The calling thread is polling the feed. It may have to wait for a preferred one. */
         public void onPoll() {
             if (thread != Thread.currentThread()) {
                 thread = Thread.currentThread();
                 OF_READER.set(Wakeups.this);
+                isUrgent = URGENCY.get();
             }
+            if (isUrgent == null && hasUrgentReader() && System.nanoTime() - turnNs >= MIN_TURN_NS) {
+                giveWay();
+            }
+        }
+
+        private void giveWay() {
+            try {
+                for (int step = 0; step < MAX_GIVE_WAY_STEPS && hasUrgentReader(); step++) {
+                    Thread.sleep(GIVE_WAY_STEP_MS);
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+            turnNs = System.nanoTime();
         }
 
         @Override
