@@ -113,6 +113,7 @@ public final class GatewayServer implements AutoCloseable {
         methods = Dispatcher.methods(context, config.notes().get()).withServices(services);
         new HistoryMethods(context, services).wrap(methods);
         dispatcher = new Dispatcher(methods, context, rates, limits);
+        dispatcher.signInWhen(() -> mirror.isReady() && client.lastEventSequence() >= recordedSequence);
         if (!config.acceptsCredentials()) {
             dispatcher.refuseCredentials();
         }

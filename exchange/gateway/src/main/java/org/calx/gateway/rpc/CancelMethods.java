@@ -42,7 +42,7 @@ final class CancelMethods {
                         return commands.notOpen(call, orderId);
                     }
                     commands.accepted(outcome);
-                    return OrderAnswers.order(commands.order(call, orderId));
+                    return OrderAnswers.order(call, commands.order(call, orderId));
                 }));
     }
 

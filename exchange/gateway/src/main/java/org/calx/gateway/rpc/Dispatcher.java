@@ -5,9 +5,11 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.calx.app.ops.Metrics;
 import org.calx.gateway.auth.Identity;
+import org.calx.gateway.internal.json.FlatRequest;
 import org.calx.gateway.json.Json;
 import org.calx.gateway.session.GatewayLimits;
 import org.calx.gateway.session.Guesses;
@@ -28,9 +30,6 @@ public final class Dispatcher {
 
     private static final String SIGN_IN = "public/auth";
     private static final Params NO_PARAMS = new Params(Json.object());
-    private static final String NEEDS_TLS =
-            "this gateway accepts no keys or passwords, because it listens on a public address without TLS;"
-                    + " its operator must set tls, or insecure-http behind a proxy";
 
     /** How long a question may keep its caller's turn, milliseconds; one that is not answered by then waits for the exchange. */
     private static final long TURN_MS = 1_000;
@@ -40,10 +39,10 @@ public final class Dispatcher {
     private final RateLimiter rates;
     private final Overload overload;
     private final Turns turns = new Turns();
+    private final SignInGate signIns = new SignInGate();
     private final Guesses guesses;
     private final Timeouts timeouts;
     private volatile RequestMetrics requestMetrics;
-    private volatile boolean refusesCredentials;
 
     public Dispatcher(MethodRegistry methods, RpcContext context, RateLimiter rates, GatewayLimits limits) {
         this.methods = methods;
@@ -56,14 +55,13 @@ public final class Dispatcher {
 
     /** From now on serves public data only, and logs why. */
     public void refuseCredentials() {
-        refusesCredentials = true;
-        LOG.log(System.Logger.Level.WARNING, NEEDS_TLS);
+        signIns.needsTls = true;
+        LOG.log(System.Logger.Level.WARNING, SignInGate.NEEDS_TLS);
     }
 
-    private void requireCredentialsAccepted() {
-        if (refusesCredentials) {
-            throw new RpcException(ErrorCode.FORBIDDEN, NEEDS_TLS);
-        }
+    /** Checks no credentials while this is false. */
+    public void signInWhen(BooleanSupplier hasCurrentKeys) {
+        signIns.hasCurrentKeys = hasCurrentKeys;
     }
 
     /** All methods over a context, and those for a demonstration's clock and market maker. */
@@ -113,6 +111,13 @@ public final class Dispatcher {
      */
     public CompletableFuture<Answer> handle(Session session, String message) {
         long startUs = Envelope.microTime();
+        FlatRequest flat = FlatRequest.read(message);
+        Method method = flat == null ? null : methods.findOwn(flat.method());
+        if (method != null && method.weight() != Method.Weight.QUERY) {
+            Params params = new Params(
+                    flat.params(), () -> (ObjectNode) Json.parse(message).get("params"));
+            return timed(session, method, () -> params, new Envelope(flat.id(), startUs));
+        }
         JsonNode request;
         try {
             request = Json.parse(message);
@@ -144,12 +149,17 @@ public final class Dispatcher {
             rates.countRefused(session.limitKey());
             return CompletableFuture.completedFuture(envelope.error(e));
         }
+        return timed(session, method, () -> Request.params(request), envelope);
+    }
+
+    private CompletableFuture<Answer> timed(
+            Session session, Method method, Supplier<Params> params, Envelope envelope) {
         RequestMetrics measured = requestMetrics;
         if (measured == null) {
-            return handle(session, method, request, envelope);
+            return handle(session, method, params, envelope);
         }
         long startNs = System.nanoTime();
-        return handle(session, method, request, envelope)
+        return handle(session, method, params, envelope)
                 .whenComplete((_, _) -> measured.answered(method.weight(), System.nanoTime() - startNs));
     }
 
@@ -166,9 +176,10 @@ public final class Dispatcher {
         return error;
     }
 
-    private CompletableFuture<Answer> handle(Session session, Method method, ObjectNode request, Envelope envelope) {
+    private CompletableFuture<Answer> handle(
+            Session session, Method method, Supplier<Params> params, Envelope envelope) {
         try {
-            Call call = call(session, method, Request.params(request));
+            Call call = call(session, method, params.get());
             // A service's answer is not waited for, or a slow service would delay the connection's next order.
             return method.weight() == Method.Weight.QUERY && !(method.handler() instanceof ForwardedMethod)
                     ? ask(method, call, envelope)
@@ -249,7 +260,7 @@ public final class Dispatcher {
 
     /** Whom a request over HTTP comes from; wrong credentials are counted before they are checked. */
     public Identity identify(Session session, String keyId, Supplier<Identity> check) {
-        requireCredentialsAccepted();
+        signIns.pass();
         try {
             return guesses.check(session.address(), keyId, check);
         } catch (RpcException e) {
@@ -278,6 +289,13 @@ public final class Dispatcher {
         admit(session, methods.find(method), NO_PARAMS);
     }
 
+    /** The same for a further request whose key and scope have just been checked: only its rate and the overload count. */
+    public void admitNext(Session session, String name) {
+        Method method = methods.findOwn(name);
+        rates.count(session.limitKey(), method.weight());
+        overload.admit(method);
+    }
+
     /** How long {@link #pause} would wait, for a caller that must not block. */
     public long pauseMs(Session session) {
         return rates.pauseMs(session.limitKey());
@@ -296,7 +314,7 @@ public final class Dispatcher {
         if (method.name().equals(SIGN_IN)
                 || method.name().startsWith("public/identity.")
                 || method.name().equals("public/calx.sign_in_operator")) {
-            requireCredentialsAccepted();
+            signIns.pass();
         }
         if (method.access() == Method.Access.OPERATOR_WEBSOCKET) {
             OperatorMethods.requireOperator(session, context);
@@ -337,6 +355,17 @@ public final class Dispatcher {
         }
         LOG.log(System.Logger.Level.ERROR, "a request failed", cause);
         return new RpcException(ErrorCode.INTERNAL_ERROR, "the gateway failed; its log says why");
+    }
+
+    /** An error for a request that is not run, with its id if it has one. */
+    public static Answer error(RpcException error, String message) {
+        try {
+            return Json.parse(message) instanceof ObjectNode request
+                    ? Envelope.of(request, Envelope.microTime()).error(error)
+                    : error(error);
+        } catch (JacksonException e) {
+            return error(error);
+        }
     }
 
     /** An error as an answer of its own, for what goes wrong before there is a request. */

@@ -1,7 +1,7 @@
 package org.calx.gateway.rpc;
 
 import java.time.Instant;
-import org.calx.gateway.json.Json;
+import org.calx.gateway.internal.json.TextFields;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -51,10 +51,8 @@ record Envelope(JsonNode id, long startUs) {
 
     /** @param then see {@link Answer#then} */
     Answer result(JsonNode result, Runnable then) {
-        ObjectNode json = open();
-        json.set("result", result);
         try {
-            return new Answer(close(json), false, then);
+            return new Answer(write("result", result), false, then);
         } catch (JacksonException e) {
             LOG.log(System.Logger.Level.ERROR, "a result could not be written", e);
             return error(new RpcException(ErrorCode.INTERNAL_ERROR, "the result could not be written"));
@@ -62,26 +60,19 @@ record Envelope(JsonNode id, long startUs) {
     }
 
     Answer error(RpcException error) {
-        ObjectNode json = open();
-        json.set("error", error.toJson());
-        return new Answer(close(json), true, () -> {});
+        return new Answer(write("error", error.toJson()), true, () -> {});
     }
 
-    private ObjectNode open() {
-        ObjectNode json = Json.object().put("jsonrpc", "2.0");
-        if (id == null) {
-            json.putNull("id");
-        } else {
-            json.set("id", id);
-        }
-        return json;
-    }
-
-    private String close(ObjectNode json) {
+    private String write(String name, JsonNode content) {
         long nowUs = microTime();
-        return Json.write(json.put("usIn", startUs)
+        return new TextFields()
+                .put("jsonrpc", "2.0")
+                .set("id", id)
+                .set(name, content)
+                .put("usIn", startUs)
                 .put("usOut", nowUs)
                 .put("usDiff", nowUs - startUs)
-                .put("testnet", false));
+                .put("testnet", false)
+                .finish();
     }
 }

@@ -70,7 +70,12 @@ public final class MethodRegistry {
         return services == null ? Optional.empty() : services.owner(method);
     }
 
-    /** The method, or null. */
+    /** One of the gateway's own methods, or null. */
+    Method findOwn(String name) {
+        return methods.get(name);
+    }
+
+    /** The method, or null. @throws RpcException if its service is unavailable */
     Method find(String name) {
         Method own = methods.get(name);
         return own != null || services == null ? own : ForwardedMethod.find(context, services, name);

@@ -3,6 +3,7 @@ package org.calx.gateway.rpc;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import org.calx.gateway.internal.json.TextFields;
 import org.calx.gateway.json.Json;
 import org.calx.gateway.shape.OrderShape;
 import org.calx.gateway.shape.TradeShape;
@@ -17,8 +18,26 @@ import tools.jackson.databind.node.ObjectNode;
 final class OrderAnswers {
     private OrderAnswers() {}
 
-    static JsonNode order(OrderView order) {
-        return OrderShape.order(order);
+    /** An order as a call's result. It is text already, unless {@link InUnits} has yet to convert it. */
+    static JsonNode order(Call call, OrderView order) {
+        if (call.identity().inUnits()) {
+            return OrderShape.order(order);
+        }
+        TextFields json = new TextFields();
+        OrderShape.write(order, json);
+        return json.finishAsNode();
+    }
+
+    /** The same with the order's trades. */
+    static JsonNode withTrades(Call call, OrderView order, AccountView account, long lastEventSequence) {
+        if (call.identity().inUnits()) {
+            return withTrades(order, account, lastEventSequence);
+        }
+        return new TextFields()
+                .putObject("order", order, OrderShape::write)
+                .putObjects(
+                        "trades", tradesOf(order, account, lastEventSequence).reversed(), TradeShape::write)
+                .finishAsNode();
     }
 
     /** An order and the trades of the command that entered or amended it, oldest first. */

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.calx.gateway.json.Json;
 import org.calx.model.Decimals;
 import org.calx.model.RejectReason;
@@ -23,31 +24,50 @@ public final class Params {
     private static final int MAX_TEXT = 256;
     private static final int MICROS_SCALE = 6;
 
-    private final ObjectNode values;
+    /** Null if the parameters came as a tree. */
+    private final Map<String, String> scalars;
+
+    private final Supplier<ObjectNode> tree;
 
     public Params(ObjectNode values) {
-        this.values = values;
+        this(null, () -> values);
+    }
+
+    /** @param scalars all parameters, as short texts @param tree parses them again, for the few readers that need their JSON types */
+    Params(Map<String, String> scalars, Supplier<ObjectNode> tree) {
+        this.scalars = scalars;
+        this.tree = tree;
+    }
+
+    private ObjectNode values() {
+        return tree.get();
     }
 
     /** Whether the parameter is there and not null. */
     public boolean has(String name) {
-        JsonNode value = values.get(name);
+        if (scalars != null) {
+            return scalars.containsKey(name);
+        }
+        JsonNode value = values().get(name);
         return value != null && !value.isNull();
     }
 
     /** Names of the parameters that are there and not null. */
     List<String> names() {
-        return values.propertyNames().stream().filter(this::has).toList();
+        if (scalars != null) {
+            return List.copyOf(scalars.keySet());
+        }
+        return values().propertyNames().stream().filter(this::has).toList();
     }
 
     /** All parameters but the access token, which must not leave the gateway. */
     ObjectNode withoutCredentials() {
-        return values.deepCopy().without("access_token");
+        return values().deepCopy().without("access_token");
     }
 
     /** These parameters and one more. */
     Params with(String name, Object value) {
-        return new Params(values.deepCopy().put(name, value.toString()));
+        return new Params(values().deepCopy().put(name, value.toString()));
     }
 
     /** A text that must be there. */
@@ -57,10 +77,13 @@ public final class Params {
 
     /** A text, number or boolean as text, if it is there. */
     public Optional<String> optionalText(String name) {
+        if (scalars != null) {
+            return Optional.ofNullable(scalars.get(name));
+        }
         if (!has(name)) {
             return Optional.empty();
         }
-        JsonNode value = values.get(name);
+        JsonNode value = values().get(name);
         if (!value.isValueNode()) {
             throw RpcException.invalid(name, "must be a text or a number");
         }
@@ -73,10 +96,10 @@ public final class Params {
 
     /** Bytes that must be there, in hexadecimal digits. @param most how many there may be */
     public byte[] bytes(String name, int most) {
-        if (!has(name) || !values.get(name).isString()) {
+        if (!has(name) || !values().get(name).isString()) {
             throw RpcException.invalid(name, "must be a text of hexadecimal digits");
         }
-        String text = values.get(name).stringValue();
+        String text = values().get(name).stringValue();
         if (text.length() > 2 * most) {
             throw RpcException.invalid(name, "longer than " + most + " bytes");
         }
@@ -141,7 +164,7 @@ public final class Params {
         if (!has(name)) {
             throw RpcException.invalid(name, "missing");
         }
-        JsonNode list = values.get(name);
+        JsonNode list = values().get(name);
         if (list.isString()) {
             list = parseList(name, list.stringValue());
         }
@@ -206,7 +229,7 @@ public final class Params {
     }
 
     private JsonNode structure(String name) {
-        JsonNode value = values.get(name);
+        JsonNode value = values().get(name);
         return value.isString() ? parseList(name, value.stringValue()) : value;
     }
 

@@ -1,8 +1,8 @@
 package org.calx.gateway.rpc;
 
-import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -19,8 +19,10 @@ final class Timeouts {
             CompletableFuture.delayedExecutor(SWEEP_MS, TimeUnit.MILLISECONDS, Runnable::run);
 
     private final long timeoutNs;
-    private final Map<CompletableFuture<?>, Long> deadlinesNs = new ConcurrentHashMap<>();
+    private final Queue<Deadline> deadlines = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean isScheduled = new AtomicBoolean();
+
+    private record Deadline(CompletableFuture<?> result, long atNs) {}
 
     Timeouts(long timeoutNs) {
         this.timeoutNs = timeoutNs;
@@ -29,8 +31,7 @@ final class Timeouts {
     /** Makes the result fail with a {@link TimeoutException} unless it completes in time. @return the same result */
     <T> CompletableFuture<T> limit(CompletableFuture<T> result) {
         if (!result.isDone()) {
-            deadlinesNs.put(result, System.nanoTime() + timeoutNs);
-            result.whenComplete((_, _) -> deadlinesNs.remove(result));
+            deadlines.add(new Deadline(result, System.nanoTime() + timeoutNs));
             schedule();
         }
         return result;
@@ -45,12 +46,9 @@ final class Timeouts {
     private void sweep() {
         isScheduled.set(false);
         long nowNs = System.nanoTime();
-        deadlinesNs.forEach((result, deadlineNs) -> {
-            if (nowNs - deadlineNs >= 0) {
-                result.completeExceptionally(new TimeoutException());
-            }
-        });
-        if (!deadlinesNs.isEmpty()) {
+        deadlines.removeIf(deadline -> deadline.result.isDone()
+                || nowNs - deadline.atNs >= 0 && deadline.result.completeExceptionally(new TimeoutException()));
+        if (!deadlines.isEmpty()) {
             schedule();
         }
     }

@@ -64,25 +64,27 @@ final class TradingMethods {
         PositionEffect effect = QualifierParameters.effect(
                 call.params(), request, context.mirror().venue().protocolVersion());
         return OrderCommands.send(() -> context.client().submitOrder(request, effect))
-                .thenCompose(outcome -> commands.checkBand(outcome, request.instrumentId()))
-                .thenCompose(outcome -> {
-                    commands.checkSize(outcome, request.instrumentId(), request.quantityLots());
-                    if (StopParameters.areIn(call.params())) {
-                        commands.accepted(outcome, "type", "this venue has no such orders yet");
-                    }
-                    if (request.terms().minimumLots() != 0) {
-                        commands.accepted(outcome, "minimum_amount", "this venue has no minimum yet");
-                    }
-                    String later = QualifierParameters.later(request.terms());
-                    if (later != null) {
-                        commands.accepted(outcome, later, "this venue does not have it yet");
-                    }
-                    commands.accepted(
-                            outcome,
-                            "label",
-                            "this venue has labels of at most " + ShortText.MAX_LENGTH + " characters yet");
-                    return answer(call, outcome);
-                });
+                .thenCompose(outcome -> outcome.accepted() ? answer(call, outcome) : explain(call, request, outcome));
+    }
+
+    /** Fails with the most specific error for a rejected order. */
+    private CompletionStage<JsonNode> explain(Call call, OrderRequest request, CommandOutcome rejection) {
+        return commands.checkBand(rejection, request.instrumentId()).thenCompose(outcome -> {
+            commands.checkSize(outcome, request.instrumentId(), request.quantityLots());
+            if (StopParameters.areIn(call.params())) {
+                commands.accepted(outcome, "type", "this venue has no such orders yet");
+            }
+            if (request.terms().minimumLots() != 0) {
+                commands.accepted(outcome, "minimum_amount", "this venue has no minimum yet");
+            }
+            String later = QualifierParameters.later(request.terms());
+            if (later != null) {
+                commands.accepted(outcome, later, "this venue does not have it yet");
+            }
+            commands.accepted(
+                    outcome, "label", "this venue has labels of at most " + ShortText.MAX_LENGTH + " characters yet");
+            return answer(call, outcome);
+        });
     }
 
     private OrderRequest request(Call call, Side side) {
@@ -289,7 +291,7 @@ final class TradingMethods {
     private CompletionStage<JsonNode> answer(Call call, CommandOutcome outcome) {
         return context.loop().ask(() -> {
             OrderView order = commands.order(call, outcome.reference());
-            return OrderAnswers.withTrades(order, context.account(call.identity()), outcome.eventSequence());
+            return OrderAnswers.withTrades(call, order, context.account(call.identity()), outcome.eventSequence());
         });
     }
 }

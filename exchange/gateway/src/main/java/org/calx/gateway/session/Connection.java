@@ -91,7 +91,9 @@ public final class Connection implements Subscriber {
         }
         if (unanswered.incrementAndGet() > limits.maxUnanswered()) {
             unanswered.decrementAndGet();
-            refuse(ErrorCode.QUEUE_FULL, "at most " + limits.maxUnanswered() + " requests without an answer");
+            RpcException full = new RpcException(
+                    ErrorCode.QUEUE_FULL, "at most " + limits.maxUnanswered() + " requests without an answer");
+            outbound.send(Dispatcher.error(full, message).text());
             dispatcher.countRejected(session);
             closeIfFlooding();
             return;

@@ -10,6 +10,7 @@ import io.helidon.websocket.WsCloseCodes;
 import io.helidon.websocket.WsCloseException;
 import io.helidon.websocket.WsOpCode;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /**
@@ -25,6 +26,12 @@ public final class FrameReader implements ServerConnection {
 
     /** A yield wakes another carrier thread and costs as much as an order, so it is not done for every frame. */
     private static final long TIME_SLICE_NS = 250_000;
+
+    /** With an empty buffer the next read usually waits, which makes a yield needless. This bounds the case that it never does. */
+    private static final int MAX_FRAMES_WITHOUT_YIELD = 8;
+
+    /** What the fast decoder makes of invalid UTF-8. The strict one then decides. */
+    private static final int REPLACEMENT_CHARACTER = 0xFFFD;
 
     private static final int MOST_CONTROL_BYTES = 125;
     private static final long PAUSE_WHEN_CLOSING_MS = 1;
@@ -61,8 +68,12 @@ public final class FrameReader implements ServerConnection {
         }
         try {
             long yieldedNs = System.nanoTime();
+            int frames = 0;
             while (!isStopping && !thread.isInterrupted() && take(next())) {
-                if (System.nanoTime() - yieldedNs > TIME_SLICE_NS) {
+                frames++;
+                boolean mayGoOn = context.dataReader().available() > 0 || frames >= MAX_FRAMES_WITHOUT_YIELD;
+                if (mayGoOn && System.nanoTime() - yieldedNs > TIME_SLICE_NS) {
+                    frames = 0;
                     Thread.yield();
                     yieldedNs = System.nanoTime();
                 }
@@ -123,7 +134,15 @@ public final class FrameReader implements ServerConnection {
             throw new WsCloseException("parts of messages in a wrong order", WsCloseCodes.PROTOCOL_ERROR);
         }
         isInside = !frame.fin();
-        text.add(frame.payloadData().readBytes(), frame.fin());
+        byte[] payload = frame.payloadData().readBytes();
+        if (frame.fin() && frame.opCode() == WsOpCode.TEXT && payload.length <= maxCharacters) {
+            String whole = new String(payload, StandardCharsets.UTF_8);
+            if (whole.indexOf(REPLACEMENT_CHARACTER) < 0) {
+                connection.take(whole);
+                return;
+            }
+        }
+        text.add(payload, frame.fin());
         if (text.length() > maxCharacters) {
             connection.refuseLength();
         } else if (frame.fin()) {

@@ -3,10 +3,11 @@ package org.calx.gateway.session;
 import io.helidon.common.buffers.BufferData;
 import io.helidon.common.buffers.DataWriter;
 import io.helidon.websocket.WsOpCode;
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.calx.gateway.channel.Frame;
 
 /**
@@ -15,8 +16,8 @@ import org.calx.gateway.channel.Frame;
  */
 final class FrameWriter {
     private final DataWriter out;
-    private byte[] first;
-    private ByteArrayOutputStream all;
+    private final List<byte[]> frames = new ArrayList<>(1);
+    private int addedBytes;
 
     FrameWriter(DataWriter out) {
         this.out = out;
@@ -24,29 +25,28 @@ final class FrameWriter {
 
     /** Adds a whole frame. */
     void add(Frame frame) {
-        if (first == null) {
-            first = frame.bytes();
-            return;
-        }
-        if (all == null) {
-            all = new ByteArrayOutputStream(2 * (first.length + frame.bytes().length));
-            all.writeBytes(first);
-        }
-        all.writeBytes(frame.bytes());
+        frames.add(frame.bytes());
+        addedBytes += frame.bytes().length;
     }
 
     /** Bytes that wait for {@link #flush}. */
     int added() {
-        return first == null ? 0 : all == null ? first.length : all.size();
+        return addedBytes;
     }
 
     void flush() {
-        if (first != null) {
-            byte[] bytes = all == null ? first : all.toByteArray();
-            first = null;
-            all = null;
+        if (!frames.isEmpty()) {
+            byte[] bytes = frames.size() == 1 ? frames.getFirst() : joined();
+            frames.clear();
+            addedBytes = 0;
             out.writeNow(BufferData.create(bytes));
         }
+    }
+
+    private byte[] joined() {
+        ByteBuffer all = ByteBuffer.allocate(addedBytes);
+        frames.forEach(all::put);
+        return all.array();
     }
 
     void ping() {

@@ -1,7 +1,8 @@
 package org.calx.gateway.shape;
 
-import java.math.BigDecimal;
 import java.util.Locale;
+import org.calx.gateway.internal.json.Fields;
+import org.calx.gateway.internal.json.TreeFields;
 import org.calx.gateway.json.Json;
 import org.calx.model.AuctionOnly;
 import org.calx.model.Decimals;
@@ -24,19 +25,25 @@ public final class OrderShape {
 
     /** An order in the state that it has now; the price of a market order is the worst at which it may trade. */
     public static ObjectNode order(OrderView order) {
-        ObjectNode json = Json.object(USUAL_FIELDS)
-                .put("order_id", Long.toString(order.orderId))
+        ObjectNode json = Json.object(USUAL_FIELDS);
+        write(order, new TreeFields(json));
+        return json;
+    }
+
+    /** Writes the fields of {@link #order}. */
+    public static void write(OrderView order, Fields json) {
+        json.put("order_id", Long.toString(order.orderId))
                 .put("instrument_name", order.instrument.spec.symbol())
                 .put("direction", Codes.of(order.side))
                 .put("order_type", type(order))
                 .put("order_state", order.state().code())
                 .put("time_in_force", Codes.of(order.timeInForce))
-                .put("price", Prices.price(order.instrument, order.priceTicks()))
+                .putMicros("price", Prices.micros(order.instrument, order.priceTicks()))
                 .put("amount", order.quantityLots())
                 .put("contracts", order.quantityLots())
                 .put("max_show", order.displayLots() == 0 ? order.quantityLots() : order.displayLots())
                 .put("filled_amount", order.filledLots())
-                .put("average_price", averagePrice(order))
+                .putMicros("average_price", averageMicros(order))
                 .put("post_only", order.postOnly)
                 .put("reject_post_only", order.postOnly && order.pricing() != Pricing.SLIDING)
                 .put("reduce_only", order.reduceOnly())
@@ -63,10 +70,9 @@ public final class OrderShape {
         if (order.state() == OrderState.CANCELLED) {
             json.put("cancel_reason", Codes.of(order.cancelReason()));
         }
-        return json;
     }
 
-    private static void addInstructions(ObjectNode json, OrderView order) {
+    private static void addInstructions(Fields json, OrderView order) {
         if (order.positionEffect() != PositionEffect.NONE) {
             json.put("position_effect", order.positionEffect().name().toLowerCase(Locale.ROOT));
         }
@@ -90,13 +96,14 @@ public final class OrderShape {
         }
     }
 
-    private static void addTriggers(ObjectNode json, OrderView order) {
+    private static void addTriggers(Fields json, OrderView order) {
         if (order.isStop()) {
             addTrigger(json, order);
         }
-        order.stopTicks().ifPresent(ticks -> addStop(json.putArray(CONFIG), order, ticks));
         if (order.profitTicks().isPresent() || order.lossTicks().isPresent()) {
-            addExits(json.put("trigger_fill_condition", "incremental").putArray(CONFIG), order);
+            json.put("trigger_fill_condition", "incremental").set(CONFIG, exits(order));
+        } else {
+            order.stopTicks().ifPresent(ticks -> json.set(CONFIG, addStop(Json.array(), order, ticks)));
         }
         if (order.profitTicks().isPresent() && order.lossTicks().isPresent()) {
             json.put("is_primary_otoco", true);
@@ -106,26 +113,29 @@ public final class OrderShape {
         }
     }
 
-    private static void addExits(ArrayNode exits, OrderView entry) {
+    private static ArrayNode exits(OrderView entry) {
+        ArrayNode exits = Json.array();
         entry.profitTicks()
                 .ifPresent(ticks ->
                         exits.addObject().put("type", "limit").put("price", Prices.price(entry.instrument, ticks)));
         entry.lossTicks().ifPresent(ticks -> addStop(exits, entry, ticks));
+        return exits;
     }
 
-    private static void addStop(ArrayNode orders, OrderView order, long ticks) {
+    private static ArrayNode addStop(ArrayNode orders, OrderView order, long ticks) {
         orders.addObject()
                 .put("type", "stop_market")
                 .put("trigger", Codes.of(TriggerPrice.LAST_TRADE))
                 .put("trigger_price", Prices.price(order.instrument, ticks));
+        return orders;
     }
 
-    private static void addTrigger(ObjectNode json, OrderView order) {
+    private static void addTrigger(Fields json, OrderView order) {
         json.put("trigger", Codes.of(order.triggerPrice()))
-                .put("trigger_price", Prices.price(order.instrument, order.triggerTicks()))
+                .putMicros("trigger_price", Prices.micros(order.instrument, order.triggerTicks()))
                 .put("triggered", !order.isWaiting());
         if (order.trailTicks() != 0) {
-            json.put("trigger_offset", Prices.price(order.instrument, order.trailTicks()));
+            json.putMicros("trigger_offset", Prices.micros(order.instrument, order.trailTicks()));
         }
     }
 
@@ -137,11 +147,11 @@ public final class OrderShape {
         return (order.isStop() ? prefix : "") + Codes.of(order.type);
     }
 
-    private static BigDecimal averagePrice(OrderView order) {
+    private static long averageMicros(OrderView order) {
         if (order.filledLots() == 0) {
-            return BigDecimal.ZERO;
+            return 0;
         }
         long costMicros = Math.multiplyExact(order.filledCostTicks(), order.instrument.product.spec.tickMicros());
-        return Json.micros(Decimals.divideHalfUp(costMicros, order.filledLots()));
+        return Decimals.divideHalfUp(costMicros, order.filledLots());
     }
 }

@@ -13,7 +13,11 @@ public final class Prices {
 
     /** A price in ticks as a decimal of the quote currency per unit. */
     public static BigDecimal price(InstrumentView instrument, long ticks) {
-        return Json.micros(Math.multiplyExact(ticks, instrument.product.spec.tickMicros()));
+        return Json.micros(micros(instrument, ticks));
+    }
+
+    static long micros(InstrumentView instrument, long ticks) {
+        return Math.multiplyExact(ticks, instrument.product.spec.tickMicros());
     }
 
     /** A sum of ticks times lots as money: value of the units traded. */

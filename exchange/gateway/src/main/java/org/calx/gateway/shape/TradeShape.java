@@ -1,5 +1,7 @@
 package org.calx.gateway.shape;
 
+import org.calx.gateway.internal.json.Fields;
+import org.calx.gateway.internal.json.TreeFields;
 import org.calx.gateway.json.Json;
 import org.calx.view.Candle;
 import org.calx.view.InstrumentView;
@@ -14,21 +16,22 @@ public final class TradeShape {
 
     /** A trade as everybody sees it; the direction is the aggressor's. */
     public static ObjectNode trade(TradeView trade) {
-        return common(trade).put("direction", Codes.of(trade.aggressorSide()));
+        ObjectNode json = Json.object();
+        common(trade, new TreeFields(json));
+        return json.put("direction", Codes.of(trade.aggressorSide()));
     }
 
-    private static ObjectNode common(TradeView trade) {
-        ObjectNode json = Json.object()
-                .put("trade_id", Long.toString(trade.tradeId()))
+    private static Fields common(TradeView trade, Fields json) {
+        json.put("trade_id", Long.toString(trade.tradeId()))
                 .put("trade_seq", trade.tradeNumber())
                 .put("instrument_name", trade.instrument().spec.symbol())
                 .put("timestamp", Prices.ms(trade.timestampNs()))
-                .put("price", Prices.price(trade.instrument(), trade.priceTicks()))
+                .putMicros("price", Prices.micros(trade.instrument(), trade.priceTicks()))
                 .put("amount", trade.quantityLots())
                 .put("contracts", trade.quantityLots())
                 .put("tick_direction", trade.tickDirection())
-                .put("mark_price", Json.micros(trade.markMicros()))
-                .put("index_price", Json.micros(trade.indexMicros()));
+                .putMicros("mark_price", trade.markMicros())
+                .putMicros("index_price", trade.indexMicros());
         if (trade.combo() != null) {
             json.put("combo_id", trade.combo().spec.symbol());
         }
@@ -40,25 +43,31 @@ public final class TradeShape {
 
     /** A trade as one of its parties sees it; the direction is its own. */
     public static ObjectNode userTrade(UserTrade mine) {
+        ObjectNode json = Json.object();
+        write(mine, new TreeFields(json));
+        return json;
+    }
+
+    /** Writes the fields of {@link #userTrade}. */
+    public static void write(UserTrade mine, Fields json) {
         OrderView order = mine.order();
-        ObjectNode json = common(mine.trade())
+        common(mine.trade(), json)
                 .put("direction", Codes.of(mine.side()))
                 .put("order_id", Long.toString(order.orderId))
                 .put("order_type", Codes.of(order.type))
                 .put("state", mine.remainingLots() == 0 ? "filled" : "open")
                 .put("liquidity", mine.aggressor() ? "T" : "M")
-                .put("fee", Json.micros(mine.feeMicros()))
+                .putMicros("fee", mine.feeMicros())
                 .put("fee_currency", order.instrument.product.spec.currency().name())
                 .put("post_only", order.postOnly)
                 .put("reduce_only", false)
                 .put("risk_reducing", false)
                 .put("user_id", order.accountId)
                 .put("event_sequence", mine.trade().eventSequence())
-                .putNull("matching_id");
+                .set("matching_id", null);
         if (!order.label.isEmpty()) {
             json.put("label", order.label);
         }
-        return json;
     }
 
     /** One candle as a channel tells it. */

@@ -73,6 +73,21 @@ class OverloadTest {
         }
     }
 
+    @Test
+    void theOrderBeyondAConnectionsLimitIsRejectedUnderItsId() {
+        try (GatewayVenue venue = new GatewayVenue();
+                TestClient trader = new TestClient(venue).signIn(GatewayVenue.KEY, GatewayVenue.SECRET)) {
+            venue.backUpTo(1);
+            for (int i = 0; i < GatewayLimits.defaults().maxUnanswered(); i++) {
+                send(trader, "order " + i, "private/buy", BUY);
+            }
+            send(trader, "one more", "private/buy", BUY);
+            assertThat(answer(trader, "one more").at("/error/message").asString())
+                    .isEqualTo(QUEUE_FULL);
+            venue.catchUp();
+        }
+    }
+
     private static void flood(TestClient client, int requests) {
         for (int i = 0; i < requests; i++) {
             send(client, "flood " + i, "public/test", "{}");

@@ -35,6 +35,7 @@ final class Feed {
     private final OrderUpdate update = new OrderUpdate();
     private final Trade trade = new Trade();
     private final BookDigest digest = new BookDigest();
+    private InstrumentView[] changed = {};
     private boolean touchesAll;
     private long firstOfCommand;
 
@@ -56,7 +57,10 @@ final class Feed {
         if (changes.orders().isEmpty() && changes.trades().isEmpty()) {
             return;
         }
-        for (InstrumentView instrument : changes.instruments()) {
+        // An iterator would be allocated for each command.
+        changed = changes.instruments().toArray(changed);
+        for (int book = 0; book < changes.instruments().size(); book++) {
+            InstrumentView instrument = changed[book];
             List<VisibleChange> ofBook = changes.ordersOf(instrument);
             for (int i = 0; i < ofBook.size(); i++) {
                 VisibleChange change = ofBook.get(i);

@@ -51,6 +51,7 @@ final class OrderPeer extends Peer {
     private long firstOfBatch;
     private int unanswered;
     private boolean isStamped;
+    private boolean isKeyChecked;
 
     OrderPeer(Host host, Wire wire, Caller caller, Greeting.Terms terms) {
         super(host, wire, caller, terms.heartbeatNs(), SILENT_INTERVALS * terms.heartbeatNs());
@@ -205,7 +206,7 @@ final class OrderPeer extends Peer {
         }
         lastReceived = request;
         try {
-            host.dispatcher.admit(caller.session, method);
+            admit(method);
         } catch (RpcException e) {
             reject(request, e.code(), e.toJson().path("data").path("reason").asString(e.symbol()));
             slowDown();
@@ -219,6 +220,16 @@ final class OrderPeer extends Peer {
             reject(request, ErrorCode.FORBIDDEN.code(), "session 0 only reads reports");
         } else {
             add(request, in, frame);
+        }
+    }
+
+    /** All requests need the same scope, and keys change only between the loop's rounds. */
+    private void admit(String method) {
+        if (isKeyChecked) {
+            host.dispatcher.admitNext(caller.session, method);
+        } else {
+            host.dispatcher.admit(caller.session, method);
+            isKeyChecked = true;
         }
     }
 
@@ -242,6 +253,7 @@ final class OrderPeer extends Peer {
     @Override
     void endFrames() {
         isStamped = false;
+        isKeyChecked = false;
         sendBatch();
     }
 
