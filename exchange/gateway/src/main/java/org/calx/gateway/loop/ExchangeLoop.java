@@ -129,9 +129,14 @@ public final class ExchangeLoop implements AutoCloseable {
         return running && System.nanoTime() - roundNs < HANGS_AFTER_NS;
     }
 
+    /** Whether the gateway has sent so few commands that their code may not be compiled yet. Any thread may ask. */
+    public boolean isCold() {
+        return client.nextSequence() < COLD_COMMANDS;
+    }
+
     /** Code that is not compiled yet needs the CPU time of the services in this process, which can catch up later. */
     private boolean isColdAndBehind() {
-        return client.unanswered() > BEHIND_COMMANDS && client.nextSequence() < COLD_COMMANDS;
+        return client.unanswered() > BEHIND_COMMANDS && isCold();
     }
 
     private void run() {

@@ -233,6 +233,11 @@ public final class Dispatcher {
                         failure == null ? envelope.result(node, call.afterAnswer()) : envelope.error(counted(failure)));
     }
 
+    /** Whether a busy connection should wait for a gateway that is still compiling, instead of running into rejections. */
+    public boolean shouldWait(boolean isConnectionFull) {
+        return overload.shouldWait(isConnectionFull);
+    }
+
     /** Counts a request that its connection has rejected unread. */
     public void countRejected(Session session) {
         rates.countRefused(session.limitKey());

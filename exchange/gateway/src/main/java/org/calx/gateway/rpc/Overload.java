@@ -17,6 +17,11 @@ record Overload(ExchangeClient client, ExchangeLoop loop) {
         return Math.max(commandsPercent(), loopPercent()) >= ORDERS_PERCENT;
     }
 
+    /** See {@link Dispatcher#shouldWait}. In an overload nobody waits, so that cancels are read at once. */
+    boolean shouldWait(boolean isConnectionFull) {
+        return (isConnectionFull || commandsPercent() >= ORDERS_PERCENT / 2) && !isOverloaded() && loop.isCold();
+    }
+
     /** @throws RpcException if the request must give way; it then has no effect */
     void admit(Method method) {
         if (method.weight() == Method.Weight.CANCEL || method.handler() instanceof ForwardedMethod) {

@@ -22,6 +22,12 @@ import org.calx.model.SessionEnd;
 public final class Connection implements Subscriber {
     private static final System.Logger LOG = System.getLogger(Connection.class.getName());
 
+    /** In a connection's whole life. A backlog that lasts longer is an overload, and its orders are rejected. */
+    private static final int MAX_COLD_WAIT_MS = 2_000;
+
+    private static final int COLD_STEP_MS = 10;
+    private static final int BUSY_REQUESTS = 8;
+
     private final Dispatcher dispatcher;
     private final GatewayLimits limits;
     private final ConnectionCount count;
@@ -35,6 +41,7 @@ public final class Connection implements Subscriber {
 
     private ConnectionCount.Place place;
     private Session session;
+    private int coldWaitMs;
     private volatile Outbound outbound;
     private volatile String endReason;
 
@@ -114,6 +121,20 @@ public final class Connection implements Subscriber {
         });
         closeIfFlooding();
         dispatcher.pause(session);
+        awaitColdGateway();
+    }
+
+    private void awaitColdGateway() {
+        try {
+            while (coldWaitMs < MAX_COLD_WAIT_MS
+                    && unanswered.get() >= BUSY_REQUESTS
+                    && dispatcher.shouldWait(unanswered.get() >= limits.maxUnanswered())) {
+                coldWaitMs += COLD_STEP_MS;
+                Thread.sleep(COLD_STEP_MS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private void closeIfFlooding() {

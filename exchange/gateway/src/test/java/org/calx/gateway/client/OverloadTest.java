@@ -81,6 +81,7 @@ class OverloadTest {
             for (int i = 0; i < GatewayLimits.defaults().maxUnanswered(); i++) {
                 send(trader, "order " + i, "private/buy", BUY);
             }
+            // It is read once the wait for a cold gateway is over.
             send(trader, "one more", "private/buy", BUY);
             assertThat(answer(trader, "one more").at("/error/message").asString())
                     .isEqualTo(QUEUE_FULL);
