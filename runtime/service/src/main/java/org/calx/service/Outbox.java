@@ -66,6 +66,10 @@ final class Outbox {
                 result.epoch());
     }
 
+    boolean isWaiting() {
+        return inFlight > 0;
+    }
+
     /** One batch is in flight at a time. */
     boolean mayHaveDue() {
         return mayHaveUnsent && inFlight == 0;

@@ -154,6 +154,9 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
             tasks.remove().run();
             work++;
         }
+        if (work == 0 && mayWork && stream != null) {
+            stream.onIdle();
+        }
         return work;
     }
 

@@ -192,6 +192,12 @@ final class StoredStream implements AutoCloseable {
         });
     }
 
+    void onIdle() {
+        if (!outbox.isWaiting()) {
+            store.onIdle();
+        }
+    }
+
     Store store() {
         return store;
     }

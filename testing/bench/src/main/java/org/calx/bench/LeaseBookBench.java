@@ -29,7 +29,7 @@ final class LeaseBookBench {
     private static final String LOAD =
             "48 windows and 100 simulated clusters in 100 regions; bids and offers for one node cross in turn, and each is replaced;"
                     + " elapsed time of one thread from the call to the stored and published trade, with the exchange's hold and SQLite on disk, without HTTP, a gateway or the upkeep;"
-                    + " settled adds the release of the bid's surplus";
+                    + " settled adds the release of the bid's surplus and the store's checkpoints";
 
     private final GridLoad rig;
     private final SplittableRandom random = new SplittableRandom(1);

@@ -31,7 +31,7 @@ public final class Store implements AutoCloseable {
     /** SQLite's default, and the length of the write-ahead log during bulk writes; in pages of 4 KiB. */
     private static final int CHECKPOINT_PAGES = 1_000;
 
-    private static final int SHORT_CHECKPOINT_PAGES = 100;
+    private static final int IDLE_CHECKPOINT_COMMITS = 32;
     private static final int BULK_CHECKPOINT_PAGES = 50_000;
     private static final int BULK_ROWS = 2_000;
     private static final int OPEN_READWRITE = 0x2;
@@ -48,7 +48,8 @@ public final class Store implements AutoCloseable {
     private final Optional<Path> file;
     private final StoreKey storeKey;
     private boolean inTransaction;
-    private int usualCheckpointPages = CHECKPOINT_PAGES;
+    private boolean checkpointsWhenIdle;
+    private long commitsSinceCheckpoint;
     private int checkpointPages = CHECKPOINT_PAGES;
 
     private Store(Readers.Connector connector, String name, String begin, String beginReading, Optional<Path> file)
@@ -267,22 +268,37 @@ public final class Store implements AutoCloseable {
             transaction.end();
             inTransaction = false;
         }
+        commitsSinceCheckpoint++;
         transaction.runAfterCommit();
         return result;
     }
 
     /** Bulk writes change the same index pages in commit after commit, and a later checkpoint copies each only once. */
     private void adaptCheckpoints(Transaction transaction) {
-        int pages = transaction.batchedRows() >= BULK_ROWS ? BULK_CHECKPOINT_PAGES : usualCheckpointPages;
+        int pages = transaction.batchedRows() >= BULK_ROWS ? BULK_CHECKPOINT_PAGES : CHECKPOINT_PAGES;
         if (begin.equals(SQLITE_BEGIN) && pages != checkpointPages) {
             checkpointPages = pages;
             transaction.script("PRAGMA wal_autocheckpoint = " + pages);
         }
     }
 
-    /** Makes SQLite checkpoint more often. That writes more in all, but the commit that has to do it waits less. */
+    /** Makes SQLite checkpoint in {@link #onIdle}. That writes more in all, but a commit seldom has to do it. */
     public void keepCheckpointsShort() {
-        usualCheckpointPages = SHORT_CHECKPOINT_PAGES;
+        checkpointsWhenIdle = file.isPresent();
+    }
+
+    /** Says that nothing waits for the store at present. Call it outside any transaction. */
+    public void onIdle() {
+        if (checkpointsWhenIdle && commitsSinceCheckpoint >= IDLE_CHECKPOINT_COMMITS) {
+            commitsSinceCheckpoint = 0;
+            try {
+                new Transaction(statements, storeKey).number("PRAGMA wal_checkpoint(PASSIVE)");
+            } catch (StoreException e) {
+                // As after SQLite's own checkpoints, the log still has everything.
+                System.getLogger(Store.class.getName())
+                        .log(System.Logger.Level.WARNING, "cannot checkpoint " + name + ": " + e.getMessage());
+            }
+        }
     }
 
     /**
