@@ -13,17 +13,16 @@ import org.calx.testkit.venue.ClockedVenue;
 import org.calx.view.Detail;
 import org.calx.view.VenueMirror;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** An image of 16,000 accounts takes 250 commands. A round trip takes 10 ms of virtual time. */
+/** An image of 16,000 accounts takes 250 commands. The venue is quiet, busy or overloaded, on virtual time. */
 class JoiningTest {
     private static final int SENDER = 9;
     private static final int ACCOUNTS = 16_000;
-    private static final long ROUND_TRIP_NS = 10_000_000;
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void requestsMakeUpOnlyForTheCommandsThatOthersDoNotSend(boolean isBusy) {
+    @CsvSource({"false, 10000000", "true, 10000000", "true, 100000000"})
+    void requestsMakeUpOnlyForTheCommandsThatOthersDoNotSend(boolean isBusy, long roundTripNs) {
         ClockedVenue venue = new ClockedVenue(
                 Instant.parse("2027-01-15T12:00:00Z"),
                 LocalDate.of(2027, 1, 15),
@@ -40,8 +39,8 @@ class JoiningTest {
 
         for (int trip = 0; !mirror.isReady(); trip++) {
             assertThat(trip).as("round trips").isLessThan(100);
-            if (requests.isDue(trip * ROUND_TRIP_NS)) {
-                requests.send(trip * ROUND_TRIP_NS);
+            if (requests.isDue(trip * roundTripNs)) {
+                requests.send(trip * roundTripNs);
             }
             for (int other = 0; isBusy && trip >= 63 && other < 30; other++) {
                 venue.done(venue.operator.heartbeat());
@@ -54,8 +53,8 @@ class JoiningTest {
         assertThat(mirror.accounts().all()).hasSize(ACCOUNTS);
         if (isBusy) {
             assertThat(client.nextSequence())
-                    .as("no request after the first 64")
-                    .isEqualTo(65);
+                    .as("the first 64, then none, or one in each of the 6 slow round trips left")
+                    .isEqualTo(roundTripNs > 10_000_000 ? 65 + 6 : 65);
         }
     }
 }

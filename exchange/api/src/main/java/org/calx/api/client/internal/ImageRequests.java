@@ -28,6 +28,7 @@ public final class ImageRequests {
     private final ExchangeClient client;
     private long requests;
     private long sentNs;
+    private long sentCount;
     private long sentSequence;
     private long dueSequence;
 
@@ -48,10 +49,13 @@ public final class ImageRequests {
     /** Sends the requests that the pace needs, and at least one. @return the outcome of the last, to await before the next call */
     public CompletableFuture<CommandOutcome> send(long nowNs) {
         long lag = requests < UNPACED_REQUESTS ? 0 : lagEvents(nowNs);
-        dueSequence = client.lastEventSequence() + lag;
-        sentNs = nowNs;
+        // An overloaded venue lags too, but its round trips are full of others' commands.
+        long ofOthers = Math.max(0, (client.lastEventSequence() - sentSequence) / EVENTS_PER_REQUEST - sentCount);
+        sentCount = Math.max(1, Math.min(lag / EVENTS_PER_REQUEST, MAX_REQUESTS_AT_ONCE - ofOthers));
         sentSequence = client.lastEventSequence();
-        for (long left = lag / EVENTS_PER_REQUEST; left > 1; left--) {
+        sentNs = nowNs;
+        dueSequence = sentSequence + lag;
+        for (long left = sentCount; left > 1; left--) {
             client.requestImage();
         }
         requests++;
