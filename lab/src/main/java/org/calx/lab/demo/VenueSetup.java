@@ -13,6 +13,7 @@ import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.SigningKey;
 import org.calx.index.IndexFixing;
+import org.calx.lab.internal.PastFixings;
 import org.calx.model.ApiKey;
 import org.calx.model.Currency;
 import org.calx.model.Fixing;
@@ -41,9 +42,6 @@ final class VenueSetup {
     private static final RejectReason[] SERVICE_KEY_MISSING = {
         RejectReason.ALREADY_DEFINED, RejectReason.CAPACITY_REACHED, RejectReason.SECOND_OPERATOR_NEEDED
     };
-
-    /** For the charts and the forecasts' intervals. The exchange takes no fixing that is more than 100 days old. */
-    private static final int HISTORY_DAYS = 98;
 
     private final ExchangeClient operator;
     private final VenueMirror venue;
@@ -339,9 +337,10 @@ final class VenueSetup {
     /** @param isDefined whether it is a venue with a page, whose charts and forecasts need more than the first month */
     private void publishHistory(StepRunner.Batch batch, boolean isDefined) {
         for (DemoProduct product : products) {
-            boolean isCharted = isDefined && !product.isDerived();
-            LocalDate first = isCharted ? startDate.minusDays(HISTORY_DAYS) : startDate.withDayOfMonth(1);
-            for (IndexFixing past : product.index().history(first, startDate)) {
+            List<IndexFixing> history = isDefined && !product.spec().isPerpetual()
+                    ? PastFixings.before(startDate, product.index())
+                    : product.index().history(startDate.withDayOfMonth(1), startDate);
+            for (IndexFixing past : history) {
                 if (product.isFixedOn(past.date())) {
                     batch.add(
                             product.spec().code() + " of " + past.date(),

@@ -136,8 +136,8 @@ final class DemoConf {
                   days.enabled = %b
 
                   gateway {
-                    notice = "Demo market with play money. Nothing here can be paid out."
-                    notice-zh = "演示市场，使用虚拟资金，不能提现。"
+                    notice = "Demo market with play money. Nothing here can be paid out. Fixings older than the price data are simulated."
+                    notice-zh = "演示市场，使用虚拟资金，不能提现。早于价格数据的定盘价为模拟值。"
                     attributions = %s
                     history = %s
                 %s  }
