@@ -1,5 +1,11 @@
 import { useEffect, useState, type FormEvent } from 'react';
-import buttons from '../screens/shared/button.module.css';
+import { useStore } from 'zustand';
+import { Button } from '../kit/Button';
+import { Field } from '../kit/Field';
+import { Page, Stack } from '../kit/Page';
+import { TopBar } from '../maker/TopBar';
+import { Empty } from '../screens/shared/Empty';
+import { settings } from '../services/settings/settings';
 import { pathOf, usePolled, type Desk, type Detail, type Order } from './api';
 import css from './broker.module.css';
 import { BookPanel, CreditPanel, PositionsPanel, RoutesPanel } from './DeskPanels';
@@ -20,26 +26,12 @@ function initialKey(): string {
 }
 
 export function BrokerPage() {
-  const [language, setLanguage] = useState<'en' | 'zh'>(navigator.language.startsWith('zh') ? 'zh' : 'en');
   const [apiKey, setApiKey] = useState(initialKey);
-  const texts = TEXTS[language];
-  useEffect(() => {
-    document.documentElement.lang = language;
-    sessionStorage.setItem(STORED, apiKey);
-  }, [language, apiKey]);
+  const texts = TEXTS[useStore(settings, ({ language }) => language)];
+  useEffect(() => sessionStorage.setItem(STORED, apiKey), [apiKey]);
   return (
     <div className={css.page}>
-      <header className={css.top}>
-        <h1>Calx · {texts.title}</h1>
-        <button className={buttons.plain} onClick={() => setLanguage(language === 'en' ? 'zh' : 'en')}>
-          {texts.otherLanguage}
-        </button>
-        {apiKey && (
-          <button className={buttons.plain} onClick={() => setApiKey('')}>
-            {texts.signOut}
-          </button>
-        )}
-      </header>
+      <TopBar title={texts.title}>{apiKey && <Button onClick={() => setApiKey('')}>{texts.signOut}</Button>}</TopBar>
       {apiKey ? <DeskView apiKey={apiKey} texts={texts} /> : <SignIn texts={texts} onKey={setApiKey} />}
     </div>
   );
@@ -53,17 +45,24 @@ function SignIn({ texts, onKey }: { texts: Texts; onKey: (key: string) => void }
     onKey(`${name}:${secret}`);
   };
   return (
-    <form className={css.form} onSubmit={submit}>
-      <label>
-        {texts.name}
-        <input required autoComplete="username" value={name} onChange={(event) => setName(event.target.value)} />
-      </label>
-      <label>
-        {texts.secret}
-        <input required type="password" value={secret} onChange={(event) => setSecret(event.target.value)} />
-      </label>
-      <button className={buttons.primary}>{texts.signIn}</button>
-    </form>
+    <Page narrow title={texts.signIn} lead={texts.signInLead}>
+      <form onSubmit={submit}>
+        <Stack>
+          <Field name="name" label={texts.name} autoComplete="username" value={name} onChange={setName} />
+          <Field
+            name="secret"
+            label={texts.secret}
+            type="password"
+            autoComplete="current-password"
+            value={secret}
+            onChange={setSecret}
+          />
+          <Button primary type="submit">
+            {texts.signIn}
+          </Button>
+        </Stack>
+      </form>
+    </Page>
   );
 }
 
@@ -81,6 +80,7 @@ function DeskView({ apiKey, texts }: { apiKey: string; texts: Texts }) {
           {error}
         </p>
       )}
+      {desk && !book && <Empty>{texts.noInstruments}</Empty>}
       {desk && book && (
         <main className={css.desk}>
           <div>

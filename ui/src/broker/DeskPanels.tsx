@@ -14,6 +14,7 @@ export function BookPanel({ texts, book }: { texts: Texts; book: Book }) {
     <Panel title={texts.book} className={css.grows}>
       <Table
         label={texts.book}
+        empty={texts.noQuotes}
         rows={[...asks.reverse(), ...bids]}
         rowKey={(level) => `${level.side} ${level.venue} ${level.price}`}
         columns={[
@@ -92,6 +93,7 @@ export function PositionsPanel({ texts, desk }: { texts: Texts; desk: Desk }) {
     <Panel title={texts.positions}>
       <Table
         label={texts.positions}
+        empty={texts.noPositions}
         rows={positions}
         rowKey={(row) => `${row.client} ${row.instrument}`}
         columns={columns}

@@ -40,6 +40,7 @@ export function OrdersPanel({ apiKey, texts, orders, shown, onChoose }: OrdersPr
     <Panel title={texts.orders} className={css.grows}>
       <Table
         label={texts.orders}
+        empty={texts.noOrders}
         rows={orders}
         rowKey={(order) => String(order.order_id)}
         columns={[

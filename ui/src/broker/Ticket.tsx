@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { useState, type MouseEvent } from 'react';
 import buttons from '../screens/shared/button.module.css';
 import { Panel } from '../screens/shared/Panel';
 import { call, messageOf, usePolled, type Desk, type Order, type Strategy } from './api';
@@ -8,6 +8,9 @@ import { word, type Texts } from './texts';
 const STRATEGIES_EVERY_MS = 60_000;
 
 const newOrderId = () => `web-${Date.now().toString(36)}`;
+
+/** The second half of a double click would send a second order. */
+const once = (act: () => void) => (event: MouseEvent) => event.detail < 2 && act();
 
 interface TicketProps {
   apiKey: string;
@@ -97,12 +100,12 @@ export function Ticket({ apiKey, texts, desk, instrument, onInstrument, onSent }
       </div>
       <div className={css.form}>
         {(['buy', 'sell'] as const).map((side) => (
-          <button key={side} className={buttons.primary} data-fill={side} onClick={() => send(side)}>
+          <button key={side} className={buttons.primary} data-fill={side} onClick={once(() => send(side))}>
             {word(texts, side)}
           </button>
         ))}
         {desk.american_options.includes(instrument) && (
-          <button className={buttons.plain} onClick={exercise}>
+          <button className={buttons.plain} onClick={once(exercise)}>
             {texts.exercise}
           </button>
         )}

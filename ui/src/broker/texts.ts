@@ -1,6 +1,10 @@
 const en = {
   title: 'Broker',
-  otherLanguage: '中文',
+  signInLead: 'Use the name and secret that your broker gave you.',
+  noInstruments: 'No venue lists an instrument yet. Wait a moment, or ask your broker.',
+  noQuotes: 'No venue quotes this instrument. Send a limit order, or choose another.',
+  noOrders: 'You have no orders. Send one under “New order”.',
+  noPositions: 'You have no positions. They appear when an order fills.',
   name: 'Name',
   secret: 'Secret',
   signIn: 'Sign in',
@@ -61,7 +65,11 @@ export type Texts = typeof en;
 
 const zh: Texts = {
   title: '经纪商',
-  otherLanguage: 'English',
+  signInLead: '请使用经纪商提供的名称和密钥。',
+  noInstruments: '尚无场所挂牌合约。请稍候，或联系经纪商。',
+  noQuotes: '该合约暂无报价。可发送限价单，或选择其他合约。',
+  noOrders: '暂无订单。请在“下单”中发送。',
+  noPositions: '暂无持仓。订单成交后会显示在这里。',
   name: '名称',
   secret: '密钥',
   signIn: '登录',

@@ -64,14 +64,16 @@ export function createFormat(language: Language) {
     share: (fraction: number) => numbers('s', { style: 'percent', maximumFractionDigits: 0 }).format(fraction),
     money: (value: number | null) => decimal(value, 2),
     signedMoney: (value: number | null) => decimal(value, 2, 'exceptZero'),
-    /** A length of time in its largest unit: 10 sec, 1 min, 1 hr. */
+    /** A length of time in its largest unit: 10 sec, 1 min, 1 hr, and days from two on. */
     length: (millis: number) => {
       const [unit, size] =
         millis < 60_000
           ? (['second', 1_000] as const)
           : millis < 3_600_000
             ? (['minute', 60_000] as const)
-            : (['hour', 3_600_000] as const);
+            : millis < 2 * 86_400_000
+              ? (['hour', 3_600_000] as const)
+              : (['day', 86_400_000] as const);
       return numbers(unit, { style: 'unit', unit, maximumFractionDigits: 1 }).format(millis / size);
     },
     clock: (millis: number | null) => (millis === null ? NONE : clock.format(millis)),

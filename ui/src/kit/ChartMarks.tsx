@@ -78,11 +78,15 @@ function Bars({ series, below, scales: { left, top, barPx } }: { series: Series;
 function Line({ series, dash, scales, pointed }: { series: Series; dash?: string; scales: Scales; pointed?: number }) {
   const { points, kind } = series;
   const { left, top, box } = scales;
-  const path = points
+  const joined = points
     .map(({ x, y }, at) =>
       at > 0 && kind === 'step' ? `H${left(x)}V${top(y)}` : `${at ? 'L' : 'M'}${left(x)} ${top(y)}`,
     )
     .join('');
+  // A lone dot would look like an empty chart, so a single value is drawn as a level.
+  const isLevel = scales.xs.length === 1;
+  const path = isLevel ? `M${box.left} ${top(points[0]!.y)}H${box.right}` : joined;
+  const startPx = isLevel ? box.left : left(points[0]!.x);
   const banded = points.filter(({ low }) => low !== undefined);
   const band = [
     ...banded.map(({ x, y, high = y }) => `${left(x)},${top(high)}`),
@@ -91,7 +95,7 @@ function Line({ series, dash, scales, pointed }: { series: Series; dash?: string
   return (
     <>
       {band.length > 0 && <polygon className={css.band} points={band.join(' ')} />}
-      {kind === 'area' && <path className={css.area} d={`${path}V${box.bottom}H${left(points[0]!.x)}Z`} />}
+      {kind === 'area' && <path className={css.area} d={`${path}V${box.bottom}H${startPx}Z`} />}
       <path className={css.line} d={path} strokeDasharray={dash} />
       {points
         .filter(({ x }) => x === pointed || points.length <= MAX_DOTS)

@@ -2,7 +2,7 @@ import { useState, type FormEvent, type ReactNode } from 'react';
 import { Button } from './Button';
 import { Field, type FieldProps } from './Field';
 import css from './form.module.css';
-import { readField } from './readField';
+import { readField, type NumberKind } from './readField';
 import { useKitTexts } from './texts';
 import { useAction } from './useAction';
 
@@ -42,12 +42,13 @@ export function Form<Name extends string>(props: FormProps<Name>) {
   const [isDone, setDone] = useState(false);
 
   const valuesOf = (form: HTMLFormElement) => {
+    const advice: Partial<Record<NumberKind, string>> = { whole: texts.notWhole, transfer: texts.notTransfer };
     const typed = new FormData(form);
     const entries = fields.map(({ name, label, number }) => {
       const text = (typed.get(name) as string | null) ?? '';
       if (!number) return [name, text];
       const value = text.trim() === '' ? '' : readField(number, text);
-      if (value === null) throw new Error(`${label}: ${number === 'whole' ? texts.notWhole : texts.notNumber}`);
+      if (value === null) throw new Error(`${label}: ${advice[number] ?? texts.notNumber}`);
       return [name, String(value)];
     });
     return Object.fromEntries(entries) as Record<Name, string>;

@@ -1,5 +1,5 @@
 import { nice, ticks, tickStep } from 'd3-array';
-import { utcDay, utcMonth, utcTicks } from 'd3-time';
+import { utcDay, utcMinute, utcMonth, utcTicks } from 'd3-time';
 
 /** How much room a constant gets above and below itself. */
 const FLAT_MARGIN = 0.05;
@@ -26,11 +26,11 @@ export function numberAxis(values: number[], count: number, widen = true): Axis 
 
 export type TimeUnit = 'time' | 'day' | 'month';
 
-/** Ticks on whole hours, days or months of UTC, never finer than the data's unit, and the unit that they are in. */
+/** Ticks on whole minutes, hours, days or months of UTC, never finer than the data's unit, and the unit that they are in. */
 export function timeTicks(minMs: number, maxMs: number, count: number, unit: TimeUnit) {
   const isOn = (interval: typeof utcDay) => (date: Date) => +interval.floor(date) === +date;
   const all = minMs === maxMs ? [new Date(minMs)] : utcTicks(new Date(minMs), new Date(maxMs), count);
-  let dates = unit === 'time' ? all : all.filter(isOn(utcDay));
+  let dates = unit === 'time' && minMs === maxMs ? all : all.filter(isOn(unit === 'time' ? utcMinute : utcDay));
   if (unit === 'month') {
     const months = utcMonth.range(new Date(minMs), new Date(maxMs + 1));
     dates = months.filter((_, at) => at % Math.ceil(months.length / count) === 0);

@@ -6,6 +6,11 @@ const READERS = {
   decimal: readDecimal,
   /** A sum of money, in which `5,000` is five thousand. */
   amount: (text: string) => readWhole(text) ?? readDecimal(text),
+  /** Money that enters or leaves the venue. `5,000` could be five or five thousand, and is not guessed. */
+  transfer: (text: string) => {
+    const [whole, decimal] = [readWhole(text), readDecimal(text)];
+    return whole !== null && decimal !== null && whole !== decimal ? null : (whole ?? decimal);
+  },
   signed: (text: string) => {
     const [, sign, digits = ''] = /^\s*([-−+]?)(.*)$/.exec(text) ?? [];
     const size = readDecimal(digits);

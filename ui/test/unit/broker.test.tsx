@@ -2,6 +2,7 @@ import { fireEvent, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { Desk, Detail, Order } from '../../src/broker/api';
 import { BrokerPage } from '../../src/broker/BrokerPage';
+import { settings } from '../../src/services/settings/settings';
 
 const KEY = 'operator:a-long-enough-secret';
 const order: Order = {
@@ -74,6 +75,7 @@ beforeEach(() => {
   sent = [];
   shownDesk = desk;
   sessionStorage.clear();
+  settings.setState({ language: 'en' });
   vi.stubGlobal('fetch', (path: string, request: RequestInit) => {
     const [status, body] = answer(path, request);
     return Promise.resolve(new Response(JSON.stringify(body), { status }));
@@ -104,7 +106,7 @@ it('shows a locked route, a break, a frozen client and a rejection, also in Chin
   table('Routes').getByText('locked stale book');
   table('Credit').getByText('frozen');
   screen.getByText(/gamma: position H100 is 1/);
-  fireEvent.click(screen.getByRole('button', { name: '中文' }));
+  fireEvent.click(screen.getByRole('radio', { name: '中文' }));
   expect(screen.getByRole('heading', { level: 1 }).textContent).toBe('Calx · 经纪商');
 });
 

@@ -42,7 +42,7 @@ it('Home links what is due, and does not call the lists of a silent service empt
     unavailable: ['finance'],
   };
   show(HomeView, { get_summary: summary });
-  expect((await screen.findByText('Lease ends 7')).getAttribute('href')).toBe('#compute/leases/7');
+  expect((await screen.findByText('End of lease 7')).getAttribute('href')).toBe('#compute/leases/7');
   expect(screen.getByText('Free').parentElement!.textContent).toContain('700.00');
   expect(screen.queryByText(/^Finance: no answer/)).not.toBeNull();
   expect(screen.queryByText(/You have no loans/)).toBeNull();

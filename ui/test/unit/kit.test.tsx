@@ -10,6 +10,8 @@ import { RpcError } from '../../src/services/rpc/RpcError';
 const dates = (ticks: number[]) => ticks.map((ms) => new Date(ms).toISOString().slice(0, 10));
 
 describe('an axis', () => {
+  it('names each minute once', () => expect(timeTicks(0, 120_000, 8, 'time').ticks).toEqual([0, 60_000, 120_000]));
+
   it('has round ticks around its values, with no more decimals than they need', () => {
     expect(numberAxis([2.196, 2.58], 4)).toEqual({
       min: 2.1,
@@ -48,6 +50,15 @@ it('a field reads a number by its kind', () => {
     null,
   ]);
 });
+
+it.each([
+  ['5,000', null],
+  ['5.000', null],
+  ['5000', 5000],
+  ['5,000.00', 5000],
+  ['1,250,000', 1_250_000],
+  ['2500,50', 2500.5],
+])('a transfer of %s is read as %s', (text, amount) => expect(readField('transfer', text)).toBe(amount));
 
 describe('a form', () => {
   const show = (onSubmit: (values: { gpus: string }) => Promise<unknown>) => {

@@ -34,7 +34,7 @@ export function AccountPanel({ accountId, name, depositReference }: AccountPanel
       {!signs && <Note>{texts.needsKey}</Note>}
       <Form
         fields={[
-          { name: 'amount', label: texts.amount, number: 'decimal' },
+          { name: 'amount', label: texts.amount, number: 'transfer' },
           {
             name: 'currency',
             label: texts.currency,
@@ -49,7 +49,12 @@ export function AccountPanel({ accountId, name, depositReference }: AccountPanel
       />
       <Form
         fields={[
-          { name: 'status', label: texts.status, options: { 0: texts.active, 1: texts.restricted, 2: texts.frozen } },
+          {
+            name: 'status',
+            label: texts.status,
+            defaultValue: '',
+            options: { '': '–', 0: texts.active, 1: texts.restricted, 2: texts.frozen },
+          },
         ]}
         submit={texts.setStatus}
         disabled={!signs}

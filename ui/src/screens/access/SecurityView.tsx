@@ -4,6 +4,7 @@ import { useRoute } from '../../sections/useRoute';
 import { useExchange } from '../../services/context';
 import { BankAccounts, type BankAccount } from './BankAccounts';
 import { KeysPanel } from './KeysPanel';
+import { OwnWithdrawals } from './OwnWithdrawals';
 import { useTexts } from './texts';
 
 interface Session {
@@ -35,6 +36,7 @@ export function SecurityView() {
 function OwnBankAccounts() {
   const texts = useTexts();
   const { api } = useExchange();
+  const banks = usePolled<BankAccount[]>('private/identity.get_bank_accounts');
   const add = (
     <Ask
       small
@@ -48,11 +50,14 @@ function OwnBankAccounts() {
     />
   );
   return (
-    <BankAccounts
-      answer={usePolled<BankAccount[]>('private/identity.get_bank_accounts')}
-      add={add}
-      onRemove={(address) => api.call('private/identity.remove_bank_account', { address })}
-    />
+    <>
+      <BankAccounts
+        answer={banks}
+        add={add}
+        onRemove={(address) => api.call('private/identity.remove_bank_account', { address })}
+      />
+      <OwnWithdrawals banks={banks.value ?? []} />
+    </>
   );
 }
 

@@ -16,7 +16,7 @@ export function JoinGuide({ clusters, currency }: { clusters: Cluster[]; currenc
   };
   const hasJoined = clusters.some(({ name }) => name === joining?.name);
   return (
-    <Panel title={t.join.title} actions={<a href="/docs/compute/provider">{t.join.manual}</a>}>
+    <Panel title={t.join.title} actions={<a href="/docs/compute/provider.html">{t.join.manual}</a>}>
       <Body>
         <ol className={css.steps}>
           <li>

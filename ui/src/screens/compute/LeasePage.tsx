@@ -26,6 +26,11 @@ export function LeasePage({ leaseId, info: { currency, now_s } }: { leaseId: num
   }
   const { start_s, end_s } = lease;
   const leftS = isLive(lease) ? Math.max(0, end_s - Math.max(now_s, start_s)) : 0;
+  // Time is billed only after the dispute window, which lasts hours.
+  const isUnbilled = lease.state === 'running' || lease.state === 'ended';
+  const usedH = Math.max(0, Math.min(now_s, end_s) - start_s) / HOUR_S;
+  const cost = isUnbilled ? Math.max(lease.billed, usedH * lease.gpus * lease.price) : lease.billed;
+  const costNote = isUnbilled ? l.estimated(format.money(lease.billed)) : l.costNote;
   const title = (
     <>
       {t.lease} {leaseId}: {lease.gpus} × {lease.model} <StateBadge state={lease.state} />
@@ -37,7 +42,7 @@ export function LeasePage({ leaseId, info: { currency, now_s } }: { leaseId: num
     <Page title={title} lead={`${provider(lease)}, ${lease.region}`} back={back} actions={actions}>
       <Stats
         items={[
-          { label: l.costSoFar, value: <Money value={lease.billed} currency={currency} />, note: l.costNote },
+          { label: l.costSoFar, value: <Money value={cost} currency={currency} />, note: costNote },
           { label: t.held, value: <Money value={lease.held} currency={currency} />, note: t.heldNote },
           { label: t.eachHour, value: price(lease.price), note: t.tiers[lease.tier] },
           {
@@ -91,12 +96,13 @@ function Actions({ lease, nowS, currency }: { lease: Lease; nowS: number; curren
   const seconds = (typed: string) => Date.parse(`${typed}Z`) / 1000;
   return (
     <>
-      {lease.billed > 0 && lease.state !== 'settled' && !lease.disputed && (
+      {(lease.state === 'running' || lease.state === 'ended') && Math.min(nowS, lease.end_s) > lease.start_s && !lease.disputed && (
         <Ask
           label={l.dispute}
           description={l.aboutDispute}
           fields={[
-            moment('from', lease.start_s),
+            // Older time may be paid, and can then no longer be disputed here.
+            moment('from', Math.max(lease.start_s, Math.min(nowS, lease.end_s) - HOUR_S)),
             moment('to', Math.min(nowS, lease.end_s)),
             { name: 'reason', label: l.reason, wide: true },
           ]}
@@ -158,7 +164,7 @@ function Connect({ leaseId }: { leaseId: number }) {
     [l.jobFile, `calx compute run job.yaml --lease ${leaseId}`],
   ] as const;
   return (
-    <Panel title={l.connect} actions={<a href="/docs/compute/rent">{l.setUp}</a>}>
+    <Panel title={l.connect} actions={<a href="/docs/compute/rent.html">{l.setUp}</a>}>
       <Body>
         {ways.map(([text, command]) => (
           <div key={text} className={css.way}>

@@ -8,7 +8,7 @@ const EVENTS_SHOWN = 6;
 /** The price list. */
 export function OffersPanel({ offers, currency }: { offers: Answer<Offer[]>; currency: string }) {
   const { t, prices, whole, provider } = useGrid();
-  const price = prices(offers.value?.flatMap((row) => [row.price, row.spot_price, row.guaranteed_price]) ?? []);
+  const price = prices(offers.value?.flatMap((row) => [row.price, row.spot_price, row.guaranteed_price, row.green_price]) ?? []);
   return (
     <List<Offer>
       title={t.offers}

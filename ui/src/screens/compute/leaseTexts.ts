@@ -1,5 +1,6 @@
 const en = {
   costSoFar: 'Cost so far',
+  estimated: (billed: string) => `Estimated; ${billed} is billed`,
   costNote: 'Metered time that has been billed',
   timeLeft: 'Time left',
   details: 'Details',
@@ -44,6 +45,7 @@ const en = {
 
 const zh: typeof en = {
   costSoFar: '已产生费用',
+  estimated: (billed) => `估算值，已计费 ${billed}`,
   costNote: '已计费的计量时间',
   timeLeft: '剩余时间',
   details: '详情',

@@ -1,6 +1,7 @@
 import { useStore } from 'zustand';
 import { SECTIONS } from '../../sections/registry';
 import { SectionView } from '../../sections/SectionView';
+import { useRoute } from '../../sections/useRoute';
 import { useLinkState, useSettings } from '../../services/context';
 import { door } from '../../services/door/door';
 import { AlertMessages } from '../alerts/AlertMessages';
@@ -17,10 +18,14 @@ export function Desk() {
   const { language } = useSettings();
   const link = useLinkState();
   const open = useStore(door, (state) => state.open);
+  // A section's own links lead into its first page.
+  const [page] = useRoute();
+  const { pages = {}, skipLinks = SKIP_LINKS } = SECTIONS.get(open)!;
+  const isFirstPage = Object.keys(pages).indexOf(page) <= 0;
   return (
     <div className={css.desk} data-link={link} data-door={open}>
       <nav className={css.skip}>
-        {Object.entries(SECTIONS.get(open)?.skipLinks ?? SKIP_LINKS).map(([id, text]) => (
+        {Object.entries(isFirstPage ? skipLinks : SKIP_LINKS).map(([id, text]) => (
           <a key={id} href={`#${id}`}>
             {text[language]}
           </a>

@@ -21,7 +21,9 @@ export function ListDialog({ products, onClose }: ListDialogProps) {
   const { operator, overview, instruments } = useExchange();
   const { run, sending, fault } = useOrder();
   const dialog = useRef<HTMLDialogElement>(null);
-  const [form, setForm] = useState(() => products[0] && usualForm(products[0]));
+  // Only a product with months has usual terms to start from.
+  const first = products.find(({ months }) => months.length > 0) ?? products[0];
+  const [form, setForm] = useState(() => first && usualForm(first));
   useEffect(() => dialog.current?.showModal(), []);
   const read = form && readListing(form);
   const [wanted, wrong] = typeof read === 'string' ? [null, read] : [read, null];

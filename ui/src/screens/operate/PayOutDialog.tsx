@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState, type FormEvent } from 'react';
 import { useTranslation } from 'react-i18next';
-import { readDecimal } from '../../format/readNumber';
+import { readField } from '../../kit/readField';
+import { useKitTexts } from '../../kit/texts';
 import { CURRENCIES, type Fields } from '../../services/operate/command';
 import type { AccountRow } from '../../services/operate/overviewService';
 import button from '../shared/button.module.css';
@@ -16,10 +17,11 @@ interface PayOutDialogProps {
 /** Asks how much an account is paid out. Another operator has to sign the same. */
 export function PayOutDialog({ account, onAnswer }: PayOutDialogProps) {
   const { t } = useTranslation();
+  const { notTransfer } = useKitTexts();
   const dialog = useRef<HTMLDialogElement>(null);
   const [text, setText] = useState('');
   useEffect(() => dialog.current?.showModal(), []);
-  const read = readDecimal(text);
+  const read = readField('transfer', text);
   const amount = read !== null && read > 0 ? read : null;
   const submit = (event: FormEvent) => {
     event.preventDefault();
@@ -51,6 +53,7 @@ export function PayOutDialog({ account, onAnswer }: PayOutDialogProps) {
             onChange={(event) => setText(event.target.value)}
           />
         </label>
+        {text !== '' && read === null && <p className={css.error}>{notTransfer}</p>}
         <footer>
           <button type="button" className={button.plain} onClick={() => dialog.current?.close('')}>
             {t('ticket.confirm.back')}

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { Empty } from './Empty';
 import css from './table.module.css';
 
 export interface Column<Row> {
@@ -18,10 +19,13 @@ interface TableProps<Row> {
   columns: Column<Row>[];
   rows: Row[];
   rowKey: (row: Row, index: number) => string | number;
+  /** Replaces a table without rows. */
+  empty?: ReactNode;
 }
 
 /** A plain table of records. */
-export function Table<Row>({ label, columns, rows, rowKey }: TableProps<Row>) {
+export function Table<Row>({ label, columns, rows, rowKey, empty }: TableProps<Row>) {
+  if (empty && rows.length === 0) return <Empty>{empty}</Empty>;
   return (
     <div className={css.scroll} tabIndex={0} role="group" aria-label={label}>
       <table className={css.table}>

@@ -2,7 +2,6 @@ import { useState } from 'react';
 import {
   Ask,
   Badge,
-  Columns,
   Facts,
   List,
   Loaded,
@@ -59,10 +58,10 @@ export function ChainView() {
     <Page title={texts.bridge} lead={texts.unaudited}>
       <Loaded answer={usePolled<Info>('public/bridge.get_info')}>
         {(info) => (
-          <Columns>
+          <>
             <Status info={info} />
             {withdraws && <Withdrawal info={info} />}
-          </Columns>
+          </>
         )}
       </Loaded>
       <Transfers />
@@ -127,7 +126,7 @@ function Withdrawal({ info: { agent_id, currency, account_daily_limit } }: { inf
           {
             name: 'amount',
             label: `${texts.amount} (${currency})`,
-            number: 'decimal',
+            number: 'transfer',
             onChange: () => setId(requestId()),
           },
         ]}

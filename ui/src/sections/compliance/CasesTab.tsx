@@ -74,11 +74,11 @@ export function CasesTab({ decides }: { decides: boolean }) {
       </Loaded>
     </Panel>
   );
-  if (chosen === undefined) return list;
+  // The list keeps its place when the first case arrives, or an open dialog would close.
   return (
-    <Columns aside="start">
+    <Columns aside={chosen === undefined ? undefined : 'start'}>
       {list}
-      <CaseDetail key={chosen} caseId={chosen} decides={decides} />
+      {chosen !== undefined && <CaseDetail key={chosen} caseId={chosen} decides={decides} />}
     </Columns>
   );
 }

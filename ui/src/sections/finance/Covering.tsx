@@ -15,10 +15,28 @@ interface Receivable {
   written_off: number;
 }
 
+interface Delivery {
+  delivery_id: number;
+  instrument_name: string;
+  buyer: number;
+  seller: number;
+  gpus: number;
+}
+
+/** A choice among the deliveries in which the account is on this side, if it has any. */
+function useDeliveryField(side: 'buyer' | 'seller') {
+  const me = useMe();
+  const own = (usePolled<Delivery[]>('private/calx.get_deliveries').value ?? [])
+    .filter((delivery) => delivery[side] === me)
+    .map(({ delivery_id, gpus, instrument_name }) => [delivery_id, `${delivery_id}: ${gpus} × ${instrument_name}`] as const);
+  return own.length > 0 && { options: Object.fromEntries(own), wide: true };
+}
+
 export function Receivables() {
   const { t, api, money, ask, send } = useFinance();
   const me = useMe();
-  const sell = ask('sellPayments', { delivery: field.whole(), face: field.amount() }, async ({ delivery, face }) => {
+  const sold = useDeliveryField('seller');
+  const sell = sold && ask('sellPayments', { delivery: sold, face: field.amount() }, async ({ delivery, face }) => {
     const terms = { delivery_id: Number(delivery), face: Number(face) };
     const { price } = await api.call<{ price: number }>('private/finance.quote_receivable', terms);
     return { review: `${t.proceed} ${money(price)}`, proceed: () => send('offer_receivable', { terms, price }, terms.face) };
@@ -73,11 +91,12 @@ function RequestPolicy() {
     return { review, proceed: () => send('request_policy', { terms, premium }, premium) };
   };
   const { text, whole, amount, decimal, date } = field;
-  const supply = { delivery: whole(), gpuHours: whole(), penalty: decimal(0.5), cap: decimal(2), premium: amount() };
+  const bought = useDeliveryField('buyer');
+  const supply = { gpuHours: whole(), penalty: decimal(0.5), cap: decimal(2), premium: amount() };
   const put = { index: text(), gpus: whole(), strike: amount(), expiry: date, premium: amount() };
   return (
     <>
-      {ask('supply', supply, ({ delivery, gpuHours, penalty, cap, premium }) =>
+      {bought && ask('supply', { delivery: bought, ...supply }, ({ delivery, gpuHours, penalty, cap, premium }) =>
         request(
           { supply: { delivery_id: Number(delivery), gpu_hours: Number(gpuHours), penalty: Number(penalty), cap: Number(cap) } },
           Number(premium),

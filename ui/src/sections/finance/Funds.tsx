@@ -1,4 +1,5 @@
-import { Chart, Columns, Empty, Facts, Loaded, Money, Panel, SignInFirst, Stack, Tiles, usePolled } from '../../kit';
+import { Chart, Columns, Empty, Facts, Loaded, Money, Note, Panel, SignInFirst, Stack, Tiles, usePolled } from '../../kit';
+import { useFixings } from '../markets/lines';
 import { useRoute } from '../useRoute';
 import { Listing } from './parts';
 import { Holdings, UnitMarket } from './Units';
@@ -69,8 +70,8 @@ function FundPanels({ fund, currency }: { fund: Fund; currency: string }) {
   const first = history[0];
   return (
     <Columns aside="end">
-      <Panel title={`${symbol}: ${t.navHistory}`}>
-        {first ? (
+      <Panel title={`${symbol}: ${history.length > 1 ? t.navHistory : `${t.trackedIndex} ${fund.product}`}`}>
+        {history.length > 1 ? (
           <Chart
             label={t.navHistory}
             height={340}
@@ -81,7 +82,7 @@ function FundPanels({ fund, currency }: { fund: Fund; currency: string }) {
             ]}
           />
         ) : (
-          <Empty>{t.noNav}</Empty>
+          <TrackedIndex product={fund.product} />
         )}
       </Panel>
       <Stack>
@@ -106,5 +107,18 @@ function FundPanels({ fund, currency }: { fund: Fund; currency: string }) {
         />
       </Stack>
     </Columns>
+  );
+}
+
+/** Stands in for the NAV of a fund that is too new to have a line. */
+function TrackedIndex({ product }: { product: string }) {
+  const { t } = useFinance();
+  const points = useFixings(product);
+  if (points.length < 2) return <Empty>{t.noNav}</Empty>;
+  return (
+    <>
+      <Note>{t.newFund}</Note>
+      <Chart label={product} height={340} series={[{ name: product, points }]} />
+    </>
   );
 }

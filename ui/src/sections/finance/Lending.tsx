@@ -113,6 +113,8 @@ interface Movement {
 export function Movements() {
   const { t, money } = useFinance();
   const { language } = useSettings();
+  const me = useMe();
+  const party = (account?: number) => (account === undefined ? t.held : account === me ? t.you : `${t.id} ${account}`);
   return (
     <Listing
       title="latest"
@@ -122,7 +124,7 @@ export function Movements() {
       columns={{
         time: (row) => <Time s={row.time_s} />,
         purpose: (row) => `${PURPOSES[row.purpose]?.[language] ?? row.purpose} (${t.id} ${row.document_id})`,
-        parties: (row) => `${row.from_account} → ${row.to_account ?? t.held}`,
+        parties: (row) => `${party(row.from_account)} → ${party(row.to_account)}`,
         state: (row) => (
           <>
             <State of={row.state} /> {row.reason}

@@ -6,7 +6,7 @@ import type { Loan } from './loan';
 import { byId, Listing, State } from './parts';
 import { Holdings, UnitMarket } from './Units';
 import { shareOf, useFinance, useMe } from './useFinance';
-import { waterfallOf, type PoolReport } from './waterfall';
+import { ifRepaid, waterfallOf, type PoolReport } from './waterfall';
 
 const CLASS_COLOURS = ['--accent', '--orange', '--green', '--red', '--blue'];
 
@@ -68,8 +68,8 @@ function PoolPanels({ pool }: { pool: Pool }) {
     <Columns aside="end">
       <Panel title={`${t.pool} ${pool.id}: ${t.waterfall}`} actions={reports.length > 1 && months}>
         <Body>
-          <Waterfall report={report} />
-          <Note>{report.collected > 0 ? t.waterfallNote : t.noCollections}</Note>
+          <Note>{report.month === 0 ? t.newPool : report.collected > 0 ? t.waterfallNote : t.noCollections}</Note>
+          <Waterfall report={report.month === 0 ? ifRepaid(report) : report} />
         </Body>
       </Panel>
       <Panel title={t.classes}>
@@ -96,7 +96,7 @@ function Waterfall({ report }: { report: PoolReport }) {
   const { t } = useFinance();
   const share = (amount: number) => `${(100 * amount) / (report.collected || 1)}%`;
   const rows = [
-    { text: t.collected, amount: report.collected, left: 0, rank: -1 },
+    { text: report.month === 0 ? t.ifRepaid : t.collected, amount: report.collected, left: 0, rank: -1 },
     ...waterfallOf(report).map(({ kind, symbol, amount, left }) => ({
       text: symbol ? `${symbol} ${t[kind]}` : t[kind],
       rank: report.classes.findIndex((each) => each.symbol === symbol),

@@ -44,3 +44,10 @@ export function waterfallOf({ regime, collected, fee, classes }: PoolReport): St
     (step) => ({ ...step, left: (left = Math.max(0, left - step.amount)) }),
   );
 }
+
+/** What a new pool would pay if its loans were repaid at once, before any interest or fee has accrued. */
+export const ifRepaid = (report: PoolReport): PoolReport => ({
+  ...report,
+  collected: report.classes.reduce((sum, { balance }) => sum + balance, 0),
+  classes: report.classes.map((each) => ({ ...each, principal: each.balance })),
+});

@@ -45,7 +45,7 @@ function Month({ summary }: Props) {
       title={texts.month}
       answer={{ value: summary.month }}
       rowKey={({ model, currency }) => model + currency}
-      empty={texts.noMonth}
+      empty={nextStep(texts.noMonth, '#hedge', texts.hedge)}
       columns={[
         { key: 'model', head: texts.model, start: true, cell: (row) => row.model },
         { key: 'hours', head: texts.hours, spare: true, cell: (row) => format.lots(row.hours, 1) },

@@ -38,7 +38,13 @@ export function HomeView() {
     />
   );
   return (
-    <Page title={texts.title} lead={texts.lead} actions={currencies}>
+    <Page
+      title={texts.title}
+      lead={
+        answer.value?.attention.length === 0 && answer.value.unavailable.length === 0 ? texts.nothingDue : texts.lead
+      }
+      actions={currencies}
+    >
       <Loaded answer={answer}>
         {(summary) => (
           <>
@@ -47,7 +53,7 @@ export function HomeView() {
             )}
             {wealth && <Figures wealth={wealth} />}
             <Columns>
-              <Needs items={summary.attention} />
+              {summary.attention.length > 0 && <Needs items={summary.attention} />}
               <History wealth={wealth} />
             </Columns>
             <Holdings summary={summary} />
@@ -105,7 +111,7 @@ function Needs({ items }: { items: Attention[] }) {
       title={texts.attention}
       answer={{ value: items }}
       rowKey={({ kind, id, currency }) => `${kind} ${id} ${currency}`}
-      empty={texts.nothingDue}
+      empty={null}
       columns={[
         {
           key: 'what',

@@ -73,7 +73,7 @@ const en = {
     payment_overdue: 'Payment overdue, loan',
     covenant_breached: 'Covenant breached, loan',
     payment_due: 'Instalment due, loan',
-    lease_ending: 'Lease ends',
+    lease_ending: 'End of lease',
     pending: 'Pending',
     reserved: 'Reserved',
     running: 'Running',

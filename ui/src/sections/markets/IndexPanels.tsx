@@ -1,17 +1,18 @@
 import { useState } from 'react';
-import { useStore } from 'zustand';
 import { useProductText } from '../../format/productText';
 import { useFormat } from '../../format/useFormat';
 import { Button, Chart, Columns, Empty, Facts, List, Loaded, Note, Panel, Segmented, Time, useAction, usePolled } from '../../kit';
 import { save } from '../../screens/shared/save';
 import { useExchange } from '../../services/context';
-import { byMonth } from '../../services/instruments/months';
 import { useTranslated } from '../section';
 import { fixingAheadMs } from './forecast';
+import { useMonthMarks } from './lines';
 import { TEXTS } from './texts';
 
 export const SLOW_MS = 10_000;
 const FIXING_DECIMALS = 4;
+const DAY_MS = 86_400_000;
+/** In days. */
 const RANGES = { month: 31, quarter: 92, year: 366, all: 4000 };
 type Range = keyof typeof RANGES;
 
@@ -75,7 +76,9 @@ function History({ index, horizons }: { index: Index; horizons: Horizon[] }) {
   const params = { index_name: index.product, count: RANGES[range] };
   const history = usePolled<Fixing[]>('public/calx.get_index_history', params, SLOW_MS);
   const dates = history.value?.map(({ date }) => date) ?? [];
-  const known = history.value?.map(({ date, price }) => ({ x: Date.parse(date), y: price })) ?? [];
+  const fetched = history.value?.map(({ date, price }) => ({ x: Date.parse(date), y: price })) ?? [];
+  // An index without weekend fixings reaches further back with the same count.
+  const known = fetched.filter(({ x }) => range === 'all' || x > fetched.at(-1)!.x - RANGES[range] * DAY_MS);
   const ahead = horizons.map(({ steps, price, low, high }) => ({ x: fixingAheadMs(dates, steps), y: price, low, high }));
   const options = (Object.keys(RANGES) as Range[]).map((value) => ({ value, text: texts.ranges[value] }));
   const last = known.at(-1);
@@ -131,22 +134,15 @@ function About({ index }: { index: Index }) {
         ]}
       />
       <Note>
-        {texts.methods[index.product_class]} <a href={`/docs/${index.method_page}`}>{texts.readMethod}</a>
+        {texts.methods[index.product_class]} <a href={`/docs/${index.method_page}.html`}>{texts.readMethod}</a>
       </Note>
     </Panel>
   );
 }
 
-/** The mark of each month's future. */
 function Curve({ product }: { product: string }) {
   const texts = useTranslated(TEXTS);
-  const { instruments, tickers } = useExchange();
-  const listed = useStore(instruments.store, ({ list }) => list);
-  const marks = useStore(tickers.store, ({ byName }) => byName);
-  const points = byMonth(listed.filter((each) => each.product === product)).flatMap(({ key, name, byProduct }) => {
-    const mark = marks[byProduct.get(product)!.name]?.mark;
-    return name === null && mark ? { x: Date.parse(key), y: mark } : [];
-  });
+  const points = useMonthMarks(product);
   return (
     <Panel title={texts.curve} actions={<a href="#trade">{texts.trade}</a>}>
       {points.length > 0 ? (

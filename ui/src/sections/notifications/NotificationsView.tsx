@@ -16,6 +16,8 @@ interface Item {
 }
 
 const PAUSE_MS = 5_000;
+/** Their subject is a target's number, which the page does not show. */
+const ABOUT_TARGETS = ['test', 'target_changed'];
 const TONES: Partial<Record<string, Tone>> = { sent: 'good', pending: 'warn', failed: 'bad' };
 
 export function NotificationsView() {
@@ -28,7 +30,7 @@ export function NotificationsView() {
     PAUSE_MS,
   );
   const what = ({ kind, subject, state }: Item) =>
-    [texts.word(kind), subject, state && texts.word(state)].filter(Boolean).join(' · ');
+    [texts.word(kind), !ABOUT_TARGETS.includes(kind) && subject, state && texts.word(state)].filter(Boolean).join(' · ');
   const deliveries = (item: Item) => (
     <Row>
       {item.deliveries.length === 0 && texts.pageOnly}

@@ -26,7 +26,7 @@ export function RiskPage({ name }: { name: keyof typeof PAGES }) {
     </>
   );
   return (
-    <Page title={texts[name]}>
+    <Page title={texts[name]} lead={texts[`${name}Lead`]}>
       {fault}
       <Loaded answer={usePolled<Report>('private/risk.get_report')}>
         {(report) => (

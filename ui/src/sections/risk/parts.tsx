@@ -19,7 +19,7 @@ export function Listing<T>({ rows, cells, empty, ...rest }: ListingProps<T> & { 
     key,
     head: texts[key as Text],
     cell,
-    start: at === 0 || key === 'reason' || undefined,
+    start: at === 0 || ['date', 'rule', 'reason'].includes(key) || undefined,
   }));
   return (
     <List

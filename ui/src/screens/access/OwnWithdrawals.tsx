@@ -1,0 +1,95 @@
+import { useState } from 'react';
+import { useStore } from 'zustand';
+import { useFormat } from '../../format/useFormat';
+import { Ask, Badge, List, Money, Segmented, Time, usePolled } from '../../kit';
+import { useExchange } from '../../services/context';
+import type { BankAccount } from './BankAccounts';
+import { useTexts } from './texts';
+
+/** More than the 16 that can be pending. */
+const SHOWN = 50;
+const TONES = { unconfirmed: 'warn', completed: 'good', cancelled: undefined, rejected: 'bad' } as const;
+
+interface Withdrawal {
+  id: number;
+  amount: number;
+  state: keyof typeof TONES;
+  transaction_id: string;
+  created_timestamp: number;
+}
+
+/** A customer's withdrawals in one currency, and the form that requests one to a registered bank account. */
+export function OwnWithdrawals({ banks }: { banks: BankAccount[] }) {
+  const texts = useTexts();
+  const { api, account } = useExchange();
+  const currencies = useStore(account.store, ({ balances }) => balances).map((each) => each.currency);
+  const [chosen, choose] = useState<string>();
+  const currency = chosen ?? currencies[0] ?? 'USD';
+  const { value, error } = usePolled<{ data: Withdrawal[] }>('private/get_withdrawals', { currency, count: SHOWN });
+  const options = currencies.map((text) => ({ value: text, text }));
+  const actions = (
+    <>
+      {options.length > 1 && <Segmented label={texts.currency} value={currency} options={options} onChange={choose} />}
+      <Request currency={currency} addresses={banks.filter((each) => each.registered).map((each) => each.address)} />
+    </>
+  );
+  return (
+    <List<Withdrawal>
+      title={texts.ownWithdrawals}
+      answer={{ value: value?.data, error }}
+      rowKey={(row) => row.id}
+      empty={texts.noOwnWithdrawals}
+      actions={actions}
+      rowActions={({ id, state }) =>
+        state === 'unconfirmed' && (
+          <Ask
+            small
+            label={texts.cancelWithdrawal}
+            description={texts.confirmReturn}
+            onSubmit={() => api.call('private/cancel_withdrawal', { id })}
+          />
+        )
+      }
+      columns={[
+        { key: 'time', head: texts.requested, start: true, cell: (row) => <Time ms={row.created_timestamp} /> },
+        { key: 'reference', head: texts.paymentReference, start: true, spare: true, cell: (row) => row.transaction_id },
+        {
+          key: 'state',
+          head: texts.status,
+          start: true,
+          cell: ({ state }) => <Badge tone={TONES[state]}>{texts[state]}</Badge>,
+        },
+        { key: 'amount', head: texts.amount, cell: (row) => <Money value={row.amount} currency={currency} /> },
+      ]}
+    />
+  );
+}
+
+function Request({ currency, addresses }: { currency: string; addresses: string[] }) {
+  const texts = useTexts();
+  const format = useFormat();
+  const { api } = useExchange();
+  return (
+    <Ask
+      small
+      label={texts.requestWithdrawal}
+      description={texts.aboutWithdrawal}
+      disabled={addresses.length === 0}
+      fields={[
+        { name: 'amount', label: `${texts.amount} (${currency})`, number: 'transfer', wide: true },
+        {
+          name: 'address',
+          label: texts.payTo,
+          options: Object.fromEntries(addresses.map((each) => [each, each])),
+          wide: true,
+        },
+      ]}
+      onSubmit={({ amount, address }) =>
+        Promise.resolve({
+          review: `${format.money(Number(amount))} ${currency} → ${address}`,
+          proceed: () => api.call('private/withdraw', { currency, amount: Number(amount), address }),
+        })
+      }
+    />
+  );
+}
