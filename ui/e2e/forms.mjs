@@ -9,15 +9,31 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { openBrowser } from './browser.mjs';
 import * as access from './forms/access.mjs';
+import { broker, exercise } from './forms/broker.mjs';
 import * as compute from './forms/compute.mjs';
+import * as desk from './forms/desk.mjs';
 import * as finance from './forms/finance.mjs';
+import { risk, settlement } from './forms/next-day.mjs';
+import { notifications } from './forms/notifications.mjs';
 import * as staff from './forms/staff.mjs';
 import { openStage } from './forms/stage.mjs';
 import * as trading from './forms/trading.mjs';
 import { createUser } from './forms/user.mjs';
 
-// Finance moves the clock, so it comes last.
-const STORIES = { ...access, ...compute, ...trading, ...staff, ...finance };
+// The last two move the clock and add a second operator.
+const STORIES = {
+  ...access,
+  ...compute,
+  ...trading,
+  exercise,
+  broker,
+  ...desk,
+  ...staff,
+  ...finance,
+  notifications,
+  settlement,
+  risk,
+};
 const { values: options, positionals } = parseArgs({
   allowPositionals: true,
   options: { matrix: { type: 'boolean' }, shots: { type: 'string' } },
@@ -28,6 +44,7 @@ const stage = await openStage(stageUrl);
 const context = await openBrowser({ door: '' });
 const user = createUser(await context.newPage(), stage.url, options);
 for (const name of named.length > 0 ? named : Object.keys(STORIES)) {
+  const known = user.faults.length;
   try {
     await STORIES[name](user, stage);
     console.log(`played ${name}`);
@@ -36,7 +53,7 @@ for (const name of named.length > 0 ? named : Object.keys(STORIES)) {
     user.faults.push(`${name} at ${user.page.url()}: ${error.stack}\n${alerts.join('\n')}`);
     if (options.shots) await user.page.screenshot({ path: join(options.shots, `failed-${name}.png`), fullPage: true });
   }
+  user.faults.slice(known).forEach((fault) => console.error(`FAIL  ${fault}`));
 }
 await context.close();
-user.faults.forEach((fault) => console.error(`FAIL  ${fault}`));
 process.exit(user.faults.length === 0 ? 0 : 1);

@@ -9,6 +9,8 @@ async function signUp(user, stage, name) {
   await user.arrive(null, 'markets');
   await user.page.getByTestId('log-in').click();
   await user.page.getByRole('link', { name: 'New here? Sign up' }).click();
+  await user.button('Send me the link').waitFor();
+  await user.look('sign-up-address');
   await user.send('Send me the link', { 'E-mail address': email });
   await user.see(`We have sent a mail to ${email}`);
   await user.page.goto(await stage.mailedLink(email));
@@ -21,6 +23,9 @@ async function signUp(user, stage, name) {
   await user.see('Scan the QR code');
   return email;
 }
+
+/** The reference for paying in is RF, two check digits, CALX and the account's number. */
+const accountId = async (user) => Number(/CALX(\d+)/.exec(await user.panel('Pay in').locator('code').innerText())[1]);
 
 async function choose(user, item) {
   await user.page.getByTestId('account').press('Enter');
@@ -44,8 +49,7 @@ export async function newcomer(user, stage) {
     provider.close();
   }
   await user.go('account');
-  // The reference is RF, two check digits, CALX and the account's number.
-  const id = Number(/CALX(\d+)/.exec(await user.panel('Pay in').locator('code').innerText())[1]);
+  const id = await accountId(user);
   await stage.operate(`deposit --account ${id} --amount 5000`);
   await user.see('Your account has money');
   await user.look('account');
@@ -60,7 +64,20 @@ export async function newcomer(user, stage) {
   await user.look('home');
 }
 
-/** A person with a password looks after the account's keys, bank accounts and people. */
+/** Of three withdrawals the customer cancels one, and an operator pays one and returns one. */
+async function withdraw(user, stage, id) {
+  await stage.operate(`deposit --account ${id} --amount 5000`);
+  await stage.operate(`bank-account add --account ${id} --address DE89370400440532013000 --now`);
+  await user.see('DE89370400440532013000');
+  for (const amount of [100, 200, 300]) await user.ask('Withdraw', { 'Amount (USD)': amount }, { reviewed: true });
+  await user.ask('Cancel withdrawal', {}, { within: user.row('100.00') });
+  await user.signAs(`${stage.folder}/venue/keys/operator.pem`);
+  await user.page.getByTestId('page-customers').click();
+  await user.ask('Mark as paid', {}, { within: user.row('200.00') });
+  await user.ask('Return', {}, { within: user.row('300.00') });
+}
+
+/** A person with a password looks after the account's keys, people, bank accounts and withdrawals. */
 export async function admin(user, stage) {
   const email = await signUp(user, stage, unique('firm'));
   await user.look('invitation');
@@ -70,6 +87,7 @@ export async function admin(user, stage) {
     'Six-digit code': await code(),
   });
 
+  const id = await accountId(user);
   const colleague = `${unique('colleague')}@example.com`;
   await user.ask('Invite', { 'E-mail address': colleague, Role: /viewer/ });
   assert.match(await stage.mailedLink(colleague), /#confirm=/);
@@ -90,6 +108,8 @@ export async function admin(user, stage) {
   await user.look('keys');
   await user.ask('Revoke');
   await user.see('There is no key');
+  await user.ask('Create key');
+  await user.ask('Revoke and cancel all');
 
   await choose(user, 'Bank accounts');
   await user.ask('Register a bank account', {
@@ -97,18 +117,19 @@ export async function admin(user, stage) {
     'Six-digit code': await code(),
   });
   await user.see('DE02120300000000202051');
-  await user.look('banks');
   await user.ask('Remove');
-  await choose(user, 'Statements');
-  await user.look('statements');
-  await choose(user, 'Margin notices');
-  await user.look('notices');
+  await withdraw(user, stage, id);
 
-  await choose(user, 'Log out');
-  await user.go('signin');
+  await user.arrive(null, 'signin');
   await user.look('sign-in');
   await user.send('Sign in', { 'User name': email, Password: PASSWORD, 'Six-digit code': await code() });
   await user.see('Getting started');
   await choose(user, 'Sessions');
   await user.see('this session');
+  await user.look('sessions');
+  await user.ask('End');
+  await choose(user, 'Bank accounts');
+  for (const [amount, state] of Object.entries({ '100.00': 'cancelled', '200.00': 'paid', '300.00': 'returned' }))
+    await user.see(state, user.row(amount));
+  await user.look('banks');
 }

@@ -30,6 +30,8 @@ export async function lease(user, stage) {
   await user.ask('Extend', { 'Hours to add': 2 }, { reviewed: true });
   await user.see('224.00');
   await user.look('lease');
+  await user.ask('Dispute usage', { 'What is wrong': 'The network was down' });
+  await user.see('disputed');
   await user.ask('Replace nodes');
   await user.ask('Release');
   await user.button('Release').waitFor({ state: 'detached' });
@@ -47,7 +49,8 @@ export async function lease(user, stage) {
 export async function book(user, stage) {
   const seller = await stage.provider(8);
   const window = { 'Start (UTC)': '2027-01-20T00:00', Hours: 24 };
-  await user.arrive(await stage.customer('bidder'), 'compute/book');
+  const bidder = await stage.customer('bidder');
+  await user.arrive(bidder, 'compute/book');
   for (const price of ['1.40', '1.50']) {
     await user.send(/^(Bid, and hold|Place bid)/, { ...window, 'Price each, per hour (USD)': price });
     await user.see('open', user.row(price, user.panel('Your orders')));
@@ -59,6 +62,13 @@ export async function book(user, stage) {
   await user.page.getByRole('radiogroup', { name: 'Side' }).getByText('Offer').click();
   await user.send('Place offer', { ...window, 'Price each, per hour (USD)': '1.50', 'Sell from': /hall/ });
   await user.see('1.50', user.panel('Trades'));
+
+  // The lease has yet to start, so its job waits.
+  await user.arrive(bidder, 'compute/leases');
+  await user.row('H100').getByRole('link').first().click();
+  await user.send('Run', { 'Shell command': 'python train.py' });
+  await user.ask('Stop');
+  await user.see('cancelled', user.panel('Jobs'));
 }
 
 /** Futures bought at 2.50 become a lease at a provider's basis of 0.10. */

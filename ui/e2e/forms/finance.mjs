@@ -1,18 +1,22 @@
-const RENT = { request_id: 'rent', model: 'H100', gpus: 8, hours: 240, max_price: 1.2 };
+import { appendFile } from 'node:fs/promises';
+import { unique } from './stage.mjs';
 
-/** A provider with a lease of ten days, which is cheaper than any other story's. */
-async function landlord(stage) {
-  const [seller, tenant] = [await stage.provider(1.2), await stage.customer('tenant')];
+const MINUTE_MS = 60_000;
+const RENT = { request_id: 'rent', model: 'H100', gpus: 8, hours: 240 };
+
+/** A provider with a lease of ten days, at a price below any earlier story's. */
+async function landlord(stage, price) {
+  const [seller, tenant] = [await stage.provider(price), await stage.customer('tenant')];
   const { agent_id, currency } = await stage.call(tenant, 'public/grid.get_info');
   await stage.call(tenant, 'private/calx.set_allowance', { agent_id, currency, amount: 10_000 });
-  await stage.call(tenant, 'private/grid.rent', RENT);
+  await stage.call(tenant, 'private/grid.rent', { ...RENT, max_price: price });
   return seller;
 }
 
 /** A provider borrows, sells rent and offers a swap; an investor takes each, and pools the loan. */
 export async function credit(user, stage) {
   const { page } = user;
-  const [borrower, lender] = [await landlord(stage), await stage.customer('lender')];
+  const [borrower, lender] = [await landlord(stage, 1.2), await stage.customer('lender')];
   const openRequest = () => user.row('requested').getByRole('link').click();
   await user.arrive(borrower, 'finance/loans');
   await user.ask('Register graded GPUs');
@@ -25,6 +29,8 @@ export async function credit(user, stage) {
   await user.see('requested');
   await user.look('loans');
   await user.go('finance/receivables');
+  await user.ask('Sell rent', { 'Face value': 500 }, { reviewed: true });
+  await user.ask('Withdraw');
   await user.ask('Sell rent', { 'Face value': 1000 }, { reviewed: true });
   await user.see('offered');
   await user.go('finance/swaps');
@@ -67,6 +73,8 @@ export async function credit(user, stage) {
   await user.look('pools');
   await user.arrive(borrower, 'finance/pools');
   await user.ask('Buy', { Units: 40 });
+  await user.ask('Bid for units', { Units: 10, Price: '0.90' });
+  await user.ask('Withdraw', {}, { within: user.panel('Bids') });
   await user.ask('Bid for units', { Units: 10, Price: '0.95' });
   await user.see('0.9500', user.panel('Bids'));
   await user.arrive(lender, 'finance/pools');
@@ -79,10 +87,9 @@ export async function credit(user, stage) {
   await user.look('payments');
 }
 
-/** A put is requested and underwritten, and a fund is bought and, after a settlement, redeemed. */
-export async function invest(user, stage) {
+/** A put is requested and underwritten. */
+export async function insure(user, stage) {
   const [holder, insurer] = [await stage.customer('investor'), await stage.customer('insurer')];
-  await stage.operate('fixing --product H100 --price 2.50 --final');
   await user.arrive(holder, 'finance/policies');
   const put = { 'Resale index': 'H100', GPUs: 8, Strike: 2, Expiry: '2027-06-30', Premium: 1 };
   await user.ask('Request a residual-value put', put, { reviewed: true });
@@ -91,13 +98,53 @@ export async function invest(user, stage) {
   await user.ask('Underwrite');
   await user.see('active');
   await user.look('policies');
+}
 
-  await user.go('finance/funds');
-  await user.ask('Invest', { Amount: '20,000' });
-  await user.see('20,000.00', user.panel('Your units'));
-  await user.look('funds');
-  await stage.operate('clock --set 2027-01-13T10:00:00Z');
-  await user.ask('Redeem', { Units: 10 });
-  await user.go('statements');
-  await user.download(user.page.getByRole('button', { name: '2027-01-12 CSV' }));
+/** Two loans breach their loan-to-value when they are drawn. One is cured in part and waived, and the other is auctioned. */
+export async function distress(user, stage) {
+  const [borrower, lender] = [await landlord(stage, 1.1), await stage.customer('lender')];
+  const { agent_id, currency } = await stage.call(lender, 'public/finance.get_info');
+  const send = (key, method, params) =>
+    stage.call(key, `private/finance.${method}`, { request_id: unique(method), ...params });
+  const drawn = async (cure_days) => {
+    const covenants = [{ ratio: 'ltv', limit: 0.01, first_month: 0, cure_days, consequence: 'default' }];
+    const terms = { model: 'H100', gpus: 8, commitment: 40_000, rate: 0.1, months: 24, running_cost: 0.55, covenants };
+    const { id } = await send(borrower, 'request_loan', { terms });
+    await send(lender, 'fund_loan', { id });
+    await send(borrower, 'draw', { id, amount: terms.commitment });
+    return `finance/loans/${id}`;
+  };
+  await stage.call(lender, 'private/calx.set_allowance', { agent_id, currency, amount: 100_000 });
+  await user.arrive(borrower, 'finance/loans');
+  await user.ask('Register graded GPUs');
+  const [breached, defaulted] = [await drawn(10), await drawn(0)];
+  await user.go(breached);
+  await user.ask('Pledge');
+  await user.ask('Cure', { Amount: 100 });
+  await user.go('home');
+  await user.panel('Needs you').getByRole('link').first().waitFor();
+  await user.look('home-borrower');
+  await user.arrive(lender, breached);
+  await user.ask('Waive');
+  await user.see('waived');
+  // Loans are checked for default once a minute.
+  const nowMs = await stage.call(lender, 'public/calx.get_venue').then((venue) => venue.venue_time);
+  await stage.operate(`clock --set ${new Date(nowMs + MINUTE_MS).toISOString()}`);
+  await user.go(defaulted);
+  await user.ask('Bid');
+}
+
+/** A customer withdraws to an address on a local chain. */
+export async function chain(user, stage) {
+  const treasury = await stage.customer('bridge');
+  await appendFile(`${stage.folder}/venue/venue.conf`, await stage.ask('chain', treasury.id));
+  await stage.operate('apply');
+  await stage.call(treasury, 'public/bridge.get_info');
+  await user.arrive(await stage.customer('wallet'), 'chain');
+  await user.see('1,000.00');
+  await user.ask('Add an address', { 'New address': `0x${'12'.repeat(20)}` });
+  await user.ask('Withdraw', { 'Amount (USD)': 25 });
+  await user.look('chain');
+  await user.see('Done', user.panel('Transfers'));
+  await user.ask('Remove');
 }

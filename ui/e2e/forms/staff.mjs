@@ -44,6 +44,8 @@ export async function compliance(user, stage) {
   await user.look('applications');
   await user.ask('Approve', { Reason: 'checked' }, { within: card });
   await user.go('compliance/disputes');
+  await card.waitFor();
+  await user.look('staff-disputes');
   for (const step of ['Answer', 'Decide', 'Close the dispute'])
     await user.ask(step, { 'Note or reason': 'The log shows the order' }, { within: card });
   await user.go('compliance/rules');
@@ -58,12 +60,14 @@ export async function compliance(user, stage) {
   await user.ask('Open a case', { Account: customer.id, Reason: 'A tip' });
   await user.ask('Add note', { 'Note or reason': 'Called the customer' });
   await user.ask('Propose', { Action: /Dismiss/, 'Note or reason': 'Nothing found' });
+  const opened = await page.locator('button[aria-current=true] strong').innerText();
   await user.look('cases');
   await user.arrive(await stage.keyOf(0, 'compliance'), 'compliance');
+  await page.getByRole('button', { name: opened }).click();
   await user.ask('Approve: Dismiss');
 }
 
-/** An operator opens and funds an account, and reads the risk console. */
+/** An operator opens and funds an account, lists a month and halts the market. */
 export async function operator(user, stage) {
   const name = unique('Acme');
   await user.arrive(await stage.keyOf(0, 'operator'), 'trade');
@@ -78,12 +82,22 @@ export async function operator(user, stage) {
   await user.ask('Invite', { 'User name': `${name}@example.com` });
   await user.see('#invite=');
   await user.ask('Register a bank account', { 'IBAN or account details': 'DE02120300000000202051' });
+  for (const step of ['Sign out', 'Reset', 'Remove']) await user.ask(step, {}, { within: user.panel('Users') });
   await user.send('Set status', { Status: /restricted/ });
   await user.see('restricted', user.row(name));
   await user.look('customers');
 
-  await user.page.getByTestId('door-risk').click();
-  await user.look('risk');
-  await user.page.getByTestId('page-fund').click();
-  await user.see('Default fund contribution');
+  const dialog = user.page.getByRole('dialog');
+  await user.go('operate');
+  await user.page.getByTestId('list').click();
+  const symbol = (await dialog.locator('[type=submit]').innerText()).split(' ').at(-1);
+  await user.look('list-dialog');
+  await dialog.locator('[type=submit]').click();
+  await user.see(symbol, user.page.locator('#contracts tbody'));
+  await user.page.getByTestId('halt').first().click();
+  await dialog.getByRole('textbox').fill('A drill');
+  await user.page.keyboard.press('Enter');
+  await user.page.getByTestId('resume').click();
+  await user.page.getByTestId('resume').waitFor({ state: 'detached' });
+  await user.look('operate');
 }

@@ -47,11 +47,12 @@ export async function openStage(stageUrl) {
       return result;
     });
   /** A funded account's key with every scope. */
-  const customer = async (name) => {
-    const opened = await operate(`account open --name ${unique(name)}`);
+  const customer = async (prefix) => {
+    const name = unique(prefix);
+    const opened = await operate(`account open --name ${name}`);
     const id = Number(/account (\d+)/i.exec(opened)[1]);
     await operate(`deposit --account ${id} --amount 1000000`);
-    return keyOf(id, 'read,trade,withdraw,manage,provider');
+    return { name, ...(await keyOf(id, 'read,trade,withdraw,manage,provider')) };
   };
   /** A customer with 64 simulated H100s on offer. */
   const provider = async (price) => {

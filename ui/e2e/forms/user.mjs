@@ -1,16 +1,18 @@
 import { join } from 'node:path';
-import { lookAtEachWidth } from '../look.mjs';
+import { lookAtEachWidth, speak } from '../look.mjs';
 import { TIMEOUT_MS } from './stage.mjs';
+
+const MAX_TAB_STOPS = 150;
 
 /** Somebody at the page, who finds things by their English labels as a screen reader does. */
 export function createUser(page, url, { matrix, shots }) {
   const faults = [];
+  const seen = new Set();
   page.setDefaultTimeout(TIMEOUT_MS);
   page.on('pageerror', (error) => faults.push(error.message));
   page.on('dialog', (dialog) => faults.push(`the browser's own dialog: ${dialog.message()}`) && dialog.dismiss());
 
   const button = (name, within = page) => within.getByRole('button', { name, exact: true }).first();
-  const speak = (language) => page.getByTestId('language').selectOption(language, { force: true });
 
   /** Sets fields by their labels. A boolean ticks a box, and a pattern chooses the first option that matches. */
   const fill = async (within, values) => {
@@ -42,11 +44,32 @@ export function createUser(page, url, { matrix, shots }) {
       await page.getByTestId(key ? 'account' : 'log-in').waitFor();
     },
 
+    /** Opens the console as a stranger, and signs in with an operator's key file. */
+    async signAs(file) {
+      await user.arrive(null, 'operate');
+      await page.getByTestId('operator-key').setInputFiles(file);
+      await page.getByTestId('operator').waitFor();
+    },
+
+    /** Presses Tab or Shift+Tab until a control has the focus. */
+    async tabTo(locator) {
+      const control = await locator.and(page.locator(':not(:disabled)')).elementHandle();
+      for (let stops = 0; stops < MAX_TAB_STOPS; stops++) {
+        const key = await control.evaluate((target) => {
+          const place = document.activeElement.compareDocumentPosition(target);
+          return place && (place & Node.DOCUMENT_POSITION_FOLLOWING ? 'Tab' : 'Shift+Tab');
+        });
+        if (!key) return;
+        await page.keyboard.press(key);
+      }
+      throw new Error(`Tab does not reach ${locator}`);
+    },
+
     /** Fills in the form that has this button, and sends it. */
     async send(name, values = {}) {
       const form = page.getByRole('form', { name });
       await fill(form, values);
-      await form.locator('[type=submit]').click();
+      await form.locator('[type=submit]:enabled').press('Enter');
     },
 
     /** Opens a dialog by keyboard, sends its form and confirms a review. The dialog closes only if the venue accepts. */
@@ -56,7 +79,7 @@ export function createUser(page, url, { matrix, shots }) {
       await fill(dialog, values);
       if (screen) await user.look(screen);
       await dialog.locator('[type=submit]').press('Enter');
-      if (reviewed) await button('Confirm', dialog).click();
+      if (reviewed) await button('Confirm', dialog).and(page.locator(':enabled')).press('Enter');
       const outcome = await page.waitForFunction(() =>
         document.querySelector('[role=dialog]')
           ? document.querySelector('[role=dialog] [role=alert]')?.textContent
@@ -73,15 +96,18 @@ export function createUser(page, url, { matrix, shots }) {
 
     /** Checks the open screen, once it has loaded. */
     async look(screen) {
-      if (!matrix && !shots) return;
+      if ((!matrix && !shots) || seen.has(screen)) return;
+      seen.add(screen);
       await page.waitForFunction(
         () => document.querySelector('main:not([aria-busy])')?.textContent.includes('Loading…') === false,
       );
-      faults.push(...(await page.locator('main [role=alert]').allInnerTexts()).map((text) => `${screen}: ${text}`));
+      faults.push(
+        ...(await page.locator('main [role=alert]:not(:empty)').allInnerTexts()).map((text) => `${screen}: ${text}`),
+      );
       if (shots) await page.screenshot({ path: join(shots, `${screen}.png`), fullPage: true });
       for (const language of matrix ? ['zh', 'en'] : []) {
-        await speak(language);
-        faults.push(...(await lookAtEachWidth(page, screen)));
+        await speak(page, language);
+        faults.push(...(await lookAtEachWidth(page, screen, shots, /390-zh-light/)));
       }
     },
   };

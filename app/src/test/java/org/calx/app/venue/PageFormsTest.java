@@ -32,8 +32,8 @@ class PageFormsTest {
 
     @Test
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
-    void aNewcomerSignsUpAndRentsAndABrokersClientTrades() throws IOException, InterruptedException {
-        play("newcomer", "broker");
+    void aNewcomerSignsUpAndRentsABrokersClientTradesAndACustomerIsNotified() throws IOException, InterruptedException {
+        play("newcomer", "broker", "notifications");
     }
 
     /** Each screen is also checked by axe, in both languages and themes and at three widths. */

@@ -19,6 +19,7 @@ import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
 import org.calx.app.InProcess;
 import org.calx.grid.client.AgentClient;
 import org.calx.grid.client.HttpRpc;
@@ -35,7 +36,7 @@ import org.calx.testkit.venue.InProcessVenue;
 
 /**
  * A venue of {@code calx up} that serves the built page, and what {@code ui/e2e/forms.mjs} needs beside a browser: the command line,
- * a mailbox and simulated clusters. The script posts a JSON array of words to {@link #url()}.
+ * a mailbox, a chain and simulated clusters. The script posts a JSON array of words to {@link #url()}.
  */
 final class PageStage implements AutoCloseable {
     static final Path UI = Launcher.root().resolve("ui");
@@ -46,7 +47,7 @@ final class PageStage implements AutoCloseable {
     private static final int HTTP_FAILED = 500;
 
     private final Path folder;
-    private final int port = FreePorts.find(4);
+    private final int port = FreePorts.find(7);
     private final String path = "/" + UUID.randomUUID();
     private final String pageBefore =
             System.setProperty(PAGE_PROPERTY, UI.resolve("dist").toString());
@@ -56,6 +57,7 @@ final class PageStage implements AutoCloseable {
     private final InProcessVenue venue;
     private final HttpRpc rpc;
     private final HttpServer server;
+    private volatile PageChain chain;
 
     PageStage(Path folder) throws IOException {
         this.folder = folder;
@@ -69,10 +71,18 @@ final class PageStage implements AutoCloseable {
               pay-in.USD { holder = "Example Clearing Ltd", account = "123456789" }
               oidc { issuer = "http://127.0.0.1:%3$d", client-id = calx, timeout = 60s, redirect-uri = "http://127.0.0.1:%2$d/" }
             }
-            """.formatted(mail.signUpConfig(), port, port + 1);
+            services.home {
+              mail { server = "127.0.0.1:%4$d", from = "noreply@venue.example", security = none }
+              webhook-origins = ["http://127.0.0.1:%5$d"]
+            }
+            services.gateway.maker-pages = ["http://127.0.0.1:%6$d"]
+            services.risk.watch { from = "00:00", until = "00:01" }
+            """.formatted(mail.signUpConfig(), port, port + 1, mail.port(), port + 4, port + 5);
         Files.writeString(home.resolve("venue.conf"), config, StandardOpenOption.APPEND);
         venue = InProcessVenue.open(home);
-        venue.operate("fixing", "--product", "H100", "--price", "2.50");
+        venue.operate("fixing", "--product", "H100", "--price", "2.50", "--final");
+        // The jump makes the daily risk run propose a wider range.
+        venue.operate("fixing", "--product", "H100", "--price", "2.00", "--final", "--date", "2027-01-11");
         rpc = new HttpRpc(venue.url());
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext(path, this::serve);
@@ -103,11 +113,26 @@ final class PageStage implements AutoCloseable {
         return switch (verb) {
             case "describe" ->
                 ApiJson.MAPPER.writeValueAsString(Map.of(
-                        "url", venue.url(), "folder", folder.toString(), "oidcPort", port + 1, "brokerPort", port + 2));
+                        "url",
+                        venue.url(),
+                        "folder",
+                        folder.toString(),
+                        "oidcPort",
+                        port + 1,
+                        "brokerPort",
+                        port + 2,
+                        "webhookPort",
+                        port + 4,
+                        "makerPort",
+                        port + 5));
             case "calx" -> Calx.output(words.toArray());
             case "start" -> {
                 started.add(Calx.start(OutputStream.nullOutputStream(), System.err, words.toArray()));
                 yield "";
+            }
+            case "chain" -> {
+                chain = new PageChain();
+                yield chain.deploy(folder, Integer.parseInt(words.getFirst()));
             }
             case "mail" -> mail.take(words.getFirst()).text();
             case "join" -> join(words.get(0), words.get(1), new BigDecimal(words.get(2)));
@@ -139,6 +164,7 @@ final class PageStage implements AutoCloseable {
         agents.close();
         started.forEach(InProcess::stop);
         started.forEach(command -> command.exit().join());
+        CloseHelper.close(chain);
         rpc.close();
         mail.close();
         if (pageBefore == null) {
