@@ -34,7 +34,7 @@ export function MakerView({ line, onWrongToken, unreached, locked, watchers, chi
   const old = lost || (!!shown?.desk && shown.ageMs > STALE_MS);
   const trouble = shown ? (lost ? texts.lost : texts.stale) : (unreached ?? texts.silent);
   return (
-    <main className={css.main}>
+    <main id="main" className={css.main}>
       <div className={css.state}>
         {old ? (
           <span role="alert" className={css.warning}>

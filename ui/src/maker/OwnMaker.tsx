@@ -37,7 +37,7 @@ export function OwnMaker({ origins }: { origins: string[] }) {
     setToken(tokenOf(origin));
   };
   return (
-    <main className={css.main}>
+    <main id="main" className={css.main}>
       <form
         className={css.door}
         onSubmit={(event) => {

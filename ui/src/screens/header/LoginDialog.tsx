@@ -74,7 +74,7 @@ export function LoginDialog({ onClose }: { onClose: () => void }) {
             {t('session.refused', { message: errorText(error), code: error.code })}
           </p>
         )}
-        <footer>
+        <footer role="none">
           <button type="button" className={button.plain} onClick={() => dialog.current?.close()}>
             {t('session.cancel')}
           </button>

@@ -27,7 +27,7 @@ export function MakerDoor() {
   }
   if (maker?.pages.length) return <OwnMaker origins={maker.pages} />;
   return (
-    <main className={css.main} aria-busy={!maker}>
+    <main id="main" className={css.main} aria-busy={!maker}>
       {maker && <Empty>{texts.noPages}</Empty>}
     </main>
   );
