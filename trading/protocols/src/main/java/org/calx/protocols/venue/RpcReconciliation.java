@@ -1,10 +1,12 @@
 package org.calx.protocols.venue;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +23,7 @@ import org.calx.connect.internal.rpc.OwnOrder;
 import org.calx.connect.internal.rpc.Rates;
 import org.calx.connect.internal.rpc.RpcQueries;
 import org.calx.connect.internal.rpc.Trade;
+import tools.jackson.databind.JsonNode;
 
 /** One reconciliation with a Calx or Deribit venue. All of it runs on the polling thread. */
 final class RpcReconciliation {
@@ -41,6 +44,7 @@ final class RpcReconciliation {
     private final Map<Long, OwnOrder> open = new TreeMap<>();
     private final Map<Long, ChildReport> reports = new TreeMap<>();
     private final List<VenueFill> fills = new ArrayList<>();
+    private String marginCall;
 
     /** @param connectedNs when this connection was opened, so that any earlier one has ended */
     RpcReconciliation(
@@ -171,7 +175,20 @@ final class RpcReconciliation {
                 : named;
         return venue.positions(currency).thenCombine(venue.funds(currency), (positions, funds) -> {
             rates.update(funds, currency, isCalx);
+            JsonNode call = funds.row().path("margin_call");
+            if (call.isObject()) {
+                marginCall = "of %s %s on the broker is due at %s"
+                        .formatted(
+                                call.path("amount").asDecimal().toPlainString(),
+                                currency,
+                                Instant.ofEpochMilli(call.path("due_timestamp").asLong(0)));
+            }
             return rows.account(positions, funds);
         });
+    }
+
+    /** The amount and deadline of the venue's open call on the broker's account, once {@link #run} has succeeded. */
+    Optional<String> marginCall() {
+        return Optional.ofNullable(marginCall);
     }
 }

@@ -328,13 +328,15 @@ final class RpcVenue implements VenuePort, RpcAdapter.Listener {
     @Override
     public void reconcile(long requestId, List<ChildOrder> orders) {
         if (isReady && reconciling.isDone()) {
-            reconciling = new RpcReconciliation(
-                            venue.queries(), rates, rows, names, settings.isCalx(), nowNs, connectedNs)
+            RpcReconciliation reconciliation =
+                    new RpcReconciliation(venue.queries(), rates, rows, names, settings.isCalx(), nowNs, connectedNs);
+            reconciling = reconciliation
                     .run(orders, follows() ? settings.follow().currency() : "")
                     .thenCompose(state -> readCorrections().thenApply(_ -> state))
                     .whenComplete((state, error) -> {
                         if (error == null) {
                             isReconciled = true;
+                            reconciliation.marginCall().ifPresent(text -> listener.onBreak("margin call", text));
                             listener.onReconciled(requestId, state);
                         } else {
                             notices.add(

@@ -31,11 +31,13 @@ import org.calx.broker.venue.VenuePort;
 import org.calx.broker.venue.VenueState;
 import org.calx.connect.fix.Fields;
 import org.calx.connect.internal.fix.OrderReport;
+import org.calx.margin.ScenarioArray;
 import org.calx.model.Side;
 import org.calx.protocols.client.BrokerRig;
 import org.calx.testkit.process.Poll;
 import org.calx.testkit.venue.SmallVenue;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -279,6 +281,18 @@ class VenuePortsTest implements VenueListener {
             return !requests.isEmpty();
         });
         assertThat(requests.getFirst().quantityLots()).isEqualTo(40);
+    }
+
+    @Test
+    void theVenuesMarginCallIsABreak() throws IOException {
+        open("calx");
+        ChildOrder order = buy(9, 10, 2_510_000, ChildOrder.Type.LIMIT);
+        until("ten lots are filled", () -> fills.size() == 1);
+        venue.done(venue.operator.setMarginCallTime(TimeUnit.HOURS.toNanos(1)));
+        venue.done(venue.operator.setRiskArray(1, 2, ScenarioArray.ofFuture(50_000_000_000L)));
+        venue.done(venue.operator.callMargin(SmallVenue.TRADER_ACCOUNT));
+        Poll.slowlyUntil("the gateway has the call", () -> reconcile(order) != null && !breaks.isEmpty());
+        assertThat(breaks.getFirst()).matches("of [\\d.]+ USD on the broker is due at 20.*Z");
     }
 
     @Override
