@@ -111,11 +111,18 @@ public record VenueHealth(
         return switch (process.kind()) {
             case NODE -> status.path("leads").asBoolean(false) ? "leader" : "follower";
             case GATEWAY -> status.path("url").asString("");
+            case DAYS -> (status.path("role").asString("") + "  " + heldExpiries(status)).strip();
             default ->
                 (status.path("role").asString("") + "  "
                                 + status.path("summary").asString(""))
                         .strip();
         };
+    }
+
+    /** They are not problems: every month waits a day for its last fixing to become final. */
+    private static String heldExpiries(JsonNode status) {
+        List<String> held = status.path("heldExpiries").findValuesAsString("instrument");
+        return held.isEmpty() ? "" : "held expiries: " + String.join(", ", held) + "; see calx operate status";
     }
 
     /** A table of the processes, then the markets. */

@@ -35,6 +35,7 @@ final class Rehearsal implements AutoCloseable {
     private static final LocalDate FIRST = LocalDate.of(2026, 9, 28);
 
     private static final String EXPIRING = "H100-30SEP26";
+    private static final LocalDate LAST_TRADING_DATE = LocalDate.of(2026, 9, 30);
     private static final String HELD = "H100-26FEB27";
     private static final int HISTORY_DAYS = 60;
 
@@ -143,6 +144,11 @@ final class Rehearsal implements AutoCloseable {
                 .equals(h100().path("date").asString()));
         Poll.slowlyUntil(
                 "the statements of " + date, () -> Files.exists(folder.resolve("statements/" + date + "/1.csv")));
+        if (date.equals(LAST_TRADING_DATE)) {
+            Poll.slowlyUntil(
+                    "calx status shows that the month waits for its last fixing",
+                    () -> Calx.run("status", folder).out().contains("held expiries: " + EXPIRING));
+        }
         for (JsonNode proposal : report().path("proposals")) {
             System.out.println(
                     operate("risk", "approve", proposal.path("change_id").asLong()));

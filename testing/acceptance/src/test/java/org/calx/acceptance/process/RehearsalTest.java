@@ -65,9 +65,9 @@ class RehearsalTest {
                 diskBytes.add(diskBytes(rehearsal.folder));
                 heapBytes.add(heapBytes(rehearsal));
             }
+            System.out.println("disk in MB " + megabytes(diskBytes) + "\nheap in MB " + megabytes(heapBytes));
             rehearsal.check();
         }
-        System.out.println("disk in MB " + megabytes(diskBytes) + "\nheap in MB " + megabytes(heapBytes));
         // Records and statements are kept for good, and the log grows by whole segments. The heap's low points follow
         // collections.
         assertThat(diskBytes.getLast() - diskBytes.get(30)).isLessThan(256 * MEGABYTE);
