@@ -143,7 +143,7 @@ public final class UpCommand implements Callable<Integer> {
         Release.noteRunning(folder);
         Launch.note(folder, Main.class.getName());
         if (isUpgrade) {
-            Handover.advance(folder, Handover.Stage.DONE);
+            Handover.complete(folder);
             isUpgrade = false;
         }
         Runnable stopBackups = BackupSchedule.start(folder, Main.class.getName(), UpCommand::notice);

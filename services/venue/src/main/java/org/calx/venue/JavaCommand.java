@@ -64,6 +64,8 @@ public record JavaCommand(String mainClass, long heapBytes) {
             command.addAll(MODULE_OPTIONS);
             command.addAll(List.of("-cp", classPath, mainClass));
         } else {
+            // A calx up that is started this way, as in an upgrade, passes the cache on to its processes.
+            command.add("-Dcalx.cache=" + cache);
             command.addAll(List.of("-XX:AOTCache=" + cache, "-Xlog:aot=off,cds=off", "-jar", classPath));
         }
         command.addAll(arguments);

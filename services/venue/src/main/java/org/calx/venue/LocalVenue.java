@@ -22,6 +22,7 @@ import org.calx.operations.calendar.MarketSessions;
 import org.calx.operations.manual.OperatorClient;
 import org.calx.service.ClusterConnection;
 import org.calx.venue.internal.SessionKeys;
+import org.calx.venue.internal.upgrade.Handover;
 import org.calx.view.Detail;
 import org.calx.view.VenueMirror;
 
@@ -178,6 +179,9 @@ public final class LocalVenue implements AutoCloseable {
 
     private boolean startAll() {
         FolderPrivacy.apply(folder, notices);
+        if (!isUpgrade) {
+            Handover.abandon(folder);
+        }
         return (isUpgrade ? new Replacement(folder, definition, processes).run(hasGateways) : processes.startNodes())
                 && processes.superviseDuring(opening)
                 && (hasGateways ? processes.startAll() : processes.startWithoutGateways())

@@ -36,16 +36,12 @@ final class Replacement {
                 .toList();
         processes.stopOrphans(
                 name -> all.stream().noneMatch(process -> process.name().equals(name)));
-        boolean isReady = replaceEach(all, Admin.NODE::equals)
+        return replaceEach(all, Admin.NODE::equals)
                 && startTogether(all, process -> process.kind() == Admin.NODE)
                 && replaceEach(all, kind -> kind != Admin.SERVICE)
                 && migrate(all)
                 && startTogether(all, process -> !process.needsGateway())
                 && startTogether(all, _ -> true);
-        if (isReady) {
-            SavedStores.discard(folder);
-        }
-        return isReady;
     }
 
     private boolean replaceEach(List<VenueProcess> all, Predicate<Admin> kinds) {

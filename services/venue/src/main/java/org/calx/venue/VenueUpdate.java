@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.calx.api.client.CommandOutcome;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
 import org.calx.model.AccessOrder;
 import org.calx.model.OperatorCommand;
 import org.calx.model.ProposalTerms;
@@ -14,6 +17,7 @@ import org.calx.model.RejectReason;
 import org.calx.operations.OperatorError;
 import org.calx.operations.day.VenueTime;
 import org.calx.operations.manual.OperatorClient;
+import org.calx.view.SenderView;
 import org.calx.view.VenueMirror;
 
 /** Brings a venue to its definition, as one operator. Every step may be interrupted and repeated. */
@@ -123,6 +127,40 @@ public final class VenueUpdate {
                     new OperatorCommand.SetOperatorKey(
                             founder.id(), founder.role(), founder.key(folder).publicKey()));
         }
+    }
+
+    /**
+     * Gives the venue's own senders the folder's keys, where an imported log has others. Otherwise the emergency key would not halt the venue.
+     *
+     * @throws UserError if one of them has another role in the log
+     */
+    public Result adoptSenders() {
+        List<String> applied = new ArrayList<>();
+        Map<Long, String> proposals = new TreeMap<>();
+        Stream<VenueSender> makers = Stream.of(HouseMaker.values())
+                .filter(maker -> maker.of(folder, wanted).isPresent())
+                .map(HouseMaker::sender);
+        Stream.concat(VenueSender.of(wanted.deployment()).stream(), makers)
+                .filter(own -> wanted.index().isPresent() || !own.equals(VenueSender.INDEX))
+                .flatMap(own -> operator.venue().senders().find(own.id()).flatMap(known -> newKey(own, known)).stream())
+                .forEach(change -> submit(change, applied, proposals));
+        return new Result(applied, proposals, List.of());
+    }
+
+    private Optional<VenueChange> newKey(VenueSender own, SenderView known) {
+        String subject = "sender %d (%s)".formatted(own.id(), own.name());
+        if (known.role() != own.role()) {
+            throw new UserError(
+                    ExitCode.CONFLICT,
+                    subject + " needs the role " + own.role() + ", but has " + known.role() + " in the cluster");
+        }
+        if (!own.role().signs() || own.key(folder).publicKey().equals(known.key())) {
+            return Optional.empty();
+        }
+        return Optional.of(VenueChange.adding(
+                "new key of " + subject,
+                new OperatorCommand.SetOperatorKey(
+                        own.id(), own.role(), own.key(folder).publicKey())));
     }
 
     private void found() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -50,6 +51,23 @@ class VenueUpdateTest {
                 .allMatch(market -> LocalDate.ofEpochDay(market.businessDay()).equals(LocalDate.of(2026, 6, 28)));
         assertThat(venue.update().differences()).isEmpty();
         assertThat(venue.update().apply().restarted()).isEmpty();
+    }
+
+    @Test
+    void anImportedLogTakesTheFoldersEmergencyKey() throws IOException {
+        FolderVenue other = new FolderVenue(temp.resolve("other"));
+        Files.copy(other.folder.key("emergency"), venue.folder.key("emergency"), StandardCopyOption.REPLACE_EXISTING);
+
+        assertThat(venue.update().adoptSenders().applied())
+                .singleElement()
+                .asString()
+                .contains("(emergency)");
+        assertThat(state().senders()
+                        .find(VenueSender.EMERGENCY.id())
+                        .orElseThrow()
+                        .key())
+                .isEqualTo(VenueSender.EMERGENCY.key(venue.folder).publicKey());
+        assertThat(venue.update().adoptSenders().applied()).isEmpty();
     }
 
     @Test

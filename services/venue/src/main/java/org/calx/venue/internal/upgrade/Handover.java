@@ -39,6 +39,27 @@ public record Handover(Stage stage, long pid, List<String> previous, List<String
         return JsonFile.read(file(folder), Handover.class);
     }
 
+    /** Makes this the folder's change. Stores that an earlier one has saved lack all work since, and must never be put back. */
+    void begin(VenueFolder folder) {
+        SavedStores.discard(folder);
+        save(folder);
+    }
+
+    /** Ends the change as a success. The saved stores go last, since any failure before needs them. */
+    public static void complete(VenueFolder folder) {
+        advance(folder, Stage.DONE);
+        SavedStores.discard(folder);
+    }
+
+    /** Ends what an interrupted change has left. Call it before an ordinary start, once the folder is taken. */
+    public static void abandon(VenueFolder folder) {
+        SavedStores.discard(folder);
+        // After a rollback, calx upgrade has yet to read the cause.
+        if (isUnderWay(folder)) {
+            remove(folder);
+        }
+    }
+
     /** Takes the request that waits for this process, if there is one. */
     public static Optional<Handover> accept(VenueFolder folder) {
         Optional<Handover> request = (Files.exists(file(folder)) ? read(folder) : Optional.<Handover>empty())
@@ -86,7 +107,7 @@ public record Handover(Stage stage, long pid, List<String> previous, List<String
         return now.previous;
     }
 
-    void save(VenueFolder folder) {
+    private void save(VenueFolder folder) {
         JsonFile.write(file(folder), this);
     }
 

@@ -76,6 +76,15 @@ public record Launch(long pid, String version, String classPath, List<String> pr
         return !version.isEmpty();
     }
 
+    /** False for an older release, which leaves the file of an interrupted {@link Handover} in place when it starts. */
+    boolean mayBeReplacing() {
+        return takesHandover()
+                || ProcessHandle.of(pid)
+                        .flatMap(process -> process.info().arguments())
+                        .filter(words -> List.of(words).contains(Upgrade.UP_OPTION))
+                        .isPresent();
+    }
+
     boolean isSameBuild(Launch other) {
         return version.equals(other.version) && classPath.equals(other.classPath);
     }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -84,21 +85,30 @@ public final class SavedStores {
     }
 
     private static void putBack(VenueFolder folder, String service, String location, boolean mayBeBehind) {
-        if (!Files.exists(copy(folder, service))) {
-            return;
-        }
         try {
-            for (String ending : List.of("-wal", "-shm", "")) {
-                Files.deleteIfExists(Path.of(location + ending));
+            // A store may be a link to another volume.
+            Path store = Files.exists(Path.of(location)) ? Path.of(location).toRealPath() : Path.of(location);
+            // A service would take a missing store for a new one, so one rename replaces it.
+            Path staged = Path.of(store + ".before-upgrade");
+            if (Files.exists(copy(folder, service))) {
+                Files.deleteIfExists(staged);
+                Restore.installStore(copy(folder, service), service, staged.toString(), mayBeBehind);
             }
-            Restore.installStore(copy(folder, service), service, location, mayBeBehind);
+            if (Files.exists(staged)) {
+                JsonFile.sync(staged);
+                for (String ending : List.of("-wal", "-shm")) {
+                    Files.deleteIfExists(Path.of(store + ending));
+                }
+                Files.move(staged, store, StandardCopyOption.ATOMIC_MOVE);
+                JsonFile.sync(store.getParent());
+            }
         } catch (IOException e) {
             throw new UserError(ExitCode.FAILED, location + " cannot be put back from " + place(folder) + ": " + e, e);
         }
     }
 
     /** Removes the copies, which may hold personal data that the migration has encrypted. */
-    public static void discard(VenueFolder folder) {
+    static void discard(VenueFolder folder) {
         IoUtil.delete(place(folder).toFile(), true);
     }
 

@@ -39,7 +39,7 @@ final class Takeover {
         List<String> upgrading =
                 Stream.concat(up(next).stream(), Stream.of(Upgrade.UP_OPTION)).toList();
         Handover.Stage first = old.takesHandover() ? Handover.Stage.REQUESTED : Handover.Stage.REPLACING;
-        new Handover(first, old.pid(), up(old), upgrading, List.of()).save(folder);
+        new Handover(first, old.pid(), up(old), upgrading, List.of()).begin(folder);
         if (!old.takesHandover()) {
             // Asked to stop, it would stop every node. Killed, it leaves its processes running.
             supervisor.destroyForcibly();
@@ -95,7 +95,9 @@ final class Takeover {
     }
 
     private Handover state() {
-        return Handover.read(folder).orElseThrow();
+        return Handover.read(folder)
+                .orElseThrow(() -> new UserError(
+                        ExitCode.CONFLICT, "another calx up has started the venue meanwhile; run calx upgrade again"));
     }
 
     private Handover follow() {

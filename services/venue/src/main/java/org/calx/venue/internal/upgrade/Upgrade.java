@@ -103,7 +103,7 @@ public final class Upgrade implements AutoCloseable {
         Optional<Launch> old = Launch.running(folder);
         Launch next = Launch.ofThisBuild(folder, mainClass);
         List<Integer> localNodes = deployment.localNodes(folder);
-        if (old.isPresent() && Handover.isUnderWay(folder) && !old.get().takesHandover()) {
+        if (old.filter(Launch::mayBeReplacing).isPresent() && Handover.isUnderWay(folder)) {
             throw new UserError(ExitCode.CONFLICT, "calx up is still replacing processes; try again later");
         }
         if (old.isEmpty()
@@ -204,10 +204,10 @@ public final class Upgrade implements AutoCloseable {
     private void upgradeStopped(boolean activates) {
         SiteStart site = new SiteStart(folder, mainClass, report);
         site.awaitPrimary(false);
-        new Handover(Handover.Stage.REPLACING, 0, List.of(), List.of(), List.of()).save(folder);
+        new Handover(Handover.Stage.REPLACING, 0, List.of(), List.of(), List.of()).begin(folder);
         try (LocalVenue venue = LocalVenue.upgrading(folder, mainClass, report, false)) {
             venue.withoutGateways().start();
-            Handover.advance(folder, Handover.Stage.DONE);
+            Handover.complete(folder);
             Handover.read(folder).orElseThrow().notes().forEach(report);
             Release.noteRunning(folder);
             finish(activates);
@@ -256,8 +256,8 @@ public final class Upgrade implements AutoCloseable {
         VenueUpdate update = new VenueUpdate(folder, definition, operator);
         update.requireFoundersKey();
         List<String> changes = new ArrayList<>();
-        for (Supplier<VenueUpdate.Result> step :
-                List.<Supplier<VenueUpdate.Result>>of(update::activateNewestProtocol, update::apply)) {
+        for (Supplier<VenueUpdate.Result> step : List.<Supplier<VenueUpdate.Result>>of(
+                update::activateNewestProtocol, update::adoptSenders, update::apply)) {
             VenueUpdate.Result result = step.get();
             if (!result.proposals().isEmpty()) {
                 throw new UserError(
