@@ -66,7 +66,7 @@ class UpgradeTest {
                             "gateway-0",
                             "is the newest");
             assertThat(backup).exists();
-            assertThat(folder.resolve("run/stores-before-upgrade")).doesNotExist();
+            Poll.until("the saved stores are gone", () -> Files.notExists(folder.resolve("run/stores-before-upgrade")));
         }
         Path out = temporary.resolve("out");
         Calx.output("export", "--dir", folder, "--out", out);
