@@ -34,6 +34,7 @@ public final class ServiceProcess {
     private static final System.Logger LOG = System.getLogger("org.calx.service");
     private static final long MIN_IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long MAX_IDLE_NS = TimeUnit.MILLISECONDS.toNanos(8);
+    private static final long MIN_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(32);
     private static final int SLEEP_FACTOR = 4;
     private static final int REST_FACTOR = 24;
     private static final long MAX_REST_NS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -118,7 +119,7 @@ public final class ServiceProcess {
             } else if (done == 0) {
                 // What a service puts off for a moment follows its last work.
                 LockSupport.parkNanos(
-                        Math.clamp(SLEEP_FACTOR * (nowNs - workNs), 2 * MAX_IDLE_NS, Wakeups.MAX_READER_SLEEP_NS));
+                        Math.clamp(SLEEP_FACTOR * (nowNs - workNs), MIN_SLEEP_NS, Wakeups.MAX_READER_SLEEP_NS));
             } else if (isBusy) {
                 collectEvents(System.nanoTime() - nowNs);
                 workNs = System.nanoTime();
