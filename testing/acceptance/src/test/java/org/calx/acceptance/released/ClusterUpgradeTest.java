@@ -10,18 +10,15 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import org.calx.model.ProtocolVersion;
-import org.calx.service.supervisor.Supervisor;
 import org.calx.testkit.client.Api;
 import org.calx.testkit.process.Launcher;
 import org.calx.testkit.process.Poll;
 import org.calx.testkit.process.Running;
 import org.calx.testkit.venue.Calx;
-import org.calx.venue.VenueFolder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -69,7 +66,7 @@ class ClusterUpgradeTest {
     }
 
     private void openMarket(List<String> urls) {
-        operate("fixing", "--product", "H100", "--price", "2.50");
+        Calx.output("operate", "fixing", "--product", "H100", "--price", "2.50", "--dir", folder);
         String buyer = customer("buyer");
         urls.forEach(url -> buyerAtEachGateway.add(new Api(url, buyer)));
         try (Api seller = new Api(urls.getFirst(), customer("seller"))) {
@@ -138,7 +135,7 @@ class ClusterUpgradeTest {
 
     private String customer(String name) {
         JsonNode account = operate("account", "open", "--name", name).path("account");
-        operate("deposit", "--account", account, "--amount", 100_000_000);
+        Calx.output("operate", "deposit", "--account", account, "--amount", 100_000_000, "--dir", folder);
         JsonNode key = operate("key", "create", "--account", account, "--scopes", "read,trade");
         return name + " " + key.path("client_id").asString() + " "
                 + key.path("client_secret").asString();
@@ -160,18 +157,11 @@ class ClusterUpgradeTest {
         }
     }
 
-    /** The processes outlive a killed {@code calx up}, and taking the folder stops them. */
     @AfterEach
     void stop() {
         buyerAtEachGateway.forEach(Api::close);
         if (folder != null) {
-            VenueFolder venue = new VenueFolder(folder);
-            Supervisor.pidFile(venue.run(), Supervisor.NAME).running().ifPresent(ProcessHandle::destroyForcibly);
-            Poll.slowlyUntil("the folder is free", () -> {
-                Optional<Supervisor> supervisor = Supervisor.acquire(venue.run(), venue.logs());
-                supervisor.ifPresent(Supervisor::close);
-                return supervisor.isPresent();
-            });
+            VenueProcesses.stopAll(folder);
         }
     }
 }

@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,6 +20,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.assertj.core.api.AutoCloseableSoftAssertions;
+import org.calx.app.ExitCode;
 import org.calx.service.method.ApiError;
 import org.calx.service.supervisor.FreePorts;
 import org.calx.testkit.client.TestClient;
@@ -29,9 +32,11 @@ import org.calx.testkit.venue.Calx;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The venue that the third release left when it was killed, and its backup, open with every service's data and work on. */
 class ThirdReleaseVenueTest {
@@ -128,20 +133,97 @@ class ThirdReleaseVenueTest {
         }
     }
 
+    /** The property names a built checkout of the release. */
+    @Test
+    @Tag("long")
+    @EnabledIfSystemProperty(named = "calx.previous", matches = ".+")
+    void theRunningReleaseComesBackAfterAFailedUpgradeAndIsThenUpgraded() throws IOException {
+        relocate(ThirdRelease.unpack("venue.zip", folder));
+        // The running lease has no agent, and would otherwise end during the test.
+        configure("services.grid.silence-timeout = 1h");
+        // The release's own supervision cannot start again once a payoff is listed.
+        configure("services.supervision.enabled = false");
+        Map<String, String> environment = clockOfThen();
+        Path previous = Path.of(System.getProperty("calx.previous"));
+        try (AutoCloseableSoftAssertions softly = new AutoCloseableSoftAssertions();
+                Running up = Launcher.startIn(previous, environment, "up", folder.toString())) {
+            String url = up.awaitLine("listening ");
+            JsonNode calls = answersOfTheRelease(url);
+            JsonNode accounts = accounts();
+            try (Running upgrade = Launcher.start(environment, "upgrade", folder.toString())) {
+                upgrade.awaitLine("checked a copy");
+                upgrade.awaitLine("migrated the stores");
+                VenueProcesses.failOnceOthersWork(folder, "service-analytics");
+                assertThat(upgrade.exitCode()).isEqualTo(ExitCode.FAILED);
+                assertThat(String.join("\n", upgrade.errors())).contains("back on its previous build, and runs");
+            }
+            withoutSupervision(calls).forEach(call -> softly.check(() -> assertAnswer(url, call)));
+            softly.check(() -> assertMoney(url, accounts));
+
+            configure("services.supervision.enabled = true");
+            try (Running upgrade = Launcher.start(environment, "upgrade", folder.toString())) {
+                upgrade.awaitLine("checked a copy");
+                assertThat(upgrade.exitCode()).as("%s", upgrade.errors()).isZero();
+                assertThat(String.join("\n", upgrade.output()))
+                        .containsSubsequence("replaced node-0", "migrated the stores", "protocol version 12");
+            }
+            calls.forEach(call -> softly.check(() -> assertAnswer(url, call)));
+            softly.check(() -> assertMoney(url, accounts));
+            softly.assertThat(fixLogon()).contains("|35=A|", "|34=8|");
+            Calx.output("treasury", "route", "first", "up", "--dir", folder);
+            workOn(url);
+        } finally {
+            VenueProcesses.stopAll(folder);
+        }
+    }
+
     /** A bank must read its payment orders, and the sanctions list is the operator's own file. */
     private static boolean isBankFileOrList(String name) {
         return name.matches("(files/)?(bank|lists)/.*");
     }
 
+    private void configure(String line) throws IOException {
+        Files.writeString(folder.resolve("venue.conf"), line + "\n", StandardOpenOption.APPEND);
+    }
+
+    /** The release's grid runs on real time, so it pays the lease's last seconds as it starts, and the stored answers are outdated. */
+    private static JsonNode answersOfTheRelease(String url) {
+        JsonNode calls = ThirdRelease.json("answers.json");
+        withoutSupervision(calls)
+                .filter(call -> call.get("method").asString().endsWith("get_holds"))
+                .forEach(holds -> Poll.slowlyUntil(
+                        "the lease is paid",
+                        () -> answer(url, holds)
+                                        .at("/1/held")
+                                        .decimalValue()
+                                        .compareTo(holds.at("/result/1/held").decimalValue())
+                                < 0));
+        withoutSupervision(calls).forEach(call -> ((ObjectNode) call).set("result", answer(url, call)));
+        return calls;
+    }
+
+    private static Stream<JsonNode> withoutSupervision(JsonNode calls) {
+        return calls.valueStream().filter(call -> !call.get("method").asString().contains("/supervision."));
+    }
+
     private void assertAnswersOfThen(String url) {
-        for (JsonNode call : ThirdRelease.json("answers.json")) {
-            String method = call.get("method").asString();
-            try (TestClient client = client(url, call.get("caller").asString())) {
-                JsonNode today = query(client, method, call.get("params").toString());
-                ThirdRelease.assertHolds(method, today, call.get("result"), MOVING);
-            }
+        ThirdRelease.json("answers.json").forEach(call -> assertAnswer(url, call));
+        assertMoney(url, ThirdRelease.json("accounts.json"));
+    }
+
+    private static void assertAnswer(String url, JsonNode call) {
+        ThirdRelease.assertHolds(call.get("method").asString(), answer(url, call), call.get("result"), MOVING);
+    }
+
+    private static JsonNode answer(String url, JsonNode call) {
+        try (TestClient client = client(url, call.get("caller").asString())) {
+            return query(
+                    client, call.get("method").asString(), call.get("params").toString());
         }
-        assertPrints("accounts.json", "operate", "account", "list", "--json", "--dir", folder);
+    }
+
+    private void assertMoney(String url, JsonNode accounts) {
+        ThirdRelease.assertHolds("accounts", accounts(), accounts, Set.of());
         try (TestClient staff = client(url, "staff")) {
             JsonNode journal = query(staff, "private/treasury.get_journal", "{}");
             ThirdRelease.assertHolds("journal", journal.get(0), ThirdRelease.json("treasury-journal.jsonl"), Set.of());
@@ -158,9 +240,8 @@ class ThirdReleaseVenueTest {
         return client.result(method, params);
     }
 
-    private static void assertPrints(String released, Object... command) {
-        JsonNode today = JsonMapper.shared().readTree(Calx.output(command));
-        ThirdRelease.assertHolds(released, today, ThirdRelease.json(released), Set.of());
+    private JsonNode accounts() {
+        return JsonMapper.shared().readTree(Calx.output("operate", "account", "list", "--json", "--dir", folder));
     }
 
     /** Fills the stored orders, and has each store with personal data take more of it. */
@@ -237,14 +318,14 @@ class ThirdReleaseVenueTest {
 
     /** A process of its own, since its clock is set back to the day of the release. */
     private Running start(String command) throws IOException {
-        Path config = folder.resolve("venue.conf");
-        Files.writeString(config, Files.readString(config) + "runtime.processes = one\n");
+        configure("runtime.processes = one");
+        return Launcher.start(clockOfThen(), command, folder.toString());
+    }
+
+    private Map<String, String> clockOfThen() throws IOException {
         long offsetMs = Duration.between(Instant.now(), AFTER_THE_KILL).toMillis();
         Path offset = Files.writeString(temporary.resolve("clock-offset"), Long.toString(offsetMs));
-        return Launcher.start(
-                Map.of("CALX_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dcalx.clock.offset=" + offset),
-                command,
-                folder.toString());
+        return Map.of("CALX_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dcalx.clock.offset=" + offset);
     }
 
     /** Gives the configuration this test's folder and free ports. @return the tree */
