@@ -59,6 +59,27 @@ it('a halt carries its reason, and is sent anew where the key has spoken elsewhe
   expect(isSigned(bytes.slice(SIGNED_HEAD), bytes.slice(8, SIGNED_HEAD))).toBe(true);
 });
 
+it('two pages with one key never give their commands the same number', async () => {
+  const numbers = new Set<string>();
+  const record = (params: Params): void => {
+    const end = SIGNED_HEAD + ENVELOPE_END;
+    const sequence = fromHex(params.command!).slice(end - BigInt64Array.BYTES_PER_ELEMENT, end);
+    numbers.add(sequence.join());
+  };
+  await (await signedIn(record)).halt('market', 1);
+  await (await signedIn(record)).halt('market', 2);
+  expect(numbers.size).toBe(2);
+});
+
+it('a command is sent again when another page has higher numbers in its epoch', async () => {
+  let sends = 0;
+  const operator = await signedIn(() => {
+    if (++sends === 1) throw new RpcError(20_000, 'command_too_old', { reason: 'COMMAND_TOO_OLD' });
+  });
+  await operator.halt('market', 1);
+  expect(sends).toBe(2);
+});
+
 it('a file without a key is told', async () => {
   const operator = createOperatorService({} as RpcClient);
   await operator.open('-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----');

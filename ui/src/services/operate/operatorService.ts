@@ -15,6 +15,10 @@ export type HaltSubject = keyof typeof HALT_SUBJECTS;
 
 const MOST_SENDS = 3;
 const LONGEST_JUMP = 4_096;
+const MIN_FIRST_SEQUENCE = 2 ** 32;
+const FIRST_SEQUENCE_RANGE = 2 ** 51;
+/** The rejections of a command whose key has been used elsewhere since. */
+const SUPERSEDED: readonly unknown[] = ['STALE_EPOCH', 'COMMAND_TOO_OLD'];
 
 /** Signs operators' commands in the browser. The key stays in the memory of this page; the gateway passes on what it cannot change. */
 export function createOperatorService(rpc: RpcClient) {
@@ -25,7 +29,8 @@ export function createOperatorService(rpc: RpcClient) {
 
   const begin = () => {
     epoch = Math.max(epoch + 1, Math.floor(Date.now() / 1000));
-    sequence = 0;
+    // Another user of the key may have this epoch too, and the exchange answers a known number without executing it.
+    sequence = MIN_FIRST_SEQUENCE + Math.floor(Math.random() * FIRST_SEQUENCE_RANGE);
   };
 
   const signIn = async () => {
@@ -69,7 +74,7 @@ export function createOperatorService(rpc: RpcClient) {
         return;
       } catch (thrown) {
         // The same key has spoken elsewhere since, by a clock that may be ahead of this one.
-        if (asRpcError(thrown).reason !== 'STALE_EPOCH' || jump > LONGEST_JUMP) throw thrown;
+        if (!SUPERSEDED.includes(asRpcError(thrown).reason) || jump > LONGEST_JUMP) throw thrown;
         epoch += jump;
         begin();
       }
