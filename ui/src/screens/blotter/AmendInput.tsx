@@ -14,6 +14,8 @@ interface AmendInputProps {
 /** A figure of an order while it is changed in the list: Enter sends, Escape leaves it. */
 export function AmendInput({ label, name, value, first, onChange, onSave, onStop }: AmendInputProps) {
   const onKeyDown = (event: KeyboardEvent) => {
+    // An input method uses these keys to accept or drop its own text.
+    if (event.nativeEvent.isComposing) return;
     if (event.key === 'Enter') onSave();
     if (event.key === 'Escape') onStop();
   };
