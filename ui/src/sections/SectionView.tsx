@@ -7,6 +7,7 @@ import button from '../screens/shared/button.module.css';
 import { Empty } from '../screens/shared/Empty';
 import { useExchange } from '../services/context';
 import { obstacleOf, SECTIONS } from './registry';
+import { SectionBoundary } from './SectionBoundary';
 import { useVisitor } from './useVisitor';
 
 const VIEWS = new Map(
@@ -36,5 +37,9 @@ export function SectionView({ name }: { name: string }) {
       </main>
     );
   }
-  return <Suspense fallback={LOADING}>{createElement(VIEWS.get(name)!)}</Suspense>;
+  return (
+    <SectionBoundary key={name}>
+      <Suspense fallback={LOADING}>{createElement(VIEWS.get(name)!)}</Suspense>
+    </SectionBoundary>
+  );
 }
