@@ -1,4 +1,4 @@
-import { useState, type FormEvent, type ReactNode } from 'react';
+import { useState, type FormEvent, type MouseEvent, type ReactNode } from 'react';
 import { Button } from './Button';
 import { Field, type FieldProps } from './Field';
 import css from './form.module.css';
@@ -34,6 +34,11 @@ export interface FormProps<Name extends string> {
 
 const isReview = (result: unknown): result is Review => result instanceof Object && 'proceed' in result;
 
+/** The venue can answer between the clicks of a double click, and the second would confirm a price unseen. */
+function ignoreSecondClick(event: MouseEvent): void {
+  if (event.detail > 1) event.preventDefault();
+}
+
 export function Form<Name extends string>(props: FormProps<Name>) {
   const { fields = [], submit, disabled, onSubmit, done, onDone, onCancel, top, children } = props;
   const texts = useKitTexts();
@@ -42,7 +47,11 @@ export function Form<Name extends string>(props: FormProps<Name>) {
   const [isDone, setDone] = useState(false);
 
   const valuesOf = (form: HTMLFormElement) => {
-    const advice: Partial<Record<NumberKind, string>> = { whole: texts.notWhole, transfer: texts.notTransfer };
+    const advice: Partial<Record<NumberKind, string>> = {
+      whole: texts.notWhole,
+      amount: texts.notTransfer,
+      transfer: texts.notTransfer,
+    };
     const typed = new FormData(form);
     const entries = fields.map(({ name, label, number }) => {
       const text = (typed.get(name) as string | null) ?? '';
@@ -87,7 +96,7 @@ export function Form<Name extends string>(props: FormProps<Name>) {
       {fault}
       <div className={css.buttons}>
         {onCancel && <Button onClick={onCancel}>{texts.cancel}</Button>}
-        <Button primary type="submit" disabled={disabled || busy}>
+        <Button primary type="submit" disabled={disabled || busy} onClick={ignoreSecondClick}>
           {review ? texts.confirm : submit}
         </Button>
         {done && <span role="status">{isDone && done}</span>}

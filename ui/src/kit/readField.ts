@@ -1,16 +1,18 @@
 import { readDecimal, readWhole } from '../format/readNumber';
 
+function readUnambiguous(text: string): number | null {
+  const [whole, decimal] = [readWhole(text), readDecimal(text)];
+  return whole !== null && decimal !== null && whole !== decimal ? null : (whole ?? decimal);
+}
+
 const READERS = {
   whole: readWhole,
   /** A price or a ratio, in which `1.150` is no thousand. */
   decimal: readDecimal,
-  /** A sum of money, in which `5,000` is five thousand. */
-  amount: (text: string) => readWhole(text) ?? readDecimal(text),
+  /** A sum of money, in which `5,000` is five thousand. The page writes decimals with a point, so `1.125` is not guessed. */
+  amount: (text: string) => (text.includes('.') ? readUnambiguous(text) : (readWhole(text) ?? readDecimal(text))),
   /** Money that enters or leaves the venue. `5,000` could be five or five thousand, and is not guessed. */
-  transfer: (text: string) => {
-    const [whole, decimal] = [readWhole(text), readDecimal(text)];
-    return whole !== null && decimal !== null && whole !== decimal ? null : (whole ?? decimal);
-  },
+  transfer: readUnambiguous,
   signed: (text: string) => {
     const [, sign, digits = ''] = /^\s*([-−+]?)(.*)$/.exec(text) ?? [];
     const size = readDecimal(digits);

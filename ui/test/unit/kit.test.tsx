@@ -60,6 +60,15 @@ it.each([
   ['2500,50', 2500.5],
 ])('a transfer of %s is read as %s', (text, amount) => expect(readField('transfer', text)).toBe(amount));
 
+it('never reads an amount with a point as a thousand times more', () => {
+  expect(['1.125', '1.50', '1,125.50', '1.5k'].map((text) => readField('amount', text))).toEqual([
+    null,
+    1.5,
+    1125.5,
+    1500,
+  ]);
+});
+
 describe('a form', () => {
   const show = (onSubmit: (values: { gpus: string }) => Promise<unknown>) => {
     render(<Form fields={[{ name: 'gpus', label: 'GPUs', number: 'whole' }]} submit="Rent" onSubmit={onSubmit} />);
@@ -81,6 +90,15 @@ describe('a form', () => {
     submit();
     await screen.findByText('gpus: too many');
     expect(send.mock.calls).toEqual([[{ gpus: '1024' }]]);
+  });
+
+  it('is not sent by the second click of a double click', () => {
+    const onSubmit = vi.fn(() => new Promise<void>(() => undefined));
+    render(<Form submit="Rent" onSubmit={onSubmit} />);
+    fireEvent.click(screen.getByRole('button'), { detail: 2 });
+    expect(onSubmit).not.toHaveBeenCalled();
+    fireEvent.click(screen.getByRole('button'), { detail: 1 });
+    expect(onSubmit).toHaveBeenCalledOnce();
   });
 
   it('proceeds only with the values that were reviewed', async () => {
