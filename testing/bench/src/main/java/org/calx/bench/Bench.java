@@ -9,6 +9,7 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true,
         description = "Benchmark Calx and compare it with its peers.",
         subcommands = {
+            AllBench.class,
             MatchingBench.class,
             CoreBench.class,
             InstructionsBench.class,
