@@ -30,7 +30,10 @@ class WaterfallTest {
         assertThat(largest.tearUp()).isEqualTo(5);
     }
 
-    /** Nasdaq Clearing, September 2018, in thousands of euros beyond the defaulter's own: docs/rulebook/close-outs.md has the sources. */
+    /**
+     * Nasdaq Clearing, September 2018, in thousands of euros beyond the defaulter's own. Sources: Financial News of 13 September 2018, and
+     * https://www.globalcapital.com/article/b19y7mp6svh3zq/power-trader-default-hammers-nasdaq-puts-ccps-on-trial.
+     */
     @Test
     void aLossOf114Takes107OfAFundOf166AndLeastFromThoseWhoBid() {
         long[] halves = {83_000, 83_000};
