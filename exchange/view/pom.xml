@@ -10,6 +10,7 @@
     <dependency><groupId>org.calx</groupId><artifactId>model</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>margin</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>api</artifactId></dependency>
+    <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -185,6 +185,12 @@ public final class AccountView {
         }
     }
 
+    /** The present state of a position, or the given one if its instrument has been removed since. */
+    PositionView latest(PositionView position) {
+        PositionView latest = positions.get(position.instrument().spec.instrumentId());
+        return latest != null && latest.instrument() == position.instrument() ? latest : position;
+    }
+
     void removeInstrument(int instrumentId) {
         positions.remove(instrumentId);
         fundings.remove(instrumentId);
@@ -217,8 +223,11 @@ public final class AccountView {
         currencyBits |= 1 << currency.ordinal();
     }
 
-    void noteMassCancel(long eventSequence, long orders) {
-        massCancels = Lazy.push(massCancels, new long[] {eventSequence, orders}, MAX_MASS_CANCELS);
+    void countMassCancelled(long eventSequence) {
+        if (massCancels.isEmpty() || massCancels.getLast()[0] != eventSequence) {
+            massCancels = Lazy.push(massCancels, new long[] {eventSequence, 0}, MAX_MASS_CANCELS);
+        }
+        massCancels.getLast()[1]++;
     }
 
     void setQuoteGroup(QuoteGroupView group) {

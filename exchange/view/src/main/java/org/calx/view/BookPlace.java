@@ -18,7 +18,9 @@ final class BookPlace {
     static void leave(OrderView order) {
         if (order.inBook) {
             order.inBook = false;
-            order.instrument.book.conditional.remove(order);
+            if (!order.instrument.book.conditional.isEmpty()) {
+                order.instrument.book.conditional.remove(order);
+            }
             add(order, -order.shownLots(), order.shownLots() - order.remainingLots());
         }
     }

@@ -20,10 +20,15 @@ import org.calx.model.Side;
  * <p>A change id is the event sequence of the command that changed the book, so it is the same at every gateway.
  */
 public final class BookView {
+    private static final Comparator<LevelChange> BEST_FIRST = Comparator.comparing(
+                    (LevelChange change) -> change.side() != Side.BUY)
+            .thenComparingLong(change -> -change.side().sign() * change.priceTicks());
+
     private final NavigableMap<Long, Long> bids = new TreeMap<>(Comparator.reverseOrder());
     private final NavigableMap<Long, Long> asks = new TreeMap<>();
-    private final NavigableMap<Long, Long> bidsBefore = new TreeMap<>(Comparator.reverseOrder());
-    private final NavigableMap<Long, Long> asksBefore = new TreeMap<>();
+
+    /** Each step of the command at hand; a price may have several. */
+    private final List<LevelChange> steps = new ArrayList<>();
 
     /** Lots that auctions count and nobody sees, by price. */
     private final Map<Side, Map<Long, Long>> hidden = new EnumMap<>(Side.class);
@@ -34,14 +39,14 @@ public final class BookView {
     /** The orders in the book that are not simply lots at a price: reduce-only, protected, or without a limit. */
     final Set<OrderView> conditional = new HashSet<>();
 
+    private List<LevelChange> lastChanges = List.of();
     private long changeId;
     private long changedNs;
 
     /** Adds lots to a price; a negative number takes them away. */
     void add(Side side, long priceTicks, long lots) {
         NavigableMap<Long, Long> levels = levels(side);
-        long before = levels.getOrDefault(priceTicks, 0L);
-        (side == Side.BUY ? bidsBefore : asksBefore).putIfAbsent(priceTicks, before);
+        long before = lotsAt(side, priceTicks);
         long after = Math.addExact(before, lots);
         if (after < 0) {
             throw new IllegalStateException("negative quantity at %s %d".formatted(side, priceTicks));
@@ -50,6 +55,9 @@ public final class BookView {
             levels.remove(priceTicks);
         } else {
             levels.put(priceTicks, after);
+        }
+        if (lots != 0) {
+            steps.add(new LevelChange(side, priceTicks, before, after));
         }
     }
 
@@ -70,29 +78,39 @@ public final class BookView {
         }
     }
 
-    /** Ends a command: what it changed, best prices first; empty if nothing. */
-    List<LevelChange> endCommand(long sequence, long timestampNs) {
-        if (bidsBefore.isEmpty() && asksBefore.isEmpty()) {
-            return List.of();
+    void endCommand(long sequence, long timestampNs) {
+        if (steps.isEmpty()) {
+            return;
         }
-        List<LevelChange> changes = new ArrayList<>(bidsBefore.size() + asksBefore.size());
-        collect(Side.BUY, bidsBefore, changes);
-        collect(Side.SELL, asksBefore, changes);
+        List<LevelChange> changes = steps.size() == 1 ? List.of(steps.getFirst()) : netChanges();
+        steps.clear();
         if (!changes.isEmpty()) {
+            lastChanges = changes;
             changeId = sequence;
             changedNs = timestampNs;
+        }
+    }
+
+    /** The sort is stable, so the first step at a price has the lots from before the command. */
+    private List<LevelChange> netChanges() {
+        steps.sort(BEST_FIRST);
+        List<LevelChange> changes = new ArrayList<>();
+        LevelChange first = null;
+        for (LevelChange step : steps) {
+            if (first == null || first.side() != step.side() || first.priceTicks() != step.priceTicks()) {
+                first = step;
+                long after = lotsAt(step.side(), step.priceTicks());
+                if (after != step.beforeLots()) {
+                    changes.add(new LevelChange(step.side(), step.priceTicks(), step.beforeLots(), after));
+                }
+            }
         }
         return changes;
     }
 
-    private void collect(Side side, NavigableMap<Long, Long> before, List<LevelChange> changes) {
-        for (Map.Entry<Long, Long> level : before.entrySet()) {
-            long after = lotsAt(side, level.getKey());
-            if (after != level.getValue()) {
-                changes.add(new LevelChange(side, level.getKey(), level.getValue(), after));
-            }
-        }
-        before.clear();
+    /** What the command that has just ended with this event changed, best prices first; empty if nothing. */
+    List<LevelChange> changesOf(long sequence) {
+        return sequence == changeId ? lastChanges : List.of();
     }
 
     /** Prices and quantities of a side, best first. */

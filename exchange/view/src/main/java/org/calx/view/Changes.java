@@ -2,31 +2,24 @@ package org.calx.view;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.calx.model.Fixing;
 
 /** What the events of one command have changed: valid while a {@link ChangeListener} is told. */
 public final class Changes {
-    private static final int MAX_REUSED_ACCOUNTS = 256;
-
-    final Set<InstrumentView> instruments = new LinkedHashSet<>();
-    final Set<InstrumentView> valued = new LinkedHashSet<>();
-    final Set<InstrumentView> arrays = new LinkedHashSet<>();
-    final Set<InstrumentView> corrected = new LinkedHashSet<>();
-    final Set<ProductView> products = new LinkedHashSet<>();
-    final Map<InstrumentView, List<LevelChange>> levels = new LinkedHashMap<>();
-    final Map<InstrumentView, List<VisibleChange>> visible = new LinkedHashMap<>();
+    final ChangeSet<InstrumentView> instruments = new ChangeSet<>();
+    final Set<InstrumentView> valued = new ChangeSet<>();
+    final Set<InstrumentView> arrays = new ChangeSet<>();
+    final Set<InstrumentView> corrected = new ChangeSet<>();
+    final Set<ProductView> products = new ChangeSet<>();
     final List<TradeView> trades = new ArrayList<>();
     final List<UserTrade> userTrades = new ArrayList<>();
     final List<Transaction> transactions = new ArrayList<>();
     final List<QuoteRequestView> quoteRequests = new ArrayList<>();
-    final Set<OrderView> orders = new LinkedHashSet<>();
-    Set<AccountView> accounts = new LinkedHashSet<>();
-    Map<AccountView, Map<InstrumentView, PositionView>> positions = new LinkedHashMap<>();
+    final ChangeSet<OrderView> orders = new ChangeSet<>();
+    final Set<AccountView> accounts = new ChangeSet<>();
+    final ChangedPositions positions = new ChangedPositions();
     final List<SettlementView> settlements = new ArrayList<>();
     final List<Fixing> fixings = new ArrayList<>();
     boolean venue;
@@ -37,48 +30,28 @@ public final class Changes {
     void end(long lastSequence, long commandNs) {
         sequence = lastSequence;
         timestampNs = commandNs;
-        for (InstrumentView instrument : instruments) {
-            List<LevelChange> changed = instrument.book.endCommand(lastSequence, commandNs);
-            if (!changed.isEmpty()) {
-                levels.put(instrument, changed);
-            }
-            List<VisibleChange> ofOrders = instrument.orders.endCommand(lastSequence, commandNs);
-            if (!ofOrders.isEmpty()) {
-                visible.put(instrument, ofOrders);
-            }
+        for (int i = 0; i < instruments.size(); i++) {
+            instruments.get(i).book.endCommand(lastSequence, commandNs);
+            instruments.get(i).orders.endCommand(lastSequence, commandNs);
         }
     }
 
     void clear() {
-        drain(instruments);
+        instruments.clear();
         arrays.clear();
         corrected.clear();
         products.clear();
-        levels.clear();
-        visible.clear();
         trades.clear();
         userTrades.clear();
         transactions.clear();
         quoteRequests.clear();
-        drain(orders);
-        // Clearing takes as long as the table was ever large, so one expiry would slow down every later command.
-        if (accounts.size() > MAX_REUSED_ACCOUNTS) {
-            accounts = new LinkedHashSet<>();
-            positions = new LinkedHashMap<>();
-        }
+        orders.clear();
         accounts.clear();
         positions.clear();
         settlements.clear();
         fixings.clear();
         venue = false;
         valued.clear();
-    }
-
-    /** Takes time by the set's size, where {@code clear} takes it by the largest that a mass cancel ever gave it. */
-    private static void drain(Set<?> set) {
-        if (!set.isEmpty()) {
-            set.removeIf(unused -> true);
-        }
     }
 
     /** Instruments of which anything changed. */
@@ -103,12 +76,12 @@ public final class Changes {
 
     /** What changed in an instrument's book, best prices first. */
     public List<LevelChange> levelsOf(InstrumentView instrument) {
-        return levels.getOrDefault(instrument, List.of());
+        return instrument.book.changesOf(sequence);
     }
 
     /** What happened to the orders in an instrument's book, in its order. */
     public List<VisibleChange> ordersOf(InstrumentView instrument) {
-        return visible.getOrDefault(instrument, List.of());
+        return instrument.orders.changesOf(sequence);
     }
 
     public List<TradeView> trades() {
@@ -146,7 +119,7 @@ public final class Changes {
 
     /** The positions of an account that changed, as they are now. */
     public Collection<PositionView> positionsOf(AccountView account) {
-        return positions.getOrDefault(account, Map.of()).values();
+        return positions.of(account);
     }
 
     /** Daily settlements and expiries. */

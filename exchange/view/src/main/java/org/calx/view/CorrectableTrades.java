@@ -75,7 +75,7 @@ final class CorrectableTrades {
                 recount(each, changed.candles);
             }
         }
-        instrument.dropEmptyCandles();
+        instrument.candles.dropEmpty();
         instrument.tape.correct(trade, corrected, last);
     }
 

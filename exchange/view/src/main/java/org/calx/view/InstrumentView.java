@@ -2,10 +2,8 @@ package org.calx.view;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.calx.api.event.ExchangeEvent;
@@ -46,7 +44,7 @@ public final class InstrumentView {
     /** What holders of a perpetual have paid each other; nothing of anything else. */
     public final FundingHistory fundings = new FundingHistory();
 
-    final Map<Resolution, CandleSeries> candles = new EnumMap<>(Resolution.class);
+    final Candles candles = new Candles();
     private final ArrayDeque<SettlementView> settlements = new ArrayDeque<>();
     private final int settlementsKept;
     private long valuationMicros;
@@ -84,7 +82,7 @@ public final class InstrumentView {
         settlementsKept = detail.has(Detail.HISTORY) ? MAX_SETTLEMENTS : 0;
         if (detail.has(Detail.HISTORY)) {
             for (Resolution resolution : Resolution.values()) {
-                candles.put(resolution, new CandleSeries(resolution));
+                candles.of(resolution);
             }
         }
     }
@@ -167,17 +165,7 @@ public final class InstrumentView {
     /** @return the candles that count it, that of the business date first */
     Candle[] addTrade(TradeView trade) {
         tape.add(trade);
-        Candle[] counting = new Candle[1 + candles.size()];
-        counting[0] = dayTrades.on(product.market.businessDay());
-        candles.forEach((resolution, series) -> counting[1 + resolution.ordinal()] = series.at(trade.timestampNs()));
-        for (Candle candle : counting) {
-            candle.add(trade.priceTicks(), trade.quantityLots());
-        }
-        return counting;
-    }
-
-    void dropEmptyCandles() {
-        candles.values().forEach(CandleSeries::dropEmpty);
+        return candles.add(trade, dayTrades.on(product.market.businessDay()));
     }
 
     void addSettlement(SettlementView settlement) {
@@ -281,7 +269,7 @@ public final class InstrumentView {
 
     /** Its candles of one resolution; none below {@link Detail#HISTORY}. */
     public CandleSeries candles(Resolution resolution) {
-        return candles.computeIfAbsent(resolution, CandleSeries::new);
+        return candles.of(resolution);
     }
 
     /** What traded in the last 24 hours of log time. */

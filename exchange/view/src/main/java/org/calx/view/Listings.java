@@ -27,6 +27,7 @@ public final class Listings {
     private final Map<Integer, ProductView> products = new ConcurrentSkipListMap<>();
     private final Map<Integer, InstrumentView> instruments = new ConcurrentSkipListMap<>();
     private final Map<Integer, InstrumentView> live = new ConcurrentSkipListMap<>();
+    private final Map<Integer, InstrumentView> byId = new ConcurrentHashMap<>();
     private final Map<String, InstrumentView> bySymbol = new ConcurrentHashMap<>();
 
     private final Map<Integer, Map<Integer, InstrumentView>> optionsByFuture = new ConcurrentHashMap<>();
@@ -89,6 +90,7 @@ public final class Listings {
             view.setLegs(first, second);
         }
         instruments.put(spec.instrumentId(), view);
+        byId.put(spec.instrumentId(), view);
         live.put(spec.instrumentId(), view);
         bySymbol.put(spec.symbol(), view);
         if (underlying != null) {
@@ -126,6 +128,7 @@ public final class Listings {
     void remove(int instrumentId) {
         waiting.remove(instrumentId);
         InstrumentView removed = instruments.remove(instrumentId);
+        byId.remove(instrumentId);
         if (removed == null) {
             return;
         }
@@ -243,7 +246,7 @@ public final class Listings {
 
     /** The instrument, which must exist. */
     public InstrumentView instrument(int instrumentId) {
-        return known("instrument", instrumentId, instruments);
+        return known("instrument", instrumentId, byId);
     }
 
     private static <T> T known(String what, int id, Map<Integer, T> all) {
@@ -256,7 +259,7 @@ public final class Listings {
 
     /** The instrument with this id. */
     public Optional<InstrumentView> byId(int instrumentId) {
-        return Optional.ofNullable(instruments.get(instrumentId));
+        return Optional.ofNullable(byId.get(instrumentId));
     }
 
     /** The instrument of this name. */

@@ -1,8 +1,8 @@
 package org.calx.view;
 
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.agrona.collections.Long2LongHashMap;
 import org.calx.api.event.ExchangeEvent.DayStepFinished;
 import org.calx.api.event.ExchangeEvent.HaltSet;
 import org.calx.model.DayEndStep;
@@ -23,7 +23,7 @@ public final class MarketView {
     final MarketHolidays holidays = new MarketHolidays();
 
     /** By account and instrument. */
-    private final Map<Long, Long> todayLots = new HashMap<>();
+    private final Long2LongHashMap todayLots = new Long2LongHashMap(0);
 
     MarketView(MarketSpec spec) {
         this.spec = spec;
@@ -109,11 +109,15 @@ public final class MarketView {
 
     /** The lots of a position that were opened on this business date, unsigned. Meaningful from protocol version 12. */
     public long todayLots(int accountId, int instrumentId) {
-        return todayLots.getOrDefault(key(accountId, instrumentId), 0L);
+        return todayLots.get(key(accountId, instrumentId));
     }
 
     void setTodayLots(int accountId, int instrumentId, long lots) {
-        todayLots.compute(key(accountId, instrumentId), (_, _) -> lots == 0 ? null : lots);
+        if (lots == 0) {
+            todayLots.remove(key(accountId, instrumentId));
+        } else {
+            todayLots.put(key(accountId, instrumentId), lots);
+        }
     }
 
     void resetTodayLots() {

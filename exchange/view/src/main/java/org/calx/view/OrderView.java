@@ -44,6 +44,9 @@ public final class OrderView {
     /** Its place in time among the orders of its price: the lower one is first. */
     long place;
 
+    /** Where {@link VisibleOrders} holds it. */
+    int standingIndex = VisibleOrders.NOT_STANDING;
+
     AccountView account;
 
     OrderState state = OrderState.OPEN;

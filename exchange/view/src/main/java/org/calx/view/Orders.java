@@ -1,13 +1,12 @@
 package org.calx.view;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.agrona.collections.Long2ObjectHashMap;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.model.CancelReason;
 import org.calx.model.LongLabel;
@@ -16,16 +15,14 @@ import org.calx.model.ShortText;
 
 /** The orders: applies their events to books and owners. Events of orders that came before the mirror began are ignored. */
 public final class Orders {
-    private final Map<Long, OrderView> byId = new HashMap<>();
+    private final Long2ObjectHashMap<OrderView> byId = new Long2ObjectHashMap<>();
     private final List<OrderView> forgotten = new ArrayList<>();
     private final Listings listings;
     private final Accounts accounts;
     private final Trades trades;
     private final Changes changes;
     private final BooleanSupplier isWhole;
-
-    /** What the command at hand has answered to quotes, by account. */
-    private final Map<Integer, List<ExchangeEvent.QuoteAnswered>> answers = new HashMap<>();
+    private final QuoteAnswers answers = new QuoteAnswers();
 
     /** @param isWhole whether all orders are known */
     Orders(Listings listings, Accounts accounts, Trades trades, Changes changes, BooleanSupplier isWhole) {
@@ -57,8 +54,7 @@ public final class Orders {
             case ExchangeEvent.OrderInstructed e -> edit(e.orderId(), order -> order.pricing = e.pricing());
             case ExchangeEvent.AuctionChosen e -> auctionChosen(e);
             case ExchangeEvent.OrderShown e -> shown(e);
-            case ExchangeEvent.QuoteAnswered e ->
-                answers.computeIfAbsent(e.accountId(), id -> new ArrayList<>()).add(e);
+            case ExchangeEvent.QuoteAnswered e -> answers.add(e);
             case ExchangeEvent.ImageOrder e -> imaged(e, sequence);
             default -> {
                 return false;
@@ -362,34 +358,33 @@ public final class Orders {
 
     private void close(OrderView order) {
         // Forgotten only when the command ends: the trades of a spread's legs follow the fill that closes its order.
-        Optional.ofNullable(accounts.get(order.accountId).close(order)).ifPresent(forgotten::add);
+        OrderView oldest = order.account.close(order);
+        if (oldest != null) {
+            forgotten.add(oldest);
+        }
         touch(order);
     }
 
     private void touch(OrderView order) {
         changes.orders.add(order);
         changes.instruments.add(order.instrument);
-        changes.accounts.add(accounts.get(order.accountId));
+        changes.accounts.add(order.account);
     }
 
     /** Notes, for the command that ends here, which orders it touched and how many its mass cancellation cancelled. */
     void endCommand(long sequence) {
-        forgotten.forEach(order -> byId.remove(order.orderId));
-        forgotten.clear();
-        Map<Integer, Long> cancelled = new HashMap<>();
-        for (OrderView order : changes.orders) {
+        while (!forgotten.isEmpty()) {
+            byId.remove(forgotten.removeLast().orderId);
+        }
+        for (int i = 0; i < changes.orders.size(); i++) {
+            OrderView order = changes.orders.get(i);
             order.fromImage &= order.changedSequence == 0;
             order.changedSequence = sequence;
             if (order.cancelReason == CancelReason.MASS_CANCEL) {
-                cancelled.merge(order.accountId, 1L, Long::sum);
+                order.account.countMassCancelled(sequence);
             }
         }
-        // While a state image is being told an account may not have been yet.
-        answers.forEach((accountId, quotes) ->
-                accounts.find(accountId).ifPresent(account -> account.noteQuotes(sequence, quotes)));
-        answers.clear();
-        cancelled.forEach((accountId, orders) ->
-                accounts.find(accountId).ifPresent(account -> account.noteMassCancel(sequence, orders)));
+        answers.endCommand(accounts, sequence);
     }
 
     /** An account's order, working or lately closed. */

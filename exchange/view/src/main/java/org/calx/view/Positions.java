@@ -1,6 +1,5 @@
 package org.calx.view;
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.model.EntryValue;
@@ -52,9 +51,7 @@ final class Positions {
                 tellsRealised() ? realisedMicros : 0);
         instrument.movePosition(before.lots(), position.lots());
         account.setPosition(position);
-        changes.positions
-                .computeIfAbsent(account, unused -> new LinkedHashMap<>())
-                .put(instrument, position);
+        changes.positions.add(account, position);
         changes.accounts.add(account);
         changes.instruments.add(instrument);
     }
@@ -86,9 +83,6 @@ final class Positions {
         PositionView restated = new PositionView(
                 position.instrument(), position.lots(), position.openValueMicros(), entryMicros, realisedMicros);
         account.setPosition(restated);
-        if (changes.positions.containsKey(account)) {
-            changes.positions.get(account).replace(position.instrument(), restated);
-        }
     }
 
     /** The positions of both sides change next: they get back what they have paid for the trade, whatever was settled since. */

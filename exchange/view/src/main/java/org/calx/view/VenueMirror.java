@@ -44,6 +44,7 @@ public final class VenueMirror implements EventReader {
     private final Transactions transactions;
     private final MakerDuties duties;
     private final Part[] parts;
+    private final Part[] clearingParts;
     private ChangeListener listener = unused -> {};
     private Runnable imageRequest = () -> {};
     private boolean started;
@@ -86,6 +87,7 @@ public final class VenueMirror implements EventReader {
         ListingEvents listed = new ListingEvents(listings, changes, this::isReady);
         all.addAll(List.of(trades::apply, listed::apply, senders::apply, venue::apply, keys::apply, parameters::apply));
         parts = all.toArray(Part[]::new);
+        clearingParts = detail.has(Detail.ACCOUNTS) ? new Part[] {accounts::apply} : parts;
     }
 
     /** Sets who is told what each command has changed; one listener. */
@@ -145,7 +147,7 @@ public final class VenueMirror implements EventReader {
             if (ready && detail.has(Detail.ACCOUNTS)) {
                 transactions.see(event, sequence, timestampNs);
             }
-            for (Part part : parts) {
+            for (Part part : isOfClearing(event) ? clearingParts : parts) {
                 if (part.apply(event, sequence, timestampNs)) {
                     return;
                 }
@@ -155,6 +157,13 @@ public final class VenueMirror implements EventReader {
                 throw e;
             }
         }
+    }
+
+    /** Half of a trade's events are these, which would otherwise pass through all kinds of order events first. */
+    private static boolean isOfClearing(ExchangeEvent event) {
+        return event instanceof ExchangeEvent.PositionChanged
+                || event instanceof ExchangeEvent.Posted
+                || event instanceof ExchangeEvent.RequirementChanged;
     }
 
     private void followImage(long sequence, long timestampNs, ExchangeEvent event) {

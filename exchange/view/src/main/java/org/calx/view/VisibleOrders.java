@@ -3,10 +3,8 @@ package org.calx.view;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.calx.api.book.BookDigest;
 import org.calx.api.book.VisibleOrder;
@@ -17,13 +15,16 @@ import org.calx.model.Side;
  * among them, and of an iceberg there is its portion.
  */
 public final class VisibleOrders {
-    /** From the one that has stood in its place the longest. */
-    private final Map<Long, OrderView> standing = new LinkedHashMap<>();
+    static final int NOT_STANDING = -1;
+
+    /** In no order; each knows its index. */
+    private final List<OrderView> standing = new ArrayList<>();
 
     /** Orders that the command at hand has taken from their places, and may put elsewhere. */
     private final Set<OrderView> moving = new LinkedHashSet<>();
 
-    private List<VisibleChange> changes = new ArrayList<>();
+    private final List<VisibleChange> changes = new ArrayList<>();
+    private List<VisibleChange> lastChanges = List.of();
     private long lastPlace;
     private long changeId;
     private long changedNs;
@@ -34,20 +35,22 @@ public final class VisibleOrders {
         if (order.atMarket) {
             return;
         }
-        boolean moves = moving.remove(order);
-        standing.remove(order.orderId);
-        standing.put(order.orderId, order);
+        boolean moves = !moving.isEmpty() && moving.remove(order);
+        if (order.standingIndex == NOT_STANDING) {
+            order.standingIndex = standing.size();
+            standing.add(order);
+        }
         note(moves ? VisibleChange.Action.REPLACE : VisibleChange.Action.ADD, order, order.shownLots(), 0);
     }
 
     /** Lots of an order in the book have traded. */
     void trade(OrderView order, long lots) {
-        if (!standing.containsKey(order.orderId)) {
+        if (order.standingIndex == NOT_STANDING) {
             return;
         }
         note(VisibleChange.Action.EXECUTE, order, order.shownLots(), lots);
         if (order.shownLots() == 0) {
-            standing.remove(order.orderId);
+            remove(order);
         }
     }
 
@@ -58,16 +61,30 @@ public final class VisibleOrders {
 
     /** An order has lost its place by an amendment, and may trade before it stands again. */
     void move(OrderView order) {
-        if (standing.remove(order.orderId) != null) {
+        if (remove(order)) {
             moving.add(order);
         }
     }
 
     /** An order ends, wherever it is. */
     void end(OrderView order) {
-        if (standing.remove(order.orderId) != null) {
+        if (remove(order)) {
             note(VisibleChange.Action.CANCEL, order, 0, 0);
         }
+    }
+
+    /** The last order takes its index. @return whether it stood */
+    private boolean remove(OrderView order) {
+        if (order.standingIndex == NOT_STANDING) {
+            return false;
+        }
+        OrderView last = standing.removeLast();
+        if (last != order) {
+            last.standingIndex = order.standingIndex;
+            standing.set(last.standingIndex, last);
+        }
+        order.standingIndex = NOT_STANDING;
+        return true;
     }
 
     private void note(VisibleChange.Action action, OrderView order, long shownLots, long tradedLots) {
@@ -75,31 +92,35 @@ public final class VisibleOrders {
                 action, new VisibleOrder(order.orderId, order.side, order.priceTicks, shownLots), tradedLots));
     }
 
-    /** Ends a command: what it did, in its order. */
-    List<VisibleChange> endCommand(long sequence, long timestampNs) {
-        moving.forEach(order -> note(VisibleChange.Action.CANCEL, order, 0, 0));
-        moving.clear();
-        if (changes.isEmpty()) {
-            return List.of();
+    void endCommand(long sequence, long timestampNs) {
+        if (!moving.isEmpty()) {
+            moving.forEach(order -> note(VisibleChange.Action.CANCEL, order, 0, 0));
+            moving.clear();
         }
-        List<VisibleChange> done = changes;
-        changes = new ArrayList<>();
-        changeId = sequence;
-        changedNs = timestampNs;
-        return done;
+        if (!changes.isEmpty()) {
+            lastChanges = changes.size() == 1 ? List.of(changes.getFirst()) : List.copyOf(changes);
+            changes.clear();
+            changeId = sequence;
+            changedNs = timestampNs;
+        }
+    }
+
+    /** What the command that has just ended with this event did, in its order. */
+    List<VisibleChange> changesOf(long sequence) {
+        return sequence == changeId ? lastChanges : List.of();
     }
 
     /** The orders that have a limit, in no order. */
     Collection<OrderView> standing() {
-        return standing.values();
+        return standing;
     }
 
     /** Those of a side, in the order in which they trade. */
     public List<VisibleOrder> orders(Side side) {
         Comparator<OrderView> byPrice = Comparator.comparingLong(order -> -side.sign() * order.priceTicks);
-        return standing.values().stream()
+        return standing.stream()
                 .filter(order -> order.side == side)
-                .sorted(byPrice)
+                .sorted(byPrice.thenComparingLong(order -> order.place))
                 .map(order -> new VisibleOrder(order.orderId, side, order.priceTicks, order.shownLots()))
                 .toList();
     }
