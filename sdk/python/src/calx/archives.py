@@ -14,6 +14,7 @@ from ssl import SSLContext
 
 from calx.errors import CalxError
 from calx.retry import backoff_s
+from calx.unpack import unpack
 
 _PIECE_BYTES = 8 << 20
 # A file of this size has pieces of its own, so that a change elsewhere does not upload it again.
@@ -45,8 +46,6 @@ class Store:
 
     def download(self, archive: str, folder: Path) -> None:
         """Unpacks an archive into a folder, out of which neither its paths nor its links can lead."""
-        if not hasattr(tarfile, "data_filter"):
-            raise CalxError("unpacking outputs safely needs Python 3.10.12, 3.11.4 or later")
         folder.mkdir(parents=True, exist_ok=True)
         partial = folder / f".calx-{archive}.tar"
         offset = 0
@@ -58,8 +57,7 @@ class Store:
                     out.truncate(offset)
                     out.write(self._get(name))
                 offset += int(size)
-        with tarfile.open(partial, "r:") as tar:
-            tar.extractall(folder, filter="data")
+        unpack(partial, folder)
         partial.unlink()
 
     def _add(self, path: Path, name: str) -> None:

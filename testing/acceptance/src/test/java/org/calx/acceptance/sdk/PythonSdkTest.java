@@ -29,6 +29,9 @@ class PythonSdkTest {
                 "--target",
                 "installed",
                 "calx_exchange-0.1.0-py3-none-any.whl");
+        assertThat(Tools.run(
+                        folder, Map.of("PYTHONPATH", "installed"), bin + "/python", "sdk/python/tests/test_unpack.py"))
+                .containsPattern("Ran [1-9]");
         for (List<String> classes : List.of(List.of("AsyncClientTest", "ClientTest"), List.of("ExamplesTest", "-v"))) {
             try (SdkVenue venue = SdkVenue.withServices(folder)) {
                 Map<String, String> environment = new HashMap<>(venue.environment());

@@ -1,0 +1,78 @@
+"""Unpacks an archive that another party wrote."""
+
+import os
+import shutil
+import tarfile
+from pathlib import Path, PurePosixPath
+
+from calx.errors import CalxError
+
+_FILE_MODE = 0o755
+_OWNER_MODE = 0o600
+
+
+def unpack(archive: Path, folder: Path) -> None:
+    """Writes an archive's folders, files and links into a folder. Raises CalxError for an entry that leads out of it.
+
+    tarfile's own filters are missing in Debian 12's Python, and can be bypassed in many later ones (CVE-2025-4517).
+    Here nothing is written through a link, so no path has to be resolved.
+    """
+    with tarfile.open(archive, "r:") as tar:
+        for entry in tar:
+            parts = _parts(entry.name)
+            if not parts:
+                continue
+            path = _make_folders(folder, parts[:-1]) / parts[-1]
+            if entry.isdir():
+                _make_folders(folder, parts)
+            elif entry.issym():
+                _check_link(entry, depth=len(parts) - 1)
+                path.unlink(missing_ok=True)
+                path.symlink_to(entry.linkname)
+            elif entry.isfile() or entry.islnk():
+                _write(tar, entry, path)
+            else:
+                raise CalxError(f"the archive's {entry.name!r} is not a file, a folder or a link")
+
+
+def _parts(name: str) -> tuple[str, ...]:
+    path = PurePosixPath(name)
+    if path.is_absolute() or ".." in path.parts or _is_windows_path(name):
+        raise CalxError(f"the archive's {name!r} leads out of its folder")
+    return path.parts
+
+
+def _is_windows_path(name: str) -> bool:
+    return os.name == "nt" and ("\\" in name or ":" in name)
+
+
+def _make_folders(folder: Path, parts: tuple[str, ...]) -> Path:
+    for part in parts:
+        folder /= part
+        if folder.is_symlink():
+            raise CalxError(f"the archive writes through the link {folder}")
+        folder.mkdir(exist_ok=True)
+    return folder
+
+
+def _check_link(entry: tarfile.TarInfo, depth: int) -> None:
+    """A link may go up only at its start: after a name, which may be a link too, `..` could lead anywhere."""
+    target = PurePosixPath(entry.linkname)
+    ups = target.parts.count("..")
+    if target.is_absolute() or ups > depth or ".." in target.parts[ups:] or _is_windows_path(entry.linkname):
+        raise CalxError(f"the archive's link {entry.name!r} leads out of its folder")
+
+
+def _write(tar: tarfile.TarFile, entry: tarfile.TarInfo, path: Path) -> None:
+    """A hard link becomes a copy of its entry in the archive."""
+    try:
+        content = tar.extractfile(entry)
+    except (KeyError, RecursionError):
+        content = None
+    if content is None:
+        raise CalxError(f"the archive's link {entry.name!r} names no file in it")
+    path.unlink(missing_ok=True)
+    with content, path.open("xb") as out:
+        shutil.copyfileobj(content, out)
+    path.chmod(entry.mode & _FILE_MODE | _OWNER_MODE)
+    os.utime(path, (entry.mtime, entry.mtime))
