@@ -4,15 +4,19 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import org.HdrHistogram.Histogram;
 import org.calx.bench.binary.Servers;
 import org.calx.bench.neighbour.Broadcast;
 import org.calx.bench.neighbour.Echo;
+import org.calx.bench.neighbour.JsonClient;
 import org.calx.bench.neighbour.Load;
 import org.calx.bench.neighbour.Neighbour;
 import org.calx.bench.neighbour.Orders;
 import org.calx.bench.neighbour.Program;
 import org.calx.bench.neighbour.Subscribers;
 import org.calx.bench.neighbour.Venue;
+import org.calx.bench.roundtrip.OpenLoop;
+import org.calx.bench.roundtrip.Rig;
 import org.calx.cluster.IdleMode;
 
 /** Measures one {@link Load}. */
@@ -20,6 +24,8 @@ final class GatewayLoad {
     private static final int SUBSCRIBERS = 5_000;
     private static final int CHANGES_A_SECOND = 10;
     private static final int TURNS = 4;
+    private static final int OPEN_LOOP_RATE = 5_000;
+    private static final double NS_PER_US = 1_000;
     private static final double KIB = 1_024;
 
     private final int warmupSeconds;
@@ -131,9 +137,25 @@ final class GatewayLoad {
                     .put("echoesASecond", echoes)
                     .put("ratio", echoes / orders)
                     .put("shareOfEcho", orders / echoes);
+            if (connections == 1) {
+                line.put("roundTrip", roundTrip(gatewayPort)).put("echoRoundTrip", roundTrip(echoPort));
+            }
             venue.endInput();
         } catch (ExecutionException e) {
             line.put("failed", String.valueOf(e.getCause()));
+        }
+    }
+
+    private JsonLine roundTrip(int port) throws IOException {
+        try (Rig client = new JsonClient(port)) {
+            client.start();
+            OpenLoop loop = new OpenLoop(client);
+            loop.run(OPEN_LOOP_RATE, 1);
+            Histogram latencies = loop.run(OPEN_LOOP_RATE, Math.max(1, seconds / TURNS));
+            return new JsonLine()
+                    .put("rate", OPEN_LOOP_RATE)
+                    .put("p50Us", latencies.getValueAtPercentile(50) / NS_PER_US)
+                    .put("p99Us", latencies.getValueAtPercentile(99) / NS_PER_US);
         }
     }
 }

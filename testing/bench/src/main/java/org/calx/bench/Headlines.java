@@ -57,7 +57,13 @@ final class Headlines {
             new Run(
                     "gateway --neighbours ORDERS_OF_ONE_CONNECTION --warmup 24 --seconds 8",
                     Figure.of(
-                            "JSON orders a second, one WebSocket", "", "ordersASecond", "bare echo", "echoesASecond")),
+                            "JSON orders a second, one WebSocket", "", "ordersASecond", "bare echo", "echoesASecond"),
+                    Figure.of(
+                            "JSON round trip at 5,000 a second, p50",
+                            "µs",
+                            "roundTrip.p50Us",
+                            "bare echo",
+                            "echoRoundTrip.p50Us")),
             new Run(
                     "gateway --neighbours SUBSCRIBERS --warmup 10 --seconds 10",
                     Figure.of("a book update to 5,000 subscribers, p99", "ms", "p99", "bare broadcast", "bare.p99")),

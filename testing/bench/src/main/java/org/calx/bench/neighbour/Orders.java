@@ -17,15 +17,10 @@ public final class Orders {
 
     private static final int BURST = 512;
     private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(30);
-    private static final byte[] ORDER = Wire.frame(
+    static final byte[] ORDER = Wire.frame(
             1,
             "private/buy",
             "{\"instrument_name\":\"H100-31DEC26\",\"amount\":1,\"price\":2.4,\"time_in_force\":\"immediate_or_cancel\"}");
-    private static final byte[] SIGN_IN = Wire.frame(
-            0,
-            "public/auth",
-            "{\"grant_type\":\"client_credentials\",\"client_id\":\"%s\",\"client_secret\":\"%s\"}"
-                    .formatted(Venue.KEY, Venue.KEY));
 
     private Orders() {}
 
@@ -52,11 +47,7 @@ public final class Orders {
 
     private static double send(int port, double seconds, long restNs) throws IOException {
         try (Wire wire = new Wire(port)) {
-            wire.send(SIGN_IN);
-            String signIn = wire.read();
-            if (signIn.contains("\"error\"")) {
-                throw new IOException("sign-in failed: " + signIn);
-            }
+            wire.signIn(Venue.KEY);
             for (int i = 0; i < AT_ONCE; i++) {
                 wire.send(ORDER);
             }
@@ -64,10 +55,7 @@ public final class Orders {
             long lengthNs = (long) (seconds * TimeUnit.SECONDS.toNanos(1));
             long answers = 0;
             while (System.nanoTime() - startNs < lengthNs) {
-                String answer = wire.read();
-                if (answer.contains("\"error\"")) {
-                    throw new IOException("refused: " + answer);
-                }
+                readAnswer(wire);
                 answers++;
                 if (answers % BURST == 0) {
                     LockSupport.parkNanos(restNs);
@@ -75,6 +63,13 @@ public final class Orders {
                 wire.send(ORDER);
             }
             return answers * (double) TimeUnit.SECONDS.toNanos(1) / (System.nanoTime() - startNs);
+        }
+    }
+
+    static void readAnswer(Wire wire) throws IOException {
+        String answer = wire.read();
+        if (answer.contains("\"error\"")) {
+            throw new IOException("refused: " + answer);
         }
     }
 }

@@ -99,6 +99,11 @@ public final class Wire implements AutoCloseable {
         out.write(frames);
     }
 
+    /** Whether a message has begun to arrive. */
+    boolean hasInput() throws IOException {
+        return in.available() > 0;
+    }
+
     /** The next message. @throws IOException if the gateway has closed */
     public String read() throws IOException {
         int kind = in.readByte() & 0xF;
