@@ -7,7 +7,10 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 
 /** What a node's threads do when there is nothing to do. */
 public enum IdleMode {
-    /** Sleep, a little longer each time up to half a millisecond: an idle node costs little. */
+    /**
+     * Yield for a moment, then sleep a little longer each time, up to half a millisecond: an idle node costs little. It never spins, since the
+     * thread that has the work may be waiting for the same core.
+     */
     BACKOFF,
 
     /** Sleep at once, up to a millisecond: for many processes that share few cores. */
@@ -21,7 +24,7 @@ public enum IdleMode {
 
     IdleStrategy strategy() {
         return switch (this) {
-            case BACKOFF -> backoff(10, 20, 1, 500);
+            case BACKOFF -> backoff(0, 100, 1, 500);
             case SPARING -> backoff(1, 1, 250, 1_000);
             case BACKGROUND -> backoff(1, 1, 250, 8_000);
             case YIELD -> new YieldingIdleStrategy();

@@ -55,7 +55,7 @@ final class Headlines {
                             "echo.p50Us"),
                     Figure.of("the same", "µs", "calx.p50Us", "Parity", "parity.p50Us")),
             new Run(
-                    "gateway --neighbours ORDERS_OF_ONE_CONNECTION --warmup 24 --seconds 8",
+                    "gateway --neighbours ORDERS_OF_ONE_CONNECTION --warmup 40 --seconds 8",
                     Figure.of(
                             "JSON orders a second, one WebSocket", "", "ordersASecond", "bare echo", "echoesASecond"),
                     Figure.of(
