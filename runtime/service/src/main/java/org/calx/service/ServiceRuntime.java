@@ -141,7 +141,7 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
         }
         boolean mayWork = standby.isActive() && venue.isReady();
         if (stream != null) {
-            work += stream.doWork(nowNs, mayWork);
+            work += stream.doWork(nowNs, mayWork, true);
             mayWork &= stream.isCaughtUp();
         }
         working = mayWork;

@@ -64,8 +64,8 @@ final class StoredStream implements AutoCloseable {
         store.migrate("runtime", MIGRATIONS);
     }
 
-    /** @param active whether the process holds its sender and knows the venue */
-    int doWork(long nowNs, boolean active) {
+    /** @param active whether the process holds its sender and knows the venue @param commits false to only collect events */
+    int doWork(long nowNs, boolean active, boolean commits) {
         if (!active) {
             close();
             return 0;
@@ -74,7 +74,7 @@ final class StoredStream implements AutoCloseable {
             if (owner != standby.fenceSequence()) {
                 takeStore(nowNs);
             }
-            return feed == null ? checkTakeover() : follow(nowNs);
+            return feed == null ? checkTakeover() : follow(nowNs, commits);
         } catch (NotActiveException e) {
             close();
             return 1;
@@ -116,14 +116,14 @@ final class StoredStream implements AutoCloseable {
         return 0;
     }
 
-    private int follow(long nowNs) {
+    private int follow(long nowNs, boolean commits) {
         int work = 0;
         int polled;
         do {
             polled = feed.poll(this::onEvent, BATCHES_PER_POLL);
             work += polled;
         } while (polled > 0 && Math.max(work, unstored.size()) < commitSize.events());
-        if (wholeEvents > 0) {
+        if (wholeEvents > 0 && commits) {
             storeWholeCommands();
             work++;
         }
