@@ -16,7 +16,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 import org.calx.api.client.AeronExchangeClient;
 import org.calx.api.client.CommandOutcome;
@@ -41,7 +40,6 @@ import org.calx.view.VenueMirror;
 public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread, AutoCloseable {
     private static final int MAX_TASKS = 1_024;
     private static final int BACKLOG_BATCHES = 256;
-    private static final int MAX_SHOWN_PROBLEMS = 10;
     private static final long STATUS_TIMEOUT_SECONDS = 2;
 
     private final Connection connection;
@@ -52,6 +50,7 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
     private final boolean hasAccounts;
     private final ImageRequests imageRequests;
     private final Standby standby;
+    private final Lull lull;
     private final BlockingQueue<Runnable> tasks = new ArrayBlockingQueue<>(MAX_TASKS);
 
     private Service service;
@@ -80,6 +79,7 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
         client.addReader(venue);
         imageRequests = new ImageRequests(client);
         standby = new Standby(client, timing, 0, AeronExchangeClient::epochFromClock);
+        lull = new Lull(client);
     }
 
     /** Sets the service, which has no store. */
@@ -120,7 +120,7 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
             process.metrics().counter("calx.service.cursor", "Number of the last event stored", stream::cursor);
         }
         service.addMetrics(process.metrics());
-        process.loop(standby, this::doWork);
+        process.loop(standby, monotonicNs -> doWork(monotonicNs, true));
     }
 
     /**
@@ -131,8 +131,16 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
      * @throws UserError if the exchange rejects the sender, or the store cannot be used
      */
     public int doWork(long monotonicNs) {
+        return doWork(monotonicNs, false);
+    }
+
+    /** @param rests whether the events of a {@link Lull} count as no work, and wait for a later commit */
+    int doWork(long monotonicNs, boolean rests) {
         nowNs = monotonicNs;
-        int work = readEvents() + standby.doWork(nowNs);
+        long handled = Math.min(client.lastEventSequence(), stream == null ? Long.MAX_VALUE : stream.cursor());
+        int reading = readEvents();
+        boolean isResting = rests && working && tasks.isEmpty() && lull.isAfter(handled);
+        int work = standby.doWork(nowNs);
         if (standby.rejection() != RejectReason.NONE && standby.rejection() != RejectReason.VENUE_NOT_OPEN) {
             throw rejected(standby.rejection());
         }
@@ -141,9 +149,12 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
         }
         boolean mayWork = standby.isActive() && venue.isReady();
         if (stream != null) {
-            work += stream.doWork(nowNs, mayWork, true);
+            long nextCommand = client.nextSequence();
+            reading += stream.doWork(nowNs, mayWork, !(lull.isRecent(stream.cursor(), nowNs) && isResting));
+            isResting &= client.nextSequence() == nextCommand;
             mayWork &= stream.isCaughtUp();
         }
+        work += isResting ? 0 : reading;
         working = mayWork;
         if (mayWork && activeFence != standby.fenceSequence()) {
             activeFence = standby.fenceSequence();
@@ -358,15 +369,7 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
         if (working) {
             status.putAll(service.status(nowNs));
         }
-        List<Problem> problems = problems();
-        if (!problems.isEmpty()) {
-            status.put("openProblems", problems);
-            String text = problems.stream()
-                    .limit(MAX_SHOWN_PROBLEMS)
-                    .map(Problem::text)
-                    .collect(Collectors.joining("; "));
-            status.merge("problem", text, (own, typed) -> own + "; " + typed);
-        }
+        ProblemStatus.add(status, problems());
         return status;
     }
 

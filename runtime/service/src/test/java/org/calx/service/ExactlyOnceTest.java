@@ -61,10 +61,14 @@ class ExactlyOnceTest {
         final ServiceRuntime runtime;
 
         Instance(Engine engine) {
+            this(engine, TIMING);
+        }
+
+        Instance(Engine engine, Standby.Timing timing) {
             store = engine.open(folder);
             store.migrate("test", MIGRATIONS);
             runtime = new ServiceRuntime(
-                    Connection.of(this, venue.exchange::feed), SENDER, null, TIMING, Detail.LISTINGS);
+                    Connection.of(this, venue.exchange::feed), SENDER, null, timing, Detail.LISTINGS);
             runtime.start(this, store);
             started.add(this);
         }
@@ -207,6 +211,37 @@ class ExactlyOnceTest {
     }
 
     @Test
+    void otherSendersHeartbeatsWaitForALaterCommitAndNothingElseDoes() {
+        Instance instance = new Instance(Engine.SQLITE, Standby.Timing.of(Duration.ofHours(1), Duration.ofHours(3), false));
+        rest(10, instance);
+        long stored = instance.number("SELECT events FROM seen");
+
+        venue.done(venue.operator.heartbeat());
+        assertThat(rest(10, instance)).as("work").isZero();
+        assertThat(instance.number("SELECT events FROM seen")).isEqualTo(stored);
+        nowNs += Lull.MAX_COMMIT_DELAY_NS;
+        rest(1, instance);
+        assertThat(instance.number("SELECT events FROM seen")).as("after the delay").isEqualTo(stored + 1);
+
+        venue.done(venue.operator.heartbeat());
+        instance.runtime.execute(() -> {});
+        rest(1, instance);
+        assertThat(instance.number("SELECT events FROM seen")).as("for a caller").isEqualTo(stored + 2);
+
+        venue.done(venue.operator.heartbeat());
+        venue.done(venue.operator.deposit(ACCOUNT, Currency.USD, 1));
+        assertThat(rest(1, instance)).as("work").isPositive();
+        assertThat(instance.number("SELECT events FROM seen")).isEqualTo(venue.operator.lastEventSequence());
+
+        instance.runtime.transact(transaction -> {
+            instance.runtime.enqueue(transaction, "", commands -> commands.heartbeat());
+            return null;
+        });
+        rest(3, instance);
+        assertThat(instance.number("SELECT COUNT(*) FROM calx_outbox")).as("its own results").isZero();
+    }
+
+    @Test
     void theStoreOfAnotherVenueIsRejected() {
         run(30, new Instance(Engine.SQLITE));
         run(10, new Instance(Engine.SQLITE));
@@ -228,6 +263,15 @@ class ExactlyOnceTest {
                 each.runtime.doWork(nowNs);
             }
         }
+    }
+
+    /** Runs as a process's loop does. @return the work done */
+    private int rest(int steps, Instance instance) {
+        int work = 0;
+        for (int step = 0; step < steps; step++, nowNs += STEP_NS) {
+            work += instance.runtime.doWork(nowNs, true);
+        }
+        return work;
     }
 
     private long balanceMicros() {
