@@ -15,6 +15,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
@@ -40,6 +41,7 @@ public final class RunningVenue implements AutoCloseable {
     private final VenueFolder folder;
     private final Deployment deployment;
     private final List<Integer> localNodes;
+    private final Supplier<List<VenueProcess>> allProcesses;
     private Function<VenueProcess, ProcessSpec> specs;
     private final boolean isOneProcess;
     private final Supervisor supervisor;
@@ -71,6 +73,7 @@ public final class RunningVenue implements AutoCloseable {
             boolean keepsOrphans) {
         this.folder = folder;
         this.notices = notices;
+        allProcesses = VenueProcess.watch(folder);
         deployment = venue.deployment();
         isOneProcess = Deployment.isOneProcess(folder);
         specs = isOneProcess
@@ -293,7 +296,7 @@ public final class RunningVenue implements AutoCloseable {
         if (fence.isPresent() && fence.get().stage() == Fence.Stage.STOP) {
             throw SiteState.fenced(folder);
         }
-        return VenueProcess.all(folder).stream()
+        return allProcesses.get().stream()
                 .filter(process -> fence.isEmpty() || servesLog(process))
                 .filter(process -> localNodes.contains(process.node()))
                 .filter(selection)

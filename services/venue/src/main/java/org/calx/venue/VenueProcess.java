@@ -1,8 +1,14 @@
 package org.calx.venue;
 
+import java.io.File;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 import org.agrona.IoUtil;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
@@ -43,6 +49,29 @@ public record VenueProcess(
     public static List<VenueProcess> all(VenueFolder folder) {
         var file = folder.run().resolve(FILE).toFile();
         return file.exists() ? JsonMapper.shared().readValue(file, new TypeReference<>() {}) : List.of();
+    }
+
+    /** {@link #all} for a caller that keeps asking: the file is parsed only when it has changed. */
+    static Supplier<List<VenueProcess>> watch(VenueFolder folder) {
+        File file = folder.run().resolve(FILE).toFile();
+        return new Supplier<>() {
+            private byte[] known;
+            private List<VenueProcess> processes;
+
+            @Override
+            public List<VenueProcess> get() {
+                try (InputStream in = new FileInputStream(file)) {
+                    byte[] text = in.readAllBytes();
+                    if (!Arrays.equals(text, known)) {
+                        processes = JsonMapper.shared().readValue(text, new TypeReference<>() {});
+                        known = text;
+                    }
+                    return processes;
+                } catch (IOException _) {
+                    return all(folder);
+                }
+            }
+        };
     }
 
     /** Hands a new list to a running {@code calx up}, which restarts what has changed. */

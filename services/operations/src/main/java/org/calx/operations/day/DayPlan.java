@@ -130,10 +130,16 @@ public final class DayPlan {
 
     /** A product that gets its first price during trading hours is listed at once, not on the next business date. */
     private List<DayStep> firstListings(MarketView market, Instant now) {
-        Map<String, ProductMonths> products =
-                products(product -> hasPrice(product) && instruments(product).noneMatch(InstrumentView::isSettled));
+        Map<String, ProductMonths> products = products(product -> product.market == market
+                && hasPrice(product)
+                && instruments(product).noneMatch(InstrumentView::isSettled));
+        if (products.isEmpty()) {
+            return List.of();
+        }
         List<DayStep> next = steps.list(market, products, now);
-        if (next.isEmpty()) {
+        if (next.isEmpty()
+                && products.values().stream()
+                        .anyMatch(months -> months.perpetual().isPresent())) {
             next = perpetuals.list(market, products, steps.nextInstrumentId(), now);
         }
         return next.isEmpty() ? options.listFirst(market, products, now) : next;

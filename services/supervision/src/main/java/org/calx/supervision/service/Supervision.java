@@ -109,12 +109,13 @@ final class Supervision implements Service {
         if (tickedNs == 0 || nowNs - tickedNs >= TICK_NS) {
             tickedNs = nowNs;
             lists.check();
+            long signedBefore = signedSize;
             signedSize = runtime.transact(transaction -> {
                 Checkpoint checkpoint = journal.checkpoint(transaction);
                 witnesses.work(transaction, checkpoint);
                 return checkpoint.size();
             });
-            work++;
+            work += signedSize == signedBefore ? 0 : 1;
         }
         return work;
     }
