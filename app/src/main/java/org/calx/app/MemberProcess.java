@@ -41,7 +41,11 @@ public final class MemberProcess {
         CompletableFuture<Throwable> end = new CompletableFuture<>();
         Ending ending = Ending.on(() -> end.complete(null));
         try (ClusterNode node = start.apply(settings.node().withOnFailure(end::complete));
-                var _ = Fence.watch(node, data, () -> end.complete(new IllegalStateException("it is fenced")));
+                var _ = Fence.watch(
+                        node,
+                        data,
+                        () -> end.complete(new IllegalStateException("it is fenced")),
+                        () -> FenceRequest.isPossible(file.toAbsolutePath().getParent()));
                 Metrics metrics = withCapacities(metrics(node), node);
                 OpsServer ops =
                         OpsServer.start(settings.ops(), () -> node.status().ready(), () -> status(node))) {

@@ -15,6 +15,8 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
@@ -72,6 +74,12 @@ public record Fence(Stage stage, long forkEvent, String forkDigest) {
 
     /** Makes a running node obey the fence in its folder, until the result is closed. @param stop ends the node */
     public static ScheduledExecutorService watch(ClusterNode node, Path nodeFolder, Runnable stop) {
+        return watch(node, nodeFolder, stop, () -> true);
+    }
+
+    /** The same. @param hasOtherSite until it is true, the folder is checked only once a second */
+    public static ScheduledExecutorService watch(
+            ClusterNode node, Path nodeFolder, Runnable stop, BooleanSupplier hasOtherSite) {
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().name("calx-fence").daemon().factory());
         Runnable check = () -> {
@@ -79,7 +87,14 @@ public record Fence(Stage stage, long forkEvent, String forkDigest) {
                 read(nodeFolder).ifPresent(fence -> fence.apply(node, stop));
             }
         };
-        timer.scheduleWithFixedDelay(check, 0, CHECK_MS, TimeUnit.MILLISECONDS);
+        AtomicBoolean isFrequent = new AtomicBoolean();
+        Runnable slowCheck = () -> {
+            check.run();
+            if (hasOtherSite.getAsBoolean() && !isFrequent.getAndSet(true)) {
+                timer.scheduleWithFixedDelay(check, CHECK_MS, CHECK_MS, TimeUnit.MILLISECONDS);
+            }
+        };
+        timer.scheduleWithFixedDelay(slowCheck, 0, 1, TimeUnit.SECONDS);
         return timer;
     }
 

@@ -46,6 +46,11 @@ public final class FenceRequest {
         return Map.of("fenced", Fence.in(nodeFolder).isPresent());
     }
 
+    /** Whether the node's venue has a second site, which may fence it. @param configFolder as for {@link #apply} */
+    public static boolean isPossible(Path configFolder) {
+        return Files.exists(configFolder.resolve(SiteState.FENCE_TOKEN));
+    }
+
     private static byte[] token(Path configFolder) {
         try {
             return Files.readAllBytes(configFolder.resolve(SiteState.FENCE_TOKEN));
