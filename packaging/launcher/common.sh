@@ -49,8 +49,9 @@ java_options='-Xmx768m -XX:+UseCompactObjectHeaders -XX:-UsePerfData --sun-misc-
   -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching'
 
 # Whether an ahead-of-time cache of the JDK is that of the jars beside it: `is_current CACHE`.
+# find complains about a working directory that it may not enter, as after sudo -u.
 is_current() {
-  [ -f "$1" ] && [ -z "$(find "${1%/*}/calx.jar" "${1%/*}/lib" -type f -newer "$1")" ]
+  [ -f "$1" ] && [ -z "$(cd "${1%/*}" && find calx.jar lib -type f -newer "${1##*/}")" ]
 }
 
 # Becomes the Java process, so that a signal sent to the launcher reaches the exchange. A server that runs out of memory ends,
