@@ -12,7 +12,7 @@ public final class StoppedNodes {
 
     /** @throws UserError if there is no node in the folder, or one that runs */
     public static StoppedNode open(Path named) {
-        Path folder = VenueFolder.isVenue(named) ? new VenueFolder(named).firstNodeData() : named;
+        Path folder = VenueFolder.isNamedVenue(named) ? new VenueFolder(named).firstNodeData() : named;
         if (!Files.isRegularFile(folder.resolve("cluster").resolve("recording.log"))) {
             throw new UserError(ExitCode.NOT_FOUND, "--dir: " + folder + " is not the data folder of an exchange");
         }

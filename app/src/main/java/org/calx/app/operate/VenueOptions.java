@@ -69,7 +69,7 @@ public final class VenueOptions {
 
     /** The folder, if {@code calx init} has created it. */
     Optional<VenueFolder> venueFolder() {
-        return Optional.ofNullable(folder).filter(VenueFolder::isVenue).map(VenueFolder::new);
+        return Optional.ofNullable(folder).filter(VenueFolder::isNamedVenue).map(VenueFolder::new);
     }
 
     /** The venue's identity service. An operator's file reaches it while the file is in the venue's {@code keys} folder. */

@@ -85,7 +85,7 @@ final class CrisisCommands {
             if (venue == null) {
                 return SampleVenue.LINES_MICROS;
             }
-            if (!VenueFolder.isVenue(venue)) {
+            if (!VenueFolder.isNamedVenue(venue)) {
                 return List.of();
             }
             ConfigFile file = ConfigFile.readWithAnyKeys(new VenueFolder(venue).config());

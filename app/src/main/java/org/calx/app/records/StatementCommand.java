@@ -59,7 +59,7 @@ public final class StatementCommand implements Callable<Integer> {
     public Integer call() {
         VenueFolder venue = new VenueFolder(folder);
         CustomerNames names = new CustomerNames(venue.runConfig("service-identity"));
-        boolean isRunning = VenueFolder.isVenue(folder)
+        boolean isRunning = VenueFolder.isNamedVenue(folder)
                 && !Isolation.isStoppedCopy(venue)
                 && Deployment.inForce(venue).isRunning();
         System.out.print(names.insertInto(isRunning ? written(venue) : read(names), this::escape));

@@ -276,9 +276,9 @@ public final class InitCommand implements Callable<Integer> {
         System.out.println(
                 "Created " + path.resolve(VenueFolder.CONFIG) + " with " + String.join(", ", products) + ".");
         if (!features().isEmpty()) {
-            System.out.println("Switched on: " + labels(features())
-                    + venue.fix().map(fix -> " (at " + fix.address() + ")").orElse("") + ".");
+            System.out.println("Switched on: " + labels(features()) + ".");
         }
+        venue.fix().ifPresent(fix -> System.out.println("FIX: " + fix.address() + "."));
         BinarySection.address(new VenueFolder(path), venue.deployment(), 0)
                 .ifPresent(address -> System.out.println("Binary order entry and market data: " + address + "."));
         System.out.println("Back up " + path.resolve("keys") + ": without it, this venue cannot be operated.");

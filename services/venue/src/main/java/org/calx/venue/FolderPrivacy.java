@@ -17,6 +17,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
 import org.calx.service.PrivateFiles;
 
 /** Closes a venue's folder to other users, without cutting off those who were given a part of it, such as a bank's connector. */
@@ -40,6 +42,25 @@ final class FolderPrivacy {
             }
         } catch (IOException | UncheckedIOException e) {
             notices.accept(folder.path() + " stays open to other users: " + e.getMessage());
+        }
+    }
+
+    /** A folder that this user may not enter would look empty. @throws UserError naming its owner */
+    static void requireAccess(Path path) {
+        Path nearest = path.toAbsolutePath();
+        while (!Files.exists(nearest) && nearest.getParent() != null) {
+            nearest = nearest.getParent();
+        }
+        if (Files.isDirectory(nearest) && !Files.isExecutable(nearest)) {
+            try {
+                String owner = Files.getOwner(nearest).getName();
+                throw new UserError(
+                        ExitCode.FAILED,
+                        "%s is private to the user %s; run the command as the venue's user, who must own its folder"
+                                .formatted(nearest, owner));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
     }
 

@@ -225,9 +225,10 @@ public final class LocalVenue implements AutoCloseable {
         return advice;
     }
 
+    /** Who reads the journal is not in the working directory of the unit, which sets that variable. */
     private Path shortPath() {
         Path here = Path.of("").toAbsolutePath();
-        return folder.path().startsWith(here) && !folder.path().equals(here)
+        return folder.path().startsWith(here) && !folder.path().equals(here) && System.getenv("CALX_VENUE") == null
                 ? here.relativize(folder.path())
                 : folder.path();
     }

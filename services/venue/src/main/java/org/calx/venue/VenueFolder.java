@@ -46,9 +46,15 @@ public record VenueFolder(Path path) {
         return Files.isRegularFile(path.resolve(CONFIG));
     }
 
+    /** The same for a folder that a user has named. @throws UserError if this user may not look into it */
+    public static boolean isNamedVenue(Path path) {
+        FolderPrivacy.requireAccess(path);
+        return isVenue(path);
+    }
+
     /** The venue in a folder that a user has named. @throws UserError if there is none */
     public static VenueFolder of(Path path) {
-        if (!isVenue(path)) {
+        if (!isNamedVenue(path)) {
             throw new UserError(
                     ExitCode.NOT_FOUND,
                     path + " has no " + CONFIG + "; create a venue with: calx init " + quoted(path));

@@ -1,6 +1,7 @@
 package org.calx.venue;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,6 +38,19 @@ class FolderPrivacyTest {
         apply();
         assertThat(mode("")).isEqualTo("rwx------");
         assertThat(notices).singleElement().asString().contains("private to its owner", "chmod 711");
+    }
+
+    @Test
+    void aFolderThatMayNotBeEnteredIsNotCalledEmpty() throws IOException {
+        setMode("bank", "rw-------");
+        try {
+            // Root enters any folder.
+            boolean isRoot = Files.isExecutable(folder.resolve("bank"));
+            assertThatThrownBy(() -> VenueFolder.of(folder.resolve("bank/first")))
+                    .hasMessageContaining(isRoot ? "has no venue.conf" : "bank is private to the user");
+        } finally {
+            setMode("bank", "rwx------");
+        }
     }
 
     @ParameterizedTest

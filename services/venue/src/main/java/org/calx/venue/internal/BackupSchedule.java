@@ -114,6 +114,9 @@ public final class BackupSchedule implements AutoCloseable {
                     .formatted(
                             now.truncatedTo(ChronoUnit.SECONDS),
                             e.getClass() == IOException.class ? e.getMessage() : e);
+            if (error.contains("Read-only file system")) {
+                error += "; under systemd, add " + settings.folder() + " to the unit's ReadWritePaths";
+            }
             notices.accept(error);
             due = now.plus(min(settings.every(), RETRY));
             save(error);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -102,6 +103,18 @@ class UpkeepTest {
                 .containsExactlyInAnyOrder("by-hand.zip.age", "20270105T120000Z.zip.age", "20270106T120000Z.zip.age");
         assertThat(BackupSchedule.problem(folder, at(77))).isEmpty();
         assertThat(BackupSchedule.problem(folder, at(79)).orElseThrow()).startsWith("overdue");
+    }
+
+    @Test
+    void aFolderThatTheUnitMayNotWriteToIsNamedWithItsRemedy() throws Exception {
+        Upkeep.Backups settings = new Upkeep.Backups(temp.resolve("shelf"), Duration.ofDays(1), 2, List.of());
+        BackupSchedule.Writer readOnly = file -> {
+            throw new FileSystemException(file.toString(), null, "Read-only file system");
+        };
+        BackupSchedule schedule = new BackupSchedule(folder, settings, readOnly, notices::add);
+        schedule.plan(MONDAY);
+        schedule.step(MONDAY);
+        assertThat(notices.getLast()).endsWith("add " + temp.resolve("shelf") + " to the unit's ReadWritePaths");
     }
 
     @Test
